@@ -39,7 +39,7 @@ let network: [Target] = [
 /// Raft, and a replica of any state machine.
 let replication: [Target] = [
     module("Raft", in: "Sources/Replication", imports: ["Bytes"]),
-    module("Replica", in: "Sources/Replication", imports: ["Bytes", "Raft"]),
+    module("Replica", in: "Sources/Replication", imports: ["Bytes", "Raft", .deque]),
     module(
         "RaftLog",
         in: "Sources/Replication",
@@ -60,6 +60,7 @@ let ledger: [Target] = [
         in: "Sources/Ledger",
         imports: ["Bytes", "CChecksum", "CLinux", "CZlib", "Ledger", "SQLiteSupport", "Threads"]
     ),
+    module("LedgerMachine", in: "Sources/Ledger", imports: ["Ledger", "Raft", "Replica", .deque]),
     module(
         "LedgerQueries",
         in: "Sources/Ledger",
@@ -116,8 +117,8 @@ let node: [Target] = [
         in: "Sources/Node",
         imports: [
             "Access", "Bytes", "CChecksum", "JournalFeed", "Ledger", "LedgerDatabase",
-            "LedgerQueries", "LedgerVerify", "NetSupport", "NodeInterface", "Raft", "RaftLog",
-            "RaftTransport", "Replica", "SQLiteSupport", "Threads", .deque, .logging, .nioCore,
+            "LedgerMachine", "LedgerQueries", "LedgerVerify", "NetSupport", "NodeInterface", "Raft",
+            "RaftLog", "RaftTransport", "Replica", "SQLiteSupport", "Threads", .logging, .nioCore,
             .nioPosix,
         ]
     ),
@@ -232,9 +233,9 @@ let program: [Target] = [
             "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
             "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
             "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport",
-            "Raft", "RaftLog", "RaftTransport", "SQLiteSupport", "SecureWire", "StoreAgent",
-            "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1,
-            .nioPosix, .serviceLifecycle, .system, .unixSignals,
+            "Raft", "RaftLog", "RaftTransport", "Replica", "SQLiteSupport", "SecureWire",
+            "StoreAgent", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging, .nioCore,
+            .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
         ]
     ),
     module(
@@ -263,8 +264,8 @@ let laboratory: [Target] = [
         "Simulation",
         in: "Sources/Laboratory",
         imports: [
-            "AgentCore", "Bytes", "Doubles", "Histories", "Ledger", "LedgerDatabase", "Node",
-            "NodeInterface", "Raft", "RaftLog", "Replica", "SQLiteSupport",
+            "AgentCore", "Bytes", "Doubles", "Histories", "Ledger", "LedgerDatabase",
+            "LedgerMachine", "Node", "NodeInterface", "Raft", "RaftLog", "Replica", "SQLiteSupport",
         ]
     ),
     executable(
@@ -288,6 +289,7 @@ let testing: [Target] = [
         "AgentCoreTests",
         imports: ["AgentCore", "AgentTesting", "Doubles", "Ledger", "TestSupport"]
     ),
+    tests("ArchitectureTests"),
     tests(
         "ClusterTests",
         imports: [
@@ -346,8 +348,7 @@ let testing: [Target] = [
         "NodeRPCTests",
         imports: [
             "AgentCore", "Doubles", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "Node", "NodeRPC", "Raft", "TestSupport", .nioCore, .nioPosix,
-            .protobuf,
+            "LedgerDatabase", "Node", "NodeRPC", "Raft", .nioCore, .nioPosix, .protobuf,
         ]
     ),
     tests(
@@ -367,8 +368,8 @@ let testing: [Target] = [
     tests(
         "ReplicaTests",
         imports: [
-            "Ledger", "LedgerDatabase", "Node", "Raft", "RaftTransport", "TestSupport", .nioCore,
-            .nioPosix,
+            "Ledger", "LedgerDatabase", "Node", "Raft", "RaftTransport", "Replica", "TestSupport",
+            .nioCore, .nioPosix,
         ]
     ),
     tests(

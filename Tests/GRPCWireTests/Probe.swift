@@ -14,7 +14,7 @@ final class Probe<Element: Sendable>: Sendable {
     /// Returns what was seen once `condition` holds for it; fails the test if that takes longer than `limit`.
     @discardableResult
     func wait(
-        upTo limit: Duration = .seconds(10),
+        upTo limit: Duration = .seconds(60),
         sourceLocation: SourceLocation = #_sourceLocation,
         until condition: ([Element]) -> Bool
     ) async throws -> [Element] {

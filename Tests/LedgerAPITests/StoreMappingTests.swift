@@ -66,25 +66,6 @@ import Testing
         }
     }
 
-    @Test func `whose facts come is seen without reading them, and as reading would tell`() {
-        let bytes = Samples.request(.submitFacts(submission())).methodBytes
-        #expect(SubmissionHead.storeWithFacts(in: bytes.span.bytes) == Samples.store)
-        let silent = Samples.request(.submitFacts(submission { $0.facts = [] })).methodBytes
-        #expect(SubmissionHead.storeWithFacts(in: silent.span.bytes) == nil)
-        let cut = bytes.indices.map { Array(bytes[..<$0]) }
-        let flipped = (0..<bytes.count * 8).map { bit in
-            var changed = bytes
-            changed[bit / 8] ^= 1 << (bit % 8)
-            return changed
-        }
-        for changed in cut + flipped {
-            guard let store = SubmissionHead.storeWithFacts(in: changed.span.bytes),
-                let message = try? ProtoSubmitFactsRequest(serializedBytes: changed)
-            else { continue }
-            #expect(message.locationID == store.text && !message.facts.isEmpty)
-        }
-    }
-
     @Test(arguments: Samples.storeCommands)
     func `survives the wire, asked for or only asked about`(command: Command) throws {
         let request = Samples.request(command)

@@ -60,6 +60,7 @@ final class FakeNode: LedgerNode {
 
     func submit(
         _ requests: [Request],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

@@ -90,6 +90,7 @@ final class LedgerBackedNode: LedgerNode {
 
     func submit(
         _ requests: [Request],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

@@ -13,72 +13,43 @@ import Testing
     private static let shop = LocationID(unchecked: "s1")
     private static let lines = skus.map { StockLine(sku: $0, location: shop, quantity: 100) }
 
-    /// What makes a long document, and a short command that works on it.
-    private static func commands(of kind: String) -> (makes: Command, names: Command) {
-        switch kind {
-        case "hold":
-            let id = ReservationID(unchecked: kind)
-            let owner = Owner(kind: .customer, reference: Reference(unchecked: "somebody"))
-            let ttl = Milliseconds(600_000)
-            return (
-                .reserve(Reserve(reservation: id, owner: owner, lines: lines, ttl: ttl)),
-                .extend(Extend(reservation: id, ttl: ttl))
-            )
-        default:
-            let (id, to) = (TransferID(unchecked: kind), LocationID(unchecked: "s2"))
-            let all = skus.map { ItemLine(sku: $0, quantity: 100) }
-            return (
-                .createTransfer(CreateTransfer(transfer: id, from: shop, to: to, lines: all)),
-                .shipTransfer(
-                    ShipTransfer(transfer: id, lines: [ItemLine(sku: skus[0], quantity: 1)])
-                )
-            )
-        }
-    }
-
-    @Test(arguments: [("hold", false), ("transfer", true)])
-    func `another's write goes past short commands about a long document`(
-        kind: String,
+    @Test(arguments: [false, true])
+    func `only its own actors on its own connection wait behind a batch of two actors`(
         atLeader: Bool
     ) async throws {
         try await NodeCluster.run(3) { cluster in
             let leader = try await cluster.leader()
             let other = try #require(cluster.ids.first { $0 != leader })
-            let (makes, names) = Self.commands(of: kind)
-            let items = stride(from: 0, to: Self.skus.count, by: 100).map { first in
-                Command.batch(
-                    Batch(commands: Self.skus[first..<first + 100].map { .item($0.text) })
-                )
-            }
-            for command in items + [
-                .place("s1"), .place("s2"), .receive(Receive(lines: Self.lines)), makes,
-            ] {
-                #expect(!(try await cluster.commit(command, at: leader)).outcome.isRefusal)
-            }
-            try await cluster.catchUp(other)
+            try await cluster.commit(.place("s1"), at: other)
             let node = try await cluster.node(atLeader ? leader : other)
-            let order = Mutex<[Int]>([])
-            let all = 100
-            node.onLoop { _ in
-                for call in 0...all {
-                    let request = Request(
-                        id: RequestID(unchecked: "call-\(call)"),
-                        actor: Actor(unchecked: call < all ? "office" : "till"),
-                        command: call < all ? names : .item("tea")
+            let order = Mutex<[String]>([])
+            let submit = {
+                @Sendable (name: String, actors: [String], count: Int, connection: Any.Type) in
+                let requests = (0..<count).map {
+                    Request(
+                        id: RequestID(unchecked: "\(name)-\($0)"),
+                        actor: Actor(unchecked: actors[$0 % actors.count]),
+                        command: .item("\(name)-\($0)")
                     )
-                    node.submit([request], deadline: .now() + .minutes(4)) { _, result in
-                        guard case .answered(let answer) = result, !answer.outcome.isRefusal else {
-                            return
-                        }
-                        order.withLock { $0.append(call) }
+                }
+                let options = WriteOptions(connection: ObjectIdentifier(connection))
+                node.submit(requests, options: options, deadline: .now() + .minutes(4)) {
+                    index,
+                    result in
+                    if index == count - 1, case .answered = result {
+                        order.withLock { $0.append(name) }
                     }
                 }
             }
-            try await eventually("all are done") { order.withLock { $0.count > all } }
-            let done = order.withLock { $0 }
-            let windowMax = Admission.windowBytes / (Self.skus.count * SubmittedCall.lineBytes) + 1
-            #expect(try #require(done.firstIndex(of: all)) <= windowMax)
-            #expect(done.filter { $0 < all } == Array(0..<all))
+            node.onLoop { _ in
+                // Any two objects stand for two connections.
+                submit("batch", ["office", "warehouse"], 8_000, Int.self)
+                submit("later", ["warehouse"], 1, Int.self)
+                submit("other-actor", ["till"], 1, Int.self)
+                submit("other-connection", ["office"], 1, String.self)
+            }
+            try await eventually("all are done") { order.withLock { $0.count == 4 } }
+            #expect(order.withLock { $0 } == ["other-actor", "other-connection", "batch", "later"])
         }
     }
 

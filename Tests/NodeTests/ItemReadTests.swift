@@ -28,7 +28,7 @@ import Testing
     ) async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.viewItemsMax = viewItemsMax
-            settings.limits.readSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
@@ -63,7 +63,7 @@ import Testing
 
     @Test func `an item is fetched once however many ask for it at the same time`() async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.readSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
             let skus = (0..<50).map { SKU(unchecked: "cold-\($0)") }
@@ -95,7 +95,7 @@ import Testing
 
     @Test func `more readers than may wait for cold items are told so`() async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.readSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
             settings.limits.itemFetchesMax = 4
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
@@ -118,7 +118,7 @@ import Testing
 
     @Test func `a page of cold items doesn't wait for a dry run`() async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.readSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
             settings.limits.itemFetchesMax = 4
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
@@ -144,7 +144,7 @@ import Testing
         async throws
     {
         try await NodeCluster.run(3) { settings in
-            settings.limits.readSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
@@ -162,7 +162,7 @@ import Testing
 
     @Test func `a node hears its peers while it fetches`() async throws {
         try await NodeCluster.run(3) { settings in
-            settings.limits.readSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)

@@ -13,7 +13,7 @@ import Testing
         try await expectAnswer { id in
             .change(.remove(id), expecting: nil)
         } goOn: { old in
-            await old.ask { $0.step(.applyPaused(false)) }
+            await old.ask { $0.step(.backlog(0)) }
         }
     }
 
@@ -24,7 +24,7 @@ import Testing
             await withCheckedContinuation { continuation in
                 old.onLoop { loop in
                     loop.stop(by: .now() + .seconds(30)) { continuation.resume() }
-                    loop.step(.applyPaused(false))
+                    loop.step(.backlog(0))
                 }
             }
         }
@@ -43,7 +43,7 @@ import Testing
             let (old, follower) = try await (cluster.node(id), cluster.node(others[0]))
             try await cluster.fill(1, at: id)
 
-            await old.ask { $0.step(.applyPaused(true)) }
+            await old.ask { $0.step(.backlog(NodeLimits().unstoredEntriesMax)) }
             async let result = cluster.submit(.receive(1, "tea", at: "s1"), at: others[0])
             try await eventually("the write is proposed") {
                 await old.ask { loop in

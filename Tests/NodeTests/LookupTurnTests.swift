@@ -16,7 +16,7 @@ import Testing
         ofItems: Bool
     ) async throws {
         try await NodeCluster.run(3) { settings in
-            settings.limits.lookupSliceMicroseconds = 0
+            settings.limits.runQueueBudget = .zero
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
@@ -45,10 +45,9 @@ import Testing
         }
     }
 
-    @Test func `lookups don't take turns with the requests of a dry run`() async throws {
+    @Test func `a lookup doesn't wait behind the requests of a dry run`() async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.readSliceMicroseconds = 0
-            settings.limits.lookupSliceMicroseconds = 60_000_000
+            settings.limits.runQueueBudget = .zero
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
             let (tried, found) = (Tally(), Tally())
@@ -56,14 +55,14 @@ import Testing
                 let deadline = NIODeadline.now() + .minutes(1)
                 for row in 0..<100 {
                     let request = Request("row-\(row)", .item("item-\(row)"))
-                    node.loop.value.validate(request, deadline: deadline) { _ in tried.add() }
-                    node.find(.items([Self.tea]), consistency: .stale, deadline: deadline) {
-                        if case .success = $0 { found.add() }
-                    }
+                    node.loop.value.reads.validate(request, deadline: deadline) { _ in tried.add() }
+                }
+                node.find(.items([Self.tea]), consistency: .stale, deadline: deadline) {
+                    if case .success = $0 { found.add() }
                 }
                 return [tried.count, found.count]
             }.get()
-            #expect(counts == [1, 100])
+            #expect(counts == [1, 1])
         }
     }
 
@@ -71,7 +70,9 @@ import Testing
     func `a bounded read that has grown too old while it waited is refused`(
         forFetch: Bool
     ) async throws {
-        try await NodeCluster.run(3) { cluster in
+        try await NodeCluster.run(3) { settings in
+            settings.limits.runQueueBudget = .zero
+        } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
             try await eventually("it knows its age") { node.status.staleness != nil }
@@ -82,14 +83,16 @@ import Testing
                     let bound = (node.status.staleness ?? .zero) + .milliseconds(300)
                     let level = Consistency.bounded(maxStaleness: bound)
                     let deadline = NIODeadline.now() + .minutes(1)
-                    // A used slice has the read wait for the next look at the sockets.
+                    // An earlier read uses up the budget, so that this one waits for the next poll.
                     if forFetch {
-                        loop.slicedReads.spent.onOthers = .hours(1)
+                        loop.reads.readItems([SKU(unchecked: "other")], deadline: deadline) { _ in }
                         node.items([Self.tea], consistency: level, deadline: deadline) {
                             continuation.resume(returning: $0.failure)
                         }
                     } else {
-                        loop.slicedReads.spent.onLookups = .hours(1)
+                        node.find(.items([Self.tea]), consistency: .stale, deadline: deadline) {
+                            _ in
+                        }
                         node.find(.items([Self.tea]), consistency: level, deadline: deadline) {
                             continuation.resume(returning: $0.failure)
                         }

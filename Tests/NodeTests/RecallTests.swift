@@ -61,7 +61,7 @@ import Testing
     private func recalled(_ cluster: NodeCluster, at id: NodeID) async throws -> Quantity? {
         try await cluster.node(id).ask { loop in
             let key = LevelKey(location: LocationKey(1), item: ItemKey(1))
-            return try? loop.core.state.agentAllotment(key)?.allotment.recalled
+            return try? loop.core.machine.state.agentAllotment(key)?.allotment.recalled
         }
     }
 

@@ -4,6 +4,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// What admins ask and are told travels between nodes.
 @Suite struct AdminCodecTests {

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 @Suite struct `the readers' view` {
     private func item(_ sku: String, title: String = "A thing", price: Int64 = 100) -> Item {

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// A node whose ledger can't be written leaves the lead to others, and says so where there are none.
 struct BlockedDiskTests {
@@ -23,7 +24,7 @@ struct BlockedDiskTests {
         for tick in 0..<500 {
             let token = cluster.submit(.receive(1, "tea", at: "s1"), id: "retried", at: node)
             cluster.run(ticks: 1)
-            if case .result(.answered) = cluster.verdicts[token] { return tick }
+            if case .answered = cluster.verdicts[token] { return tick }
         }
         return nil
     }
@@ -40,7 +41,7 @@ struct BlockedDiskTests {
     @Test func `apply that waits moves the lead, whatever the reason`() throws {
         var cluster = try stocked()
         let leader = try unwrap(cluster.leader)
-        cluster.step(leader, .applyPaused(true))
+        cluster.step(leader, .backlog(.pausing))
         let ticks = try unwrap(outage(&cluster, at: leader))
         // Two election timeouts of 30 ticks, and a moment.
         #expect(ticks <= 70)
@@ -52,7 +53,7 @@ struct BlockedDiskTests {
         let leader = try unwrap(cluster.leader)
         for id in cluster.followers + [leader] {
             cluster.step(id, .diskBlocked(true))
-            cluster.step(id, .applyPaused(true))
+            cluster.step(id, .backlog(.pausing))
             // The leader hears of it with the answer to a heartbeat.
             cluster.run(ticks: 10)
         }
@@ -61,10 +62,10 @@ struct BlockedDiskTests {
         for id in cluster.ids {
             let token = cluster.submit(.receive(1, "tea", at: "s1"), id: "w-\(id)", at: id)
             cluster.run(ticks: 1)
-            #expect(cluster.verdicts[token] == .result(.overloaded))
+            #expect(cluster.verdicts[token] == .overloaded)
         }
         for id in cluster.ids {
-            cluster.step(id, .applyPaused(false))
+            cluster.step(id, .backlog(0))
             cluster.step(id, .diskBlocked(false))
         }
         let after = outage(&cluster, at: leader)

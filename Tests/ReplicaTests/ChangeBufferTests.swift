@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// What followers are told, who is looked at for it, and what it costs.
 struct ChangeBufferTests {

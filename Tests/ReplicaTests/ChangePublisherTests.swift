@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Those who wait for changes, from many threads, at a desk with a reader's thread.
 struct ChangePublisherTests {

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 private let second: Int64 = 1_000_000
 private let days: Int64 = 3 * 86_400 * second
@@ -23,7 +24,7 @@ private let days: Int64 = 3 * 86_400 * second
 
     private func state(_ hold: String, in cluster: TestCluster) -> [Reservation.State?] {
         cluster.ids.filter { !cluster.cut.contains($0) }.map {
-            cluster.nodes[$0]?.state.reservation(ReservationID(unchecked: hold))?.state
+            cluster.nodes[$0]?.machine.state.reservation(ReservationID(unchecked: hold))?.state
         }
     }
 
@@ -246,7 +247,7 @@ private let days: Int64 = 3 * 86_400 * second
     @Test func `a node that starts with a wrong clock waits for what the others say`() throws {
         let cluster = try stocked(3)
         let leader = try #require(cluster.leader)
-        let before = try #require(cluster.nodes[leader]?.state.header.logTime.microseconds)
+        let before = try #require(cluster.nodes[leader]?.machine.state.header.logTime.microseconds)
         var comparison = ClockComparison(id: leader)
         let wall = cluster.wall + UInt64(days)
         let shared = comparison.time(wall: wall, now: cluster.now)

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// The leader's ticks end a crowd of holds, between requests that never cease.
 @Suite struct `A crowd of holds` {
@@ -31,7 +32,9 @@ import Testing
     private func drain(_ cluster: inout TestCluster, _ leader: NodeID) throws -> Int {
         var count = 0
         for number in 0..<200 {
-            guard let due = cluster.nodes[leader]?.state.earliestExpiry else { return count }
+            guard let due = cluster.nodes[leader]?.machine.state.earliestExpiry else {
+                return count
+            }
             if due.microseconds <= cluster.wall { count += 1 }
             _ = cluster.submit(.receive(1, "tea", at: "s1"), id: "later-\(number)", at: leader)
             cluster.run(ticks: 1)
@@ -40,7 +43,7 @@ import Testing
     }
 
     private func portions(_ cluster: TestCluster, _ id: NodeID) -> [Int] {
-        let ends = (cluster.nodes[id]?.state.journal ?? []).filter { $0.kind == .expire }
+        let ends = (cluster.nodes[id]?.machine.state.journal ?? []).filter { $0.kind == .expire }
         return Dictionary(grouping: ends, by: \.position).sorted { $0.key < $1.key }
             .map(\.value.count)
     }

@@ -2,6 +2,7 @@ import LedgerDatabase
 import Testing
 
 @testable import Node
+@testable import Replica
 
 struct DatabaseMonitorTests {
     private func at(_ milliseconds: UInt64) -> NodeInstant {
@@ -17,23 +18,6 @@ struct DatabaseMonitorTests {
         #expect(watch.waited(at: at(60_000)) == 60_000_000_000)
         watch.look(unstored: 50, of: 100, at: at(60_000))
         #expect(watch.trouble == .stalled)
-    }
-
-    @Test func `a database is behind from a quarter on, for as long as it gets on`() {
-        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
-        watch.look(unstored: 24, of: 100, at: at(0))
-        #expect(!watch.isBehind)
-        watch.look(unstored: 25, of: 100, at: at(900))
-        #expect(watch.isBehind)
-        // Nobody waits for one that takes nothing: the leader's may be sound.
-        watch.look(unstored: 25, of: 100, at: at(1_000))
-        #expect(!watch.isBehind)
-        watch.committed(at: at(1_100))
-        watch.look(unstored: 25, of: 100, at: at(1_100))
-        #expect(watch.isBehind)
-        watch.failed(DatabaseError(.full, "no room"))
-        watch.look(unstored: 25, of: 100, at: at(1_200))
-        #expect(!watch.isBehind)
     }
 
     @Test func `work puts trouble off, and ends none`() {

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 struct DiskWatermarkTests {
     @Test func `rule 27: a log that ends before what had settled in it has forgotten`() {

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// What earlier programs can't read is written once no member runs one.
 @Suite struct `Levels of entries` {

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 @Suite struct `The freshness certificate is true` {
     let second: UInt64 = 1_000_000_000

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 @Suite struct `A replica whose state is damaged` {
     private func stocked() throws -> (TestCluster, leader: NodeID) {
@@ -17,7 +18,7 @@ import Testing
 
     private func damage(_ id: NodeID, _ cluster: inout TestCluster) {
         cluster.step(id, .stateDamaged("page 7"))
-        cluster.nodes[id]?.state = InMemoryLedgerState()
+        cluster.nodes[id]?.machine.state = InMemoryLedgerState()
     }
 
     @Test(arguments: [[0], [1], [0, 1], [1, 2]])

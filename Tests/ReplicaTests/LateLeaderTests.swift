@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// A node whose line has become poor doesn't go on leading, nor does it disturb others.
 struct LateLeaderTests {

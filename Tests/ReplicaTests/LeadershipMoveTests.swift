@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Clients needn't notice that leadership is handed over on purpose.
 @Suite struct `Requests while leadership moves` {
@@ -38,20 +39,20 @@ import Testing
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let next = cluster.followers[0]
-        cluster.step(old, .applyPaused(true))
+        cluster.step(old, .backlog(.pausing))
         let token = cluster.submit(.item("tea"), id: "before", at: old)
         cluster.settle()
         cluster.order(.transferLeadership(to: next), at: old)
         cluster.run(ticks: 5)
         #expect(cluster.leader == next)
         #expect(cluster.nodes[old]?.owesLastAnswers == true)
-        cluster.step(old, .applyPaused(!goesOn))
+        cluster.step(old, .backlog(goesOn ? 0 : .pausing))
         cluster.run(ticks: 60)
         #expect(cluster.nodes[old]?.owesLastAnswers == false)
         if goesOn {
             #expect(cluster.answer(token) != nil)
         } else {
-            #expect(cluster.verdicts[token] == .result(.unknown))
+            #expect(cluster.verdicts[token] == .unknown)
         }
     }
 
@@ -102,8 +103,8 @@ import Testing
         #expect(cluster.nodes[third]?.answeringLeader == old)
         let later = cluster.submit(.item("tea"), id: "later", at: third)
         cluster.run(ticks: 30)
-        #expect(cluster.verdicts[tokens[0]] == .result(.noLeader))
-        #expect(cluster.verdicts[tokens[1]] == .result(.unknown))
+        #expect(cluster.verdicts[tokens[0]] == .noLeader)
+        #expect(cluster.verdicts[tokens[1]] == .unknown)
         let last = try #require(cluster.answer(tokens[2]))
         #expect(try #require(cluster.answer(later)).position > last.position)
         #expect(cluster.nodes[third]?.answeringLeader == next)
@@ -116,7 +117,7 @@ import Testing
         cluster.run(ticks: 5)
         let token = cluster.submit(.item("tea"), id: "late", at: old)
         cluster.settle()
-        #expect(cluster.verdicts[token] == .result(.noLeader))
+        #expect(cluster.verdicts[token] == .noLeader)
     }
 
     @Test func `don't wait for the last word of a leader that was silent`() throws {
@@ -125,7 +126,7 @@ import Testing
         cluster.cut.insert(old)
         let tokens = cluster.followers.map { cluster.submit(.item("tea"), id: "\($0)", at: $0) }
         _ = try cluster.electLeader()
-        #expect(tokens.allSatisfy { cluster.verdicts[$0] == .result(.unknown) })
+        #expect(tokens.allSatisfy { cluster.verdicts[$0] == .unknown })
     }
 
     /// The election that a transfer begins may be quicker than the answer of the leader that began it.

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 @Suite struct `A node that starts again` {
     @Test func `takes no answer for its own that an earlier life had asked for`() throws {
@@ -22,7 +23,7 @@ import Testing
         cluster.inbox = earlier + cluster.inbox
         cluster.settle()
         cluster.run(ticks: 5)
-        guard case .result(.answered(let answer)) = cluster.verdicts[token] else {
+        guard case .answered(let answer) = cluster.verdicts[token] else {
             Issue.record("no answer: \(String(describing: cluster.verdicts[token]))")
             return
         }

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Answers that a follower looks up for itself, since they are too long for the way from the leader.
 struct LongAnswerTests {
@@ -52,16 +53,16 @@ struct LongAnswerTests {
         let command = extensions(trial.count, lines: trial.lines)
         cluster.isCrowded = trial.isCrowded
         cluster.step(leader, .peerConnected(follower, version: UInt16(trial.version)))
-        cluster.step(follower, .applyPaused(true))
+        cluster.step(follower, .backlog(.pausing))
         let token = cluster.submit(command, id: "long", at: follower)
         cluster.run(ticks: 3)
         #expect((cluster.verdicts[token] != nil) == trial.isSent)
-        cluster.step(follower, .applyPaused(false))
+        cluster.step(follower, .backlog(0))
         cluster.settle()
         var expected = try #require(cluster.execute(command, id: "long", at: leader)?.answer)
         #expect(expected.replayed && !expected.outcome.isRefusal)
         expected.replayed = false
-        #expect(cluster.verdicts[token] == .result(.answered(expected)))
+        #expect(cluster.verdicts[token] == .answered(expected))
         #expect(cluster.nodes[follower]?.requestsInFlight == 0)
     }
 
@@ -77,11 +78,11 @@ struct LongAnswerTests {
     @Test mutating func `a follower that doesn't get there in time says that it doesn't know`() {
         let command = extensions(1, lines: 20)
         cluster.isCrowded = true
-        cluster.step(follower, .applyPaused(true))
+        cluster.step(follower, .backlog(.pausing))
         let token = cluster.submit(command, id: "long", at: follower, patience: 100_000_000)
         cluster.run(ticks: 25)
-        #expect(cluster.verdicts.removeValue(forKey: token) == .result(.unknown))
-        cluster.step(follower, .applyPaused(false))
+        #expect(cluster.verdicts.removeValue(forKey: token) == .unknown)
+        cluster.step(follower, .backlog(0))
         cluster.settle()
         #expect(cluster.verdicts[token] == nil)
         #expect(cluster.nodes[follower]?.awaitedAnswers.isEmpty == true)

@@ -2,6 +2,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Whoever asks a follower waits for a lost leader's successor, and no longer.
 struct LostLeaderTests {
@@ -37,7 +38,7 @@ struct LostLeaderTests {
         cluster.run(ticks: 1)
         if isBack { cluster.cut = [] }
         cluster.run(ticks: isBack ? 5 : 150)
-        guard case .result(.answered) = cluster.verdicts[token] else {
+        guard case .answered = cluster.verdicts[token] else {
             Issue.record("not answered: \(String(describing: cluster.verdicts[token]))")
             return
         }
@@ -59,7 +60,7 @@ struct LostLeaderTests {
         cluster.run(ticks: 4)
         (cluster.cut, cluster.disconnected) = ([], [])
         cluster.run(ticks: 1)
-        guard case .result(.answered) = cluster.verdicts[token] else {
+        guard case .answered = cluster.verdicts[token] else {
             Issue.record("not answered: \(String(describing: cluster.verdicts[token]))")
             return
         }

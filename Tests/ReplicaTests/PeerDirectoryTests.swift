@@ -4,6 +4,7 @@ import RaftTransport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Whom a node dials and lets in while the members change.
 @Suite struct PeerDirectoryTests {

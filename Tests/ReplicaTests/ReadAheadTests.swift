@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Short commands are decoded before their turn; none may be applied in the place of another.
 struct ReadAheadTests {
@@ -62,7 +63,7 @@ struct ReadAheadTests {
     }
 
     private func items() throws -> [String] {
-        let state = try unwrap(cluster.nodes[follower]?.state)
+        let state = try unwrap(cluster.nodes[follower]?.machine.state)
         return (0..<state.header.lastItemKey).compactMap { state.item(ItemKey($0 + 1))?.sku.text }
     }
 

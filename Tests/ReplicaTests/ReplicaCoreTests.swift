@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 @Suite struct `A replica answers requests` {
     func stocked(_ count: Int = 3) throws -> TestCluster {
@@ -39,7 +40,7 @@ import Testing
         let (asked, other) = (cluster.followers[0], cluster.followers[1])
         let token = cluster.submit(.item("cup"), id: "q1", at: asked)
         cluster.flush(asked)
-        for (peer, verdict) in [(other, nil), (leader, SubmitVerdict.result(.unknown))] {
+        for (peer, verdict) in [(other, nil), (leader, WriteResult<Answer>.unknown)] {
             cluster.step(asked, .peerInterrupted(peer))
             cluster.flush(asked)
             #expect(cluster.verdicts[token] == verdict)
@@ -56,7 +57,7 @@ import Testing
         func answered() -> Int {
             cluster.settle()
             return tokens.count {
-                if case .result(.answered)? = cluster.verdicts[$0] { true } else { false }
+                if case .answered? = cluster.verdicts[$0] { true } else { false }
             }
         }
         for (number, expected) in [0, 2, 2].enumerated() {
@@ -108,7 +109,7 @@ import Testing
         _ = cluster.submit(.item("cup"), id: "q2", at: leader)
         var node = try #require(cluster.nodes[leader])
         let before = node.appliedIndex
-        var effects = ReplicaEffects()
+        var effects = ReplicaEffects<Answer>()
         node.replicate(now: cluster.now, wallMicroseconds: cluster.wall, into: &effects)
         #expect(effects.persist.flatMap(\.entries).map(\.index) == [before.advanced(by: 2)])
         #expect(node.appliedIndex == before)
@@ -126,7 +127,7 @@ import Testing
         for (id, input) in cluster.inbox { cluster.step(id, input) }
         var node = try #require(cluster.nodes[leader])
         for applying in [false, true] {
-            var effects = ReplicaEffects()
+            var effects = ReplicaEffects<Answer>()
             node.replicate(now: cluster.now, wallMicroseconds: cluster.wall, into: &effects)
             node.conclude(now: cluster.now, applying: applying, into: &effects)
             #expect(effects.verdicts.map(\.token) == (applying ? [token] : []))
@@ -165,7 +166,7 @@ import Testing
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: old)
         _ = try cluster.electLeader()
         cluster.run(ticks: 200)
-        #expect(cluster.verdicts[token] == .result(.unknown))
+        #expect(cluster.verdicts[token] == .unknown)
         cluster.cut = []
         cluster.run(ticks: 200)
         let leader = try #require(cluster.leader)
@@ -183,7 +184,7 @@ import Testing
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: follower)
         _ = try cluster.electLeader()
         cluster.run(ticks: 10)
-        #expect(cluster.verdicts[token] == .result(.unknown))
+        #expect(cluster.verdicts[token] == .unknown)
     }
 
     @Test func `without a leader a request waits for one, and is refused in the end`() throws {
@@ -197,12 +198,12 @@ import Testing
         cluster.run(ticks: 100)
         #expect(cluster.verdicts[token] == nil, "it waits")
         cluster.run(ticks: 150)
-        #expect(cluster.verdicts[token] == .result(.noLeader))
+        #expect(cluster.verdicts[token] == .noLeader)
         #expect(leader != alone)
     }
 
     @Test func `beyond the queue's bound requests are refused as overload`() throws {
-        var cluster = try TestCluster(3) { $0.queuedRequestsMax = 4 }
+        var cluster = try TestCluster(3) { $0.writes.waitingBytesMax = 4 * $0.writes.quantumBytes }
         let leader = try cluster.electLeader()
         var tokens: [SubmitToken] = []
         for index in 0..<6 {
@@ -210,11 +211,11 @@ import Testing
         }
         cluster.settle()
         #expect(
-            tokens.filter { cluster.verdicts[$0] == .result(.overloaded) }.count == 2
+            tokens.filter { cluster.verdicts[$0] == .overloaded }.count == 2
         )
         #expect(
             tokens.filter {
-                if case .result(.answered) = cluster.verdicts[$0] { true } else { false }
+                if case .answered = cluster.verdicts[$0] { true } else { false }
             }.count == 4
         )
     }
@@ -222,13 +223,13 @@ import Testing
     @Test func `while apply is paused nothing is answered, and everything after it`() throws {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
-        cluster.step(leader, .applyPaused(true))
+        cluster.step(leader, .backlog(.pausing))
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: leader)
         cluster.run(ticks: 20)
         #expect(cluster.verdicts[token] == nil)
-        cluster.step(leader, .applyPaused(false))
+        cluster.step(leader, .backlog(0))
         cluster.settle()
-        guard case .result(.answered) = cluster.verdicts[token] else {
+        guard case .answered = cluster.verdicts[token] else {
             Issue.record("not answered")
             return
         }
@@ -240,7 +241,9 @@ import Testing
         _ = cluster.execute(.reserve("r1", 4, "tea", at: "s1", ttl: 500), id: "q1", at: leader)
         cluster.run(ticks: 100)
         for id in cluster.ids {
-            let reservation = cluster.nodes[id]?.state.reservation(ReservationID(unchecked: "r1"))
+            let reservation = cluster.nodes[id]?.machine.state.reservation(
+                ReservationID(unchecked: "r1")
+            )
             #expect(reservation?.state == .expired)
         }
     }
@@ -251,7 +254,7 @@ import Testing
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: leader)
         let (now, wall) = (cluster.now, cluster.wall)
         func turn() -> ReplicaEffects {
-            var effects = ReplicaEffects()
+            var effects = ReplicaEffects<Answer>()
             cluster.nodes[leader]?.replicate(now: now, wallMicroseconds: wall, into: &effects)
             cluster.nodes[leader]?.conclude(now: now, into: &effects)
             return effects
@@ -262,6 +265,6 @@ import Testing
         let after = turn()
         #expect(after.halt != nil)
         #expect(after.send.isEmpty && after.persist.isEmpty && after.peerMessages.isEmpty)
-        #expect(after.verdicts.contains { $0.token == token && $0.verdict == .result(.unknown) })
+        #expect(after.verdicts.contains { $0.token == token && $0.verdict == .unknown })
     }
 }

@@ -3,6 +3,7 @@ import NIOPosix
 import Testing
 
 @testable import Node
+@testable import Replica
 
 struct RequestCoalescerTests {
     @Test

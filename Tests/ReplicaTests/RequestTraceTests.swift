@@ -2,6 +2,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// What a node accepts from a caller for its replies and its log.
 @Suite struct RequestTraceTests {

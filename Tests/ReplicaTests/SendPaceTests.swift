@@ -2,6 +2,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 struct SendPaceTests {
     /// n1 leads, and has been writing once a millisecond.

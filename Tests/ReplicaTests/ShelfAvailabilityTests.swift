@@ -2,6 +2,7 @@ import Ledger
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// What the digital channel is shown of stores with agents.
 @Suite struct ShelfAvailabilityTests {

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// One node's log is written late, or never.
 struct SlowLogTests {

@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 @Suite struct `A replica brings a state from another` {
     /// n3 lacks what the others have compacted.
@@ -25,7 +26,7 @@ import Testing
     }
 
     private func digest(_ cluster: TestCluster, _ id: NodeID?) -> LedgerDigest? {
-        id.flatMap { cluster.nodes[$0]?.state.digest() }
+        id.flatMap { cluster.nodes[$0]?.machine.state.digest() }
     }
 
     @Test func `a node whose entries are gone is brought up, piece by piece`() throws {

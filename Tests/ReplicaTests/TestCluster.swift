@@ -3,6 +3,7 @@ import Raft
 import RaftTransport
 
 @testable import Node
+@testable import Replica
 
 extension InMemoryLedgerState: ReplicaState {
     package typealias Transaction = Position
@@ -15,7 +16,7 @@ extension InMemoryLedgerState: ReplicaState {
 
 /// Whole replicas in one thread: every message, log write and clock is in the test's hand.
 struct TestCluster {
-    typealias Core = ReplicaCore<InMemoryLedgerState>
+    typealias Core = ReplicaCore<LedgerMachine<InMemoryLedgerState>>
 
     var nodes: [NodeID: Core] = [:]
     let ids: [NodeID]
@@ -30,7 +31,9 @@ struct TestCluster {
     var losesTimes = false
     /// The fewest requests that a leader proposes.
     var proposalMin = 1
-    var verdicts: [SubmitToken: SubmitVerdict] = [:]
+    var verdicts: [SubmitToken: WriteResult<Answer>] = [:]
+    /// In the order in which they were given.
+    var allVerdicts: [WriteVerdict<Answer>] = []
     var reads: [ReadTicket: ReadVerdict] = [:]
     var inbox: [(to: NodeID, input: ReplicaInput)] = []
     var cut: Set<NodeID> = []
@@ -82,7 +85,7 @@ struct TestCluster {
                 ),
                 appliedIn: 0,
                 seed: UInt64(seed),
-                state: InMemoryLedgerState()
+                machine: LedgerMachine(InMemoryLedgerState())
             )
         }
     }
@@ -101,7 +104,7 @@ struct TestCluster {
             ),
             appliedIn: 0,
             seed: 4_711 + UInt64(ids.firstIndex(of: id) ?? 0),
-            state: InMemoryLedgerState()
+            machine: LedgerMachine(InMemoryLedgerState())
         )
     }
 
@@ -119,7 +122,7 @@ struct TestCluster {
     /// One turn of a node: its effects are carried out at once, its messages are queued.
     mutating func flush(_ id: NodeID, until isTimeUp: () -> Bool = { false }) {
         let isOverworked = overworked.contains(id)
-        var effects = ReplicaEffects()
+        var effects = ReplicaEffects<Answer>()
         let wall = UInt64(Int64(wall) + wallErrors[id, default: 0])
         nodes[id]?.replicate(
             now: now,
@@ -151,7 +154,10 @@ struct TestCluster {
             if isLost(message) || (message.version > 1 && tellsNoTime.contains(peer)) { continue }
             deliver(.peer(message, from: id), from: id, to: peer)
         }
-        for (token, verdict) in effects.verdicts { verdicts[token] = verdict }
+        for verdict in effects.verdicts {
+            verdicts[verdict.token] = verdict.result
+            allVerdicts.append(verdict)
+        }
         for (ticket, verdict) in effects.reads { reads[ticket] = verdict }
     }
 
@@ -194,10 +200,10 @@ struct TestCluster {
     }
 
     /// What the disks would do with copies of states and their pieces, at once.
-    private mutating func carryStates(_ effects: ReplicaEffects, of id: NodeID) {
+    private mutating func carryStates(_ effects: ReplicaEffects<Answer>, of id: NodeID) {
         guard let node = nodes[id] else { return }
         for peer in effects.takeSnapshots {
-            copies[id, default: [:]][node.appliedPosition] = node.state
+            copies[id, default: [:]][node.appliedPosition] = node.machine.state
             inbox.append(
                 (id, .snapshotTaken(peer: peer, node.appliedPosition, node.appliedConfiguration))
             )
@@ -235,7 +241,7 @@ struct TestCluster {
         let copy = ids.lazy.compactMap { [copies] in copies[$0]?[install.last] }.first
         guard let copy else { return }
         installs.append(id)
-        nodes[id]?.finishInstall(copy)
+        nodes[id]?.finishInstall(LedgerMachine(copy))
     }
 
     /// The process ends: the others find their connections broken, and so many times in all that they can't reach it.
@@ -335,18 +341,19 @@ struct TestCluster {
         LedgerEntry.encode(request, into: &entry)
         step(
             node,
-            .submit(token, entry: entry, deadline: now.advanced(byNanoseconds: patience))
+            .submit(
+                Write(token, commands: [entry], deadline: now.advanced(byNanoseconds: patience))
+            )
         )
         return token
     }
 
     /// Submits and runs until there is a verdict.
-    mutating func execute(_ command: Command, id: String, at node: NodeID) -> SubmitResult? {
+    mutating func execute(_ command: Command, id: String, at node: NodeID) -> WriteResult<Answer>? {
         let token = submit(command, id: id, at: node)
         settle()
         for _ in 0..<600 where verdicts[token] == nil { run(ticks: 1) }
-        guard case .result(let result) = verdicts[token] else { return nil }
-        return result
+        return verdicts[token]
     }
 
     /// The age a node would claim now.
@@ -369,7 +376,12 @@ extension ReplicaInput {
     }
 }
 
-extension SubmitResult {
+extension Int {
+    /// The backlog at which applying pauses.
+    static let pausing = 65_536
+}
+
+extension WriteResult<Answer> {
     var answer: Answer? {
         if case .answered(let answer) = self { answer } else { nil }
     }

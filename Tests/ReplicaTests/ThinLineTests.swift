@@ -3,6 +3,7 @@ import Raft
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// Messages that take their lines much longer than an election timeout.
 struct ThinLineTests {
@@ -18,7 +19,10 @@ struct ThinLineTests {
     }
 
     /// Runs until a request has its verdict; nil if a node that can be reached loses its leader before that.
-    private func verdict(of token: SubmitToken, in cluster: inout TestCluster) -> SubmitVerdict? {
+    private func verdict(
+        of token: SubmitToken,
+        in cluster: inout TestCluster
+    ) -> WriteResult<Answer>? {
         let leader = cluster.leader
         for _ in 0..<2_000 where cluster.verdicts[token] == nil {
             cluster.run(ticks: 1)
@@ -29,8 +33,8 @@ struct ThinLineTests {
         return cluster.verdicts[token]
     }
 
-    private func isAnswer(_ verdict: SubmitVerdict?) -> Bool {
-        if case .result(.answered) = verdict { true } else { false }
+    private func isAnswer(_ verdict: WriteResult<Answer>?) -> Bool {
+        if case .answered = verdict { true } else { false }
     }
 
     @Test(arguments: [false, true], [false, true])

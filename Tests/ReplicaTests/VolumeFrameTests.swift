@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 struct VolumeFrameTests {
     @Test

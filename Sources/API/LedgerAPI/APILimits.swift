@@ -6,4 +6,6 @@ package enum APILimits {
     package static let skusPerReadMax = 100
     /// Bytes of all payloads in one submission of facts.
     package static let factBytesPerSubmissionMax = 1 << 20
+    /// The gRPC metadata with which a Batch keeps its full speed while others write.
+    package static let hurryMetadataName = "estoque-hurry"
 }

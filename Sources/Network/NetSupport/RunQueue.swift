@@ -53,7 +53,7 @@ package final class RunQueue {
 /// One kind of work in a ``RunQueue``, which runs in the order in which it was added.
 package final class SchedulingGroup {
     private let queue: RunQueue
-    private let budget: TimeAmount
+    private var budget: TimeAmount
     private var steps = CircularBuffer<() -> Bool>()
     private var spent = TimeAmount.zero
     fileprivate var isListed = false
@@ -86,7 +86,7 @@ package final class SchedulingGroup {
     package func runNow(_ work: (_ deadline: NIODeadline) -> Void) -> Bool {
         guard spent <= budget else { return false }
         let begun = NIODeadline.now()
-        work(begun + (budget - spent))
+        work(begun + budget)
         spent += .now() - begun
         if spent > budget {
             queue.afterNextPoll { [self] in
@@ -95,6 +95,12 @@ package final class SchedulingGroup {
             }
         }
         return true
+    }
+
+    /// Runs all jobs now and from now on, for an owner that is stopping.
+    package func liftBudget() {
+        budget = .hours(1)
+        queue.wake(self)
     }
 
     fileprivate var isRunnable: Bool { !steps.isEmpty && spent <= budget }

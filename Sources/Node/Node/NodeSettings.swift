@@ -1,8 +1,11 @@
 package import LedgerDatabase
+package import NIOCore
+import NetSupport
 package import NodeInterface
 package import Raft
 package import RaftLog
 package import RaftTransport
+package import Replica
 
 /// Everything a node must be told to start.
 package struct NodeSettings: Sendable {
@@ -56,13 +59,6 @@ package struct NodeSettings: Sendable {
 
 /// Timers and bounds of a node.
 package struct NodeLimits: Sendable {
-    #if DEBUG
-    /// So that a slice holds about the same work in each build.
-    private static let slowness: Int64 = 20
-    #else
-    private static let slowness: Int64 = 1
-    #endif
-
     /// The length of a tick in milliseconds.
     package var tickMilliseconds: Int64 = 10
     package var heartbeatTicks = 5
@@ -84,12 +80,9 @@ package struct NodeLimits: Sendable {
     package var viewBytesMax = 128 << 20
     /// Locations that are known to exist without asking the loop.
     package var knownLocationsMax = 16_384
-    /// So long the loop applies before it looks at its sockets; an entry is never cut.
-    package var applySliceMicroseconds = 4_000 * slowness
-    /// The same for ``SlicedReads``, and an item or a request.
-    package var readSliceMicroseconds = 500 * slowness
-    /// The same for callers' lookups.
-    package var lookupSliceMicroseconds = 2_000 * slowness
+    /// The time that each kind of work gets between two polls of the sockets; tests shorten it.
+    package var runQueueBudget: TimeAmount = RunQueue.budget
+    package var writes = WriteSchedulerSettings()
     /// So many readers may wait for items that the view lacks; more are turned away.
     package var itemFetchesMax = 4_096
     /// So many bytes of requests that only ask may wait; decoded they take some four times as many.

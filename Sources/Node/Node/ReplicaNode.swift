@@ -13,14 +13,14 @@ import Synchronization
 /// loop's next turn without a hop; others are gathered, and one wake-up brings them all.
 package final class ReplicaNode: LedgerNode {
     package let eventLoop: any EventLoop
-    let loop: NIOLoopBound<ReplicaLoop>
+    let loop: NIOLoopBound<NodeLoop>
     let shared: SharedNodeState
     let store: NodeDatabase
     private let ports: @Sendable () -> PortStatus
 
     init(
         eventLoop: any EventLoop,
-        loop: ReplicaLoop,
+        loop: NodeLoop,
         shared: SharedNodeState,
         store: NodeDatabase,
         ports: @escaping @Sendable () -> PortStatus
@@ -45,21 +45,29 @@ package final class ReplicaNode: LedgerNode {
 
     package func submit(
         _ requests: [Request],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let level = shared.entryLevel.load(ordering: .relaxed)
         guard level < EntryLevel.storeLinks.rawValue,
             requests.contains(where: { $0.command.kind == .setAccess })
-        else { return submit(requests, at: level, deadline: deadline, completion) }
+        else { return submit(requests, options, at: level, deadline: deadline, completion) }
         // From this version on the journal shows what was granted. A member that is behind must not block a revocation.
-        raise(to: EntryLevel.storeLinks.rawValue, for: requests, deadline: deadline, completion) {
-            self.submit(requests, at: level, deadline: deadline, completion)
+        raise(
+            to: EntryLevel.storeLinks.rawValue,
+            for: requests,
+            options,
+            deadline: deadline,
+            completion
+        ) {
+            self.submit(requests, options, at: level, deadline: deadline, completion)
         }
     }
 
     private func submit(
         _ requests: [Request],
+        _ options: WriteOptions,
         at level: UInt8,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
@@ -69,37 +77,39 @@ package final class ReplicaNode: LedgerNode {
         if level < EntryLevel.newest.rawValue,
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
         {
-            raise(to: needed, for: requests, deadline: deadline, completion)
+            raise(to: needed, for: requests, options, deadline: deadline, completion)
         } else if level >= EntryLevel.retention.rawValue,
             requests.contains(where: { !$0.command.returnedTo.isEmpty })
         {
             addCopies(to: requests, deadline: deadline) { [self] _, result in
                 switch result {
-                case .success(let requests): commit(requests, deadline: deadline, completion)
+                case .success(let requests):
+                    commit(requests, options, deadline: deadline, completion)
                 case .failure(let failure):
                     for index in requests.indices { completion(index, .unreadable(failure)) }
                 }
             }
         } else {
-            commit(requests, deadline: deadline, completion)
+            commit(requests, options, deadline: deadline, completion)
         }
     }
 
     func commit(
         _ requests: [Request],
+        _ options: WriteOptions,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        let (entries, label) = (requests.map(\.entry), SubmittedCall.Label(requests))
+        let call = EncodedCall(requests, options)
         // A session's next message must not overtake a long one.
         onLoop(inOrder: true) { loop in
-            loop.submit(entries, label, deadline: deadline) { index, result in
+            loop.writes.submit(call, deadline: deadline) { index, result in
                 if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
-                    loop.recall(for: requests[index], after: answer, deadline: deadline) {
+                    loop.recalls.recall(for: requests[index], after: answer, deadline: deadline) {
                         completion(index, $0)
                     }
                 } else {
-                    completion(index, result)
+                    completion(index, SubmitResult(result))
                 }
             }
         }
@@ -112,12 +122,12 @@ package final class ReplicaNode: LedgerNode {
     ) {
         let bytes = request.entry.count
         onLoop { [self] loop in
-            guard loop.trialBytes + bytes <= loop.limits.dryRunBytesMax else {
+            guard loop.reads.trialBytes + bytes <= loop.limits.dryRunBytesMax else {
                 return completion(.failure(.overloaded))
             }
-            loop.trialBytes += bytes
+            loop.reads.trialBytes += bytes
             tryOut(request, deadline: deadline) { [self] result in
-                self.loop.value.trialBytes -= bytes
+                self.loop.value.reads.trialBytes -= bytes
                 completion(result)
             }
         }
@@ -129,12 +139,12 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.whenReadable(.linearizable, deadline: deadline) { failure in
+            loop.reads.whenReadable(.linearizable, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
                 self.addCopies(to: [request], deadline: deadline) { loop, result in
                     switch result {
                     case .success(let whole):
-                        loop.validate(whole[0], deadline: deadline, completion)
+                        loop.reads.validate(whole[0], deadline: deadline, completion)
                     case .failure(let failure): completion(.failure(failure))
                     }
                 }
@@ -153,9 +163,9 @@ package final class ReplicaNode: LedgerNode {
             deadline: deadline
         )
         onLoop { loop in
-            let confirm = { loop.whenReadable(.linearizable, deadline: $0, $1) }
-            loop.hearings.ask(until: deadline, by: confirm) { failure in
-                completion(failure == nil ? loop.hear(request) : nil)
+            let confirm = { loop.reads.whenReadable(.linearizable, deadline: $0, $1) }
+            loop.heartbeats.confirmations.ask(until: deadline, by: confirm) { failure in
+                completion(failure == nil ? loop.heartbeats.hear(request) : nil)
             }
         }
     }
@@ -167,9 +177,9 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
+            loop.reads.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
-                loop.readItems(skus, deadline: deadline) { completion(consistency.check($0)) }
+                loop.reads.readItems(skus, deadline: deadline) { completion(consistency.check($0)) }
             }
         }
     }
@@ -191,8 +201,9 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
-                let found = failure.map { .failure($0) } ?? consistency.check(loop.find(lookup))
+            loop.reads.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
+                let found =
+                    failure.map { .failure($0) } ?? consistency.check(loop.reads.find(lookup))
                 guard case .success(let read) = found, read.value == nil, let name = lookup.retired,
                     loop.horizon.microseconds > 0
                 else { return completion(found) }
@@ -209,7 +220,7 @@ package final class ReplicaNode: LedgerNode {
     }
 
     package func runBackgroundTask(_ work: @escaping @Sendable () -> Void) {
-        onLoop { $0.runBackgroundTask(work) }
+        onLoop { $0.reads.runBackgroundTask(work) }
     }
 
     package func administer(
@@ -217,7 +228,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (AdminResult) -> Void
     ) {
-        onLoop { loop in loop.administer(request, deadline: deadline, completion) }
+        onLoop { loop in loop.admin.submit(request, deadline: deadline, completion) }
     }
 
     package func leaderStatus(
@@ -225,7 +236,8 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (NodeStatus?) -> Void
     ) {
         onLoop { loop in
-            loop.leaderQuestions.ask(until: deadline, by: loop.leaderStatus, completion)
+            let query = { loop.statusQueries.leaderStatus(deadline: $0, $1) }
+            loop.statusQueries.leaderQueries.ask(until: deadline, by: query, completion)
         }
     }
 
@@ -234,7 +246,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (NodeStatus?) -> Void
     ) {
-        onLoop { loop in loop.status(of: node, deadline: deadline, completion) }
+        onLoop { loop in loop.statusQueries.status(of: node, deadline: deadline, completion) }
     }
 
     package func digest(
@@ -244,20 +256,21 @@ package final class ReplicaNode: LedgerNode {
     ) {
         onLoop { [self] loop in
             if let position {
-                return loop.digests.wait(for: position, deadline: deadline, completion)
+                return loop.writeBack.digests.wait(for: position, deadline: deadline, completion)
             }
             // One is computed at a time: a boundary that came meanwhile would hold up the writer, and get none.
-            if let earlier = loop.digests.underWay.last {
-                return loop.digests.wait(for: earlier, deadline: deadline) { [self] result in
+            if let earlier = loop.writeBack.digests.underWay.last {
+                return loop.writeBack.digests.wait(for: earlier, deadline: deadline) {
+                    [self] result in
                     if case .failure(.read) = result { return completion(result) }
                     eventLoop.execute { [self] in
                         digest(at: nil, deadline: deadline, completion: completion)
                     }
                 }
             }
-            loop.submitBoundary(deadline: deadline) { position in
+            loop.writes.submitBoundary(deadline: deadline) { position in
                 guard let position else { return completion(.failure(.read(.noQuorum))) }
-                loop.digests.wait(for: position, deadline: deadline, completion)
+                loop.writeBack.digests.wait(for: position, deadline: deadline, completion)
             }
         }
     }
@@ -294,7 +307,7 @@ package final class ReplicaNode: LedgerNode {
     ///
     /// `inOrder` puts it ahead of whatever this thread gives the event loop next, also where another thread has
     /// begun to fill the inbox and has yet to wake the loop.
-    func onLoop(inOrder: Bool = false, _ work: @escaping @Sendable (ReplicaLoop) -> Void) {
+    func onLoop(inOrder: Bool = false, _ work: @escaping @Sendable (NodeLoop) -> Void) {
         if eventLoop.inEventLoop {
             work(loop.value)
         } else if shared.inbox.add(work) || inOrder {
@@ -309,17 +322,17 @@ package final class ReplicaNode: LedgerNode {
 
 /// Work for the loop from other threads: a lock, an array, one wake-up for all of it.
 final class Inbox: Sendable {
-    private let waiting = Mutex<[@Sendable (ReplicaLoop) -> Void]>([])
+    private let waiting = Mutex<[@Sendable (NodeLoop) -> Void]>([])
 
     /// Returns true when the loop has to be woken.
-    func add(_ work: @escaping @Sendable (ReplicaLoop) -> Void) -> Bool {
+    func add(_ work: @escaping @Sendable (NodeLoop) -> Void) -> Bool {
         waiting.withLock { waiting in
             waiting.append(work)
             return waiting.count == 1
         }
     }
 
-    func takeAll() -> [@Sendable (ReplicaLoop) -> Void] {
+    func takeAll() -> [@Sendable (NodeLoop) -> Void] {
         waiting.withLock { waiting in
             let taken = waiting
             waiting = []

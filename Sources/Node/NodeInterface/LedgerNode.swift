@@ -111,6 +111,7 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// The completion is called once for each of them, with its index, in any order.
     func submit(
         _ requests: [Request],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     )
@@ -203,6 +204,15 @@ package protocol LedgerNode: AnyObject, Sendable {
 }
 
 extension LedgerNode {
+    /// Commits requests that need no order relative to other calls.
+    package func submit(
+        _ requests: [Request],
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Int, SubmitResult) -> Void
+    ) {
+        submit(requests, options: WriteOptions(), deadline: deadline, completion: completion)
+    }
+
     /// Whoever has no view can't tell.
     package func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? { nil }
 

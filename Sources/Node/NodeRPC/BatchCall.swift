@@ -2,16 +2,20 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
+import NodeInterface
+import Replica
 import Synchronization
 
 /// Several commands at once, each for itself, answered together.
 extension LedgerServices {
     func registerBatch(in router: inout GRPCRouter) {
         router.unary(ServicePath.batch) { bytes, call in
-            let (requester, deadline, handle) = (
-                requester(of: call), deadline(of: call), call.handle
-            )
-            call.work(on: bytes) { bytes in
+            var requester = requester(of: call)
+            if call.header(APILimits.hurryMetadataName) != nil {
+                requester.options.priority = .hurried
+            }
+            let (deadline, handle) = (deadline(of: call), call.handle)
+            call.work(on: bytes) { [requester] bytes in
                 do throws(Problem) {
                     let commands = try SessionCodec.batchRequests(from: bytes.readableBytesSpan)
                     guard !commands.isEmpty else {

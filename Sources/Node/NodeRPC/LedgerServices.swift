@@ -16,8 +16,6 @@ package struct LedgerServices: Sendable {
     /// The node's past and whole tables; nil for a node without.
     let queries: (any LedgerQueryService)?
     let limits: LedgerServiceLimits
-    /// Where facts wait for their turn.
-    let gate: FactGate
     /// Whom the node knows; nil for a store's agent.
     let access: GrantTable?
     /// Who lets callers in; nil where everybody may do everything.
@@ -48,7 +46,6 @@ package struct LedgerServices: Sendable {
         self.carts = carts
         self.trustedProxies = trustedProxies
         self.requestLog = requestLog
-        gate = FactGate(limits: limits.facts)
     }
 
     /// Adds every method to `router`.
@@ -79,8 +76,6 @@ package struct LedgerServiceLimits: Sendable {
     package var patience = TimeAmount.seconds(30)
     /// What a client is told to wait before it tries again.
     package var retryDelay = Milliseconds(50)
-    /// How many facts of stores are taken in at once.
-    package var facts = FactAdmissionLimits()
 
     package init() {}
 }

@@ -3,6 +3,8 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
+import Replica
 
 extension LedgerServices {
     func registerSession(in router: inout GRPCRouter) {
@@ -61,7 +63,7 @@ private final class SessionCall {
             requester: services.requester(of: call),
             deadline: services.deadline(of: call),
             isDraining: isDraining,
-            room: services.limits.commandsInFlightMax - inFlight
+            inFlight: inFlight
         )
         let bound = NIOLoopBound(self, eventLoop: loop)
         isTakingIn = true
@@ -136,8 +138,10 @@ private struct SessionIntake {
     let requester: LedgerServices.Requester
     let deadline: NIODeadline
     let isDraining: Bool
-    /// So many more may be in flight.
-    let room: Int
+    let inFlight: Int
+
+    /// A session usually carries the commands of many callers; with more than this in flight it is loading data.
+    private static let interactiveCommandsMax = 2_048
 
     func submit(
         _ bytes: ByteBuffer,
@@ -163,6 +167,9 @@ private struct SessionIntake {
                 tags.append(tagged.tag)
             }
         }
+        var requester = requester
+        requester.options.priority =
+            inFlight + valid.count > Self.interactiveCommandsMax ? .bulk : .interactive
         services.submit(valid, by: requester, deadline: deadline) { [tags] in
             completion($1, tags[$0])
         }
@@ -177,7 +184,7 @@ private struct SessionIntake {
             // Else a client that goes on sending would hold up the shutdown to its bitter end.
             return .failure(.notReady(retryDelay: services.limits.retryDelay))
         }
-        guard admitted < room else {
+        guard inFlight + admitted < services.limits.commandsInFlightMax else {
             return .failure(.overloaded(retryDelay: services.limits.retryDelay))
         }
         return tagged.request.mapError(Problem.init)

@@ -8,12 +8,15 @@ extension LedgerServices {
     /// Has requests done, or those that only ask tried; the completion is called once for each.
     func submit(
         _ incoming: [IncomingRequest],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {
         // Nearly always nothing is only asked, and then nothing is copied but the requests.
         guard incoming.contains(where: \.validateOnly) else {
-            node.submit(incoming.map(\.request), deadline: deadline) { index, result in
+            node.submit(incoming.map(\.request), options: options, deadline: deadline) {
+                index,
+                result in
                 completion(index, self.result(result))
             }
             return
@@ -31,7 +34,7 @@ extension LedgerServices {
                 places.append(index)
             }
         }
-        node.submit(places.map { incoming[$0].request }, deadline: deadline) {
+        node.submit(places.map { incoming[$0].request }, options: options, deadline: deadline) {
             [places] place, result in
             completion(places[place], self.result(result))
         }

@@ -64,6 +64,7 @@ package struct ConnectionOptions: ParsableArguments {
         actor: Ledger.Actor = CommandLineActor.fallback,
         timeout: Duration? = nil,
         attemptTimeout: Duration = ClientOptions().attemptTimeout,
+        isHurried: Bool = false,
         _ body: (EstoqueClient) async throws -> Value
     ) async throws -> Value {
         try await output.reportingFailures {
@@ -71,6 +72,7 @@ package struct ConnectionOptions: ParsableArguments {
                 actor: actor,
                 timeout: timeout,
                 attemptTimeout: attemptTimeout,
+                isHurried: isHurried,
                 body
             )
         }
@@ -81,11 +83,13 @@ package struct ConnectionOptions: ParsableArguments {
         actor: Ledger.Actor = CommandLineActor.fallback,
         timeout: Duration? = nil,
         attemptTimeout: Duration = ClientOptions().attemptTimeout,
+        isHurried: Bool = false,
         _ body: (EstoqueClient) async throws -> Value
     ) async throws -> Value {
         let timeout = timeout ?? self.timeout
         var options = ClientOptions()
         options.timeout = timeout
+        options.isHurried = isHurried
         options.waitsForArrivingAnswer = chosenTimeout == nil
         options.attemptTimeout = min(attemptTimeout, timeout)
         options.connectTimeout = min(options.connectTimeout, timeout)

@@ -156,6 +156,7 @@ final class FakeNode: LedgerNode {
 
     func submit(
         _ requests: [Ledger.Request],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

@@ -3,7 +3,7 @@
 extension ReplicaNode {
     /// Runs something on its loop, and waits for that.
     func ask<Value: Sendable>(
-        _ question: @escaping @Sendable (ReplicaLoop) -> Value
+        _ question: @escaping @Sendable (NodeLoop) -> Value
     ) async -> Value {
         await withCheckedContinuation { continuation in
             onLoop { continuation.resume(returning: question($0)) }

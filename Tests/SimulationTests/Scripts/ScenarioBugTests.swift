@@ -8,7 +8,8 @@ import Testing
     private static let ofCores = KnownBug.allCases.filter {
         // These are made outside the core.
         ![
-            .takesDamageForTornTail, .storesAheadOfLog, .answersBeforeCommit, .certifiesByContact,
+            .takesDamageForTornTail, .storesAheadOfLog, .answersBeforeCommit, .overtakesStream,
+            .certifiesByContact,
             .stampsOwnClock,
         ]
         .contains($0)

@@ -24,7 +24,8 @@ import Testing
     }
 
     @Test func `followers under load look their answers up`() {
-        #expect(checkSome { $0.isLoaded }.answersLookedUp > 0)
+        let statistics = checkSome { $0.isLoaded }
+        #expect(statistics.answersLookedUp > 0 && statistics.bulkWrites > 0)
     }
 
     @Test func `a stocked ledger does most of what it is asked`() {

@@ -34,6 +34,8 @@ public struct ClientOptions: Sendable {
     public var certificates: ClientCertificates?
     /// By what the cluster knows who asks, beside a certificate.
     public var token: BearerToken?
+    /// Whether long batches go at full speed even while others write, who then wait longer.
+    public var isHurried = false
 
     /// How long each step of finding a node silent takes; nil: it follows from ``attemptTimeout``.
     package var failureDetectorDelay: Duration?

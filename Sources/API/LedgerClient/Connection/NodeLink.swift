@@ -26,13 +26,16 @@ package final class NodeLink: Sendable {
     ) async throws(Problem) -> NodeLink {
         let begun = ContinuousClock.now
         let state = LinkState()
+        var metadata: GRPCMetadata =
+            options.token.map { ["authorization": $0.authorization] } ?? [:]
+        if options.isHurried { metadata.add("1", for: APILimits.hurryMetadataName) }
         let connection: GRPCClientConnection
         do {
             connection = try await GRPCClientConnection.connect(
                 host: address.host,
                 port: address.port,
                 on: group,
-                metadata: options.token.map { ["authorization": $0.authorization] } ?? [:],
+                metadata: metadata,
                 limits: options.wireLimits,
                 prepareChannel: options.certificates?.preparation(for: address),
                 onStateChange: { state.become($0) }

@@ -3,6 +3,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// A machine's disk at one moment, with what the checks knew about it then.
 struct DiskImage {

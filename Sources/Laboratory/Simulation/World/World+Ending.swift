@@ -1,9 +1,11 @@
 import Doubles
 import Histories
 import Ledger
+import LedgerMachine
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// The way from the last fault to the end: everything is answered, and all nodes agree.
 extension World {
@@ -107,26 +109,30 @@ extension World {
             schedule(.inspection, after: Span.milliseconds(20))
             return
         }
-        let isWaiting = try checks.holds.isWaiting(for: leader.state, healedAt: healedAt, at: now)
+        let isWaiting = try checks.holds.isWaiting(
+            for: leader.machine.state,
+            healedAt: healedAt,
+            at: now
+        )
         guard !isWaiting else {
             schedule(.inspection, after: Span.milliseconds(20))
             return
         }
-        let digest = leader.state.digest
+        let digest = leader.machine.state.digest
         for node in live {
-            guard let core = node.core, core.state.digest == digest else {
+            guard let core = node.core, core.machine.state.digest == digest else {
                 throw Violation(.equalDigests, "\(node.id) differs at the end")
             }
         }
         for node in live where node.core != nil {
-            if let core = node.core { try checks.audit(core.state, of: node) }
+            if let core = node.core { try checks.audit(core.machine.state, of: node) }
         }
-        try checks.answers.check(leader.state)
-        for id in desk.notApplied where leader.state.rememberedAnswer(id) != nil {
+        try checks.answers.check(leader.machine.state)
+        for id in desk.notApplied where leader.machine.state.rememberedAnswer(id) != nil {
             throw Violation(.refusals, "\(id) was never applied, its client was told")
         }
         try checks.attempts.check(checks.committed.entries)
-        try checkHistory(leader.state)
+        try checkHistory(leader.machine.state)
         enter(.done)
     }
 

@@ -2,6 +2,7 @@ import Doubles
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// What breaks.
 extension World {

@@ -1,9 +1,11 @@
 import Doubles
 import Ledger
 import LedgerDatabase
+import LedgerMachine
 import Node
 import Raft
 import RaftLog
+import Replica
 import SQLiteSupport
 
 /// How a node's process ends without its will.
@@ -72,7 +74,7 @@ extension World {
                 restoring: restored,
                 appliedIn: Term(point.term),
                 seed: node.chance.bits(),
-                state: state
+                machine: LedgerMachine(state)
             )
         } catch {
             throw Violation(.recovery, "\(node.id) can't start from its own disk: \(error)")

@@ -1,5 +1,6 @@
 import Node
 import Raft
+import Replica
 
 /// What production's loop and transport do under load, where they go by the clock and here by chance.
 extension World {

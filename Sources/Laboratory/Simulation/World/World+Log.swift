@@ -3,6 +3,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// What the writer of a node's log does: groups, syncs, compaction, and a new beginning after a
 /// state from elsewhere.

@@ -1,6 +1,7 @@
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// Entries out of a node's log, for lagging peers and for its own state machine.
 extension World {

@@ -1,5 +1,6 @@
 import Histories
 import Ledger
+import LedgerMachine
 import Node
 import NodeInterface
 import Raft
@@ -31,11 +32,27 @@ extension World {
             tell(.notApplied, call.attempt)
             return
         }
-        node.lastToken += 1
-        let token = SubmitToken(rawValue: node.lastToken)
-        node.submitted[token] = call
         checks.attempts.handedIn(call.wish)
-        stepCore(node, .submit(token, entry: entry, deadline: deadline(on: node)))
+        node.writes.gather(call, entry)
+        // The others wait for the next command or tick.
+        if !isStrained(node) { submitGathered(node) }
+    }
+
+    func submitGathered(_ node: SimulatedNode) {
+        guard
+            var write = node.writes.takeWrite(
+                deadline: deadline(on: node),
+                leaderTerm: leaderTerm(of: node)
+            )
+        else { return }
+        if plan.isLoaded {
+            write.priority = node.chance.pick([.bySize, .interactive, .bulk, .hurried])
+        }
+        stepCore(node, .submit(write))
+    }
+
+    private func leaderTerm(of node: SimulatedNode) -> Term? {
+        node.core.flatMap { $0.isLeader ? $0.raftStatus.term : nil }
     }
 
     private func deadline(on node: SimulatedNode) -> NodeInstant {
@@ -92,9 +109,13 @@ extension World {
     // MARK: - Answers
 
     func answerClients(_ node: SimulatedNode) throws(Violation) {
-        for (token, verdict) in node.effects.verdicts {
-            guard let call = node.submitted.removeValue(forKey: token) else { continue }
-            tell(try reply(to: call, verdict), call.attempt)
+        statistics.bulkWrites += node.effects.startedWrites.count
+        for verdict in node.effects.verdicts {
+            let command = try node.writes.finish(verdict.token, verdict.offset)
+            if case .answered = verdict.result {
+                try node.writes.checkOrder(ofApplied: command, leaderTerm: leaderTerm(of: node))
+            }
+            tell(try reply(to: command.call, verdict.result), command.call.attempt)
         }
         for (ticket, verdict) in node.effects.reads {
             guard let call = node.readers.removeValue(forKey: ticket) else { continue }
@@ -107,19 +128,20 @@ extension World {
 
     private func reply(
         to call: ClientCall,
-        _ verdict: SubmitVerdict
+        _ result: WriteResult<Answer>
     ) throws(Violation) -> ClientReply {
-        switch verdict {
-        case .result(.answered(let answer)):
+        switch result {
+        case .answered(let answer):
             try checks.answered(call.wish, answer, at: now)
             return .answered(answer)
-        case .boundary(let position):
+        case .applied(let index):
+            let position = Position(index.rawValue)
             try checks.reached(position, call.wish, at: now)
             return .boundary(position)
-        case .result(.noLeader), .result(.overloaded), .result(.unreadable):
+        case .noLeader, .overloaded:
             checks.attempts.refused(call.wish)
             return .notApplied
-        case .result(.unknown): return .unknown
+        case .unknown: return .unknown
         }
     }
 
@@ -143,7 +165,7 @@ extension World {
             on: node
         )
         let report = ReadReport(
-            value: core.state.value(of: subject),
+            value: core.machine.state.value(of: subject),
             position: position,
             claimedStaleness: age(of: node)
         )

@@ -1,9 +1,11 @@
 import Doubles
 import Ledger
 import LedgerDatabase
+import LedgerMachine
 import Node
 import Raft
 import RaftLog
+import Replica
 import SQLiteSupport
 
 /// The exchange of a node's state for one that was brought to it, with production's code, and what a
@@ -50,7 +52,9 @@ extension World {
         if node.isStateDamaged { statistics.statesHealed += 1 }
         node.isStateDamaged = false
         let position = Position(last.index.rawValue)
-        node.core?.finishInstall(try checks.milestones.state(at: position, checks.committed))
+        node.core?.finishInstall(
+            LedgerMachine(try checks.milestones.state(at: position, checks.committed))
+        )
         if let ticket = exchange.durableTicket { stepCore(node, .storageDone(ticket)) }
         scheduleTurn(node)
     }

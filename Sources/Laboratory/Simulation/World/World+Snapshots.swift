@@ -4,6 +4,7 @@ import LedgerDatabase
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// States on their way between nodes, with production's code for copies and incoming files.
 extension World {

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerMachine
 import Node
 import Raft
 import RaftLog
@@ -20,13 +21,13 @@ extension World {
         }
         for sealed in node.core?.takeSealed() ?? [] { node.unwritten.append(sealed.transaction) }
         writeState(node)
-        considerPause(node)
+        reportBacklog(node)
     }
 
     /// Some states are kept and looked through, whosever they are.
     private func keepMilestone(_ node: SimulatedNode) throws(Violation) {
-        guard let position = node.core?.state.header.position,
-            checks.milestones.isWanted(at: position), let state = node.core?.state
+        guard let position = node.core?.machine.state.header.position,
+            checks.milestones.isWanted(at: position), let state = node.core?.machine.state
         else { return }
         checks.milestones.keep(state)
         try checks.audit(state, of: node)
@@ -56,7 +57,9 @@ extension World {
         node.unwritten.removeFirst(count)
         node.isStateWriting = false
         writeState(node)
-        considerPause(node)
+        let wasPaused = node.core?.isApplyPaused
+        reportBacklog(node)
+        if node.core?.isApplyPaused != wasPaused { scheduleTurn(node) }
     }
 
     func checkpointed(_ life: Life) {
@@ -66,16 +69,12 @@ extension World {
         schedule(.checkpoint(life), after: node.chance.span(about: plan.state.checkpointEvery))
     }
 
-    /// The state machine's disk may lag only so far behind the answers.
-    private func considerPause(_ node: SimulatedNode) {
+    private func reportBacklog(_ node: SimulatedNode) {
         guard let applied = node.core?.appliedIndex else { return }
         let stored = node.stored.last?.position.rawValue ?? 0
-        let unstored = applied.rawValue - min(stored, applied.rawValue)
-        let limit = UInt64(plan.state.unstoredEntriesMax)
-        if node.isApplyPaused ? unstored <= limit / 2 : unstored >= limit {
-            node.isApplyPaused.toggle()
-            stepCore(node, .applyPaused(node.isApplyPaused))
-        }
+        let backlog = Int(applied.rawValue - min(stored, applied.rawValue))
+        let reading = node.clock.reading(at: now)
+        node.core?.step(.backlog(backlog), now: reading)
     }
 
     /// Lets go of log that neither this node nor a live peer needs, and of more at the bound of bytes.

@@ -3,6 +3,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// The end of a process as its owner wishes it.
 extension World {

@@ -1,6 +1,9 @@
+import Ledger
+import LedgerMachine
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// A node's loop: inputs are taken in at once, and worked on together in a turn.
 extension World {
@@ -22,6 +25,7 @@ extension World {
         schedule(.tick(life), after: length * 1_000_000 / node.clock.ratePPM)
         if plan.lease == nil { node.core?.step(.tick, now: node.clock.reading(at: now)) }
         handOverTicks(node)
+        submitGathered(node)
         watchState(node)
         settleLogIfIdle(node)
         tidyCopies(node)
@@ -75,13 +79,13 @@ extension World {
             until: { isSlow },
             into: &node.effects
         )
-        if isSlow || isResting, node.core?.hasMoreToApply == true { scheduleTurn(node) }
         if let halt = node.effects.halt {
             try answerClients(node)
             try halted(node, halt)
             return
         }
         try writeAndSend(node)
+        node.core?.machine.changes.removeAll()
         try checkStatus(node)
         try answerClients(node)
         for event in node.effects.events { try noteEvent(event, node) }
@@ -89,6 +93,8 @@ extension World {
         readLog(node)
         moveStates(node)
         try sealIfDue(node)
+        // A turn that is due later is left to the next tick.
+        if let due = node.core?.nextTurn, due <= reading { scheduleTurn(node) }
     }
 
     private func writeAndSend(_ node: SimulatedNode) throws(Violation) {
@@ -188,10 +194,10 @@ extension World {
         let marks = node.core?.takeDigestMarks() ?? []
         try checks.turnEnded(node, status, nodes: nodes, marks: marks)
         if let applied = node.core?.appliedIndex { fingerprint.add(applied.rawValue) }
-        for hold in node.core?.state.takeExpired() ?? [] {
+        for hold in node.core?.machine.state.takeExpired() ?? [] {
             try checks.holds.expired(hold, at: now)
         }
-        if status.role == .leader, node.core?.state.hasLeftDueHolds == true {
+        if status.role == .leader, node.core?.machine.state.hasLeftDueHolds == true {
             statistics.turnsDuringBursts += 1
         }
     }
@@ -211,10 +217,10 @@ extension World {
     }
 }
 
-extension ReplicaCore<SimulatedLedgerState> {
+extension ReplicaCore<LedgerMachine<SimulatedLedgerState>> {
     /// The digests after each entry that was applied since the last call.
     mutating func takeDigestMarks() -> [DigestMark] {
-        state.mark()
-        return state.takeMarks()
+        machine.state.mark()
+        return machine.state.takeMarks()
     }
 }

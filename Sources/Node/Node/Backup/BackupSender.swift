@@ -3,6 +3,7 @@ import LedgerDatabase
 import NodeInterface
 import Raft
 import RaftLog
+import Replica
 import SQLiteSupport
 import Threads
 

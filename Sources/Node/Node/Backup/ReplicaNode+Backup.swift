@@ -2,6 +2,7 @@ package import LedgerDatabase
 package import NIOCore
 package import NodeInterface
 package import Raft
+import Replica
 
 extension ReplicaNode {
     package func backup(
@@ -10,7 +11,7 @@ extension ReplicaNode {
         tell: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun {
         let run = BackupSender(tell)
-        onLoop { loop in loop.backUp(run, consistency, deadline: deadline) }
+        onLoop { loop in loop.snapshotSource.backUp(run, consistency, deadline: deadline) }
         return run
     }
 
@@ -36,11 +37,11 @@ extension ReplicaNode {
     package func entriesToArchive(after archived: LogIndex) async throws -> [Entry] {
         try await withCheckedThrowingContinuation { continuation in
             onLoop { loop in
-                loop.archivedThrough = archived
+                loop.logDriver.archivedThrough = archived
                 let first = max(archived.next, loop.log.firstIndex)
                 // Beyond what is durable the files may still have what a leader has cut off.
                 let last = min(loop.core.raftStatus.commitIndex, loop.core.raftStatus.durableIndex)
-                guard !loop.isStopped, loop.exchange == nil, first <= last else {
+                guard !loop.isStopped, loop.snapshotReceiver.exchange == nil, first <= last else {
                     return continuation.resume(returning: [])
                 }
                 loop.log.read(

@@ -2,6 +2,7 @@ import Ledger
 package import LedgerDatabase
 package import Raft
 package import RaftLog
+package import Replica
 package import SQLiteSupport
 
 /// A state that is being brought here, in a file beside the present one.

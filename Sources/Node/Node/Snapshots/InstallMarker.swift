@@ -1,6 +1,7 @@
 import Bytes
 import Raft
 import RaftLog
+import Replica
 
 /// Says that the state beside the present one takes its place, and the log begins after it.
 ///

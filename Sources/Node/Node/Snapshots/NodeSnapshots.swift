@@ -3,6 +3,7 @@ import LedgerDatabase
 import NIOPosix
 import Raft
 import RaftLog
+import Replica
 import SQLiteSupport
 import Synchronization
 

@@ -1,4 +1,5 @@
 package import RaftLog
+package import Replica
 
 extension SnapshotChunk {
     /// A piece of a copy out of its file.

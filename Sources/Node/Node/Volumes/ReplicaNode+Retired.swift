@@ -1,9 +1,11 @@
 import Ledger
 import LedgerDatabase
+import LedgerMachine
 import LedgerQueries
 import NIOCore
 import NodeInterface
 import Raft
+import Replica
 import SQLiteSupport
 
 /// What has retired, for returns and for those who ask for it by its name.
@@ -14,11 +16,11 @@ extension ReplicaNode {
     func addCopies(
         to requests: [Request],
         deadline: NIODeadline,
-        _ then: @escaping @Sendable (ReplicaLoop, Result<[Request], ReadFailure>) -> Void
+        _ then: @escaping @Sendable (NodeLoop, Result<[Request], ReadFailure>) -> Void
     ) {
-        onLoop { [self] loop in
+        onLoop(inOrder: true) { [self] loop in
             var requests = requests
-            let found = loop.stamped { () throws(DatabaseError) in
+            let found = loop.reads.stamped { () throws(DatabaseError) in
                 try loop.addCopiesAtHand(to: &requests)
             }
             guard case .success(let read) = found else { return then(loop, .failure(.notReady)) }
@@ -83,7 +85,7 @@ extension ReplicaNode {
     }
 }
 
-extension ReplicaLoop {
+extension NodeLoop {
     /// Gives what has to be searched for.
     fileprivate func addCopiesAtHand(
         to requests: inout [Request]
@@ -92,7 +94,7 @@ extension ReplicaLoop {
         for index in requests.indices {
             var seen: Set<Document.Name> = []
             for name in requests[index].command.returnedTo where seen.insert(name).inserted {
-                switch try core.state.copyNeed(of: name, now: ledgerTime) {
+                switch try core.machine.state.copyNeed(of: name, now: ledgerTime) {
                 case .none: break
                 case .this(let copy): requests[index].add(copy)
                 case .search: wanted.append((index, name))
@@ -101,9 +103,6 @@ extension ReplicaLoop {
         }
         return wanted
     }
-
-    /// Of the state; a disk that fails here fails at the next read that matters, too.
-    var horizon: LogTime { ((try? core.state.retention()) ?? Retention()).horizon }
 }
 
 extension Request {

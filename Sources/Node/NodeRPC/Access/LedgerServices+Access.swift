@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// Whoever calls is let in, or not, before anything is looked up.
 extension LedgerServices {
@@ -58,6 +59,7 @@ extension LedgerServices {
         /// The text that it presents as a cart's secret.
         let cartSecret: String?
         let origin: RequestOrigin
+        var options: WriteOptions
     }
 
     /// Looked up for each message, on the call's loop: what was taken from somebody is taken from open sessions, too.
@@ -66,7 +68,8 @@ extension LedgerServices {
         return Requester(
             grant: authorizer.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
             cartSecret: secret,
-            origin: origin(of: call)
+            origin: origin(of: call),
+            options: WriteOptions(connection: ObjectIdentifier(call.channel))
         )
     }
 
@@ -99,7 +102,12 @@ extension LedgerServices {
         }
         let completion = auditingGrants(in: incoming, by: grant, from: requester.origin, completion)
         guard let authorizer, let grant else {
-            return submit(incoming, deadline: deadline, completion: completion)
+            return submit(
+                incoming,
+                options: requester.options,
+                deadline: deadline,
+                completion: completion
+            )
         }
         var indices: [Int] = []
         for (index, one) in incoming.enumerated() {
@@ -140,10 +148,16 @@ extension LedgerServices {
                 deadline: deadline
             ) { denial in
                 if let denial { return completion(index, .failed(problem(denial))) }
-                submit([one.asked(by: grant)], deadline: deadline) { completion(index, $1) }
+                submit([one.asked(by: grant)], options: requester.options, deadline: deadline) {
+                    completion(index, $1)
+                }
             }
         }
-        submit(indices.map { incoming[$0].asked(by: grant) }, deadline: deadline) {
+        submit(
+            indices.map { incoming[$0].asked(by: grant) },
+            options: requester.options,
+            deadline: deadline
+        ) {
             [indices] offset, result in
             completion(indices[offset], result)
         }

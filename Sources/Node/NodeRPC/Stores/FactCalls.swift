@@ -5,24 +5,21 @@ import NIOCore
 import Node
 import NodeInterface
 
-/// Facts of stores, let in a few at a time.
+/// Stores' submissions of facts, which the node's write scheduler treats as bulk work.
 extension LedgerServices {
+    /// The longest that a submission waits for its turn.
+    private static let factTimeout: TimeAmount = .seconds(5)
+    /// The range of milliseconds after which a refused store comes back; it is wide so that stores spread out.
+    private static let factRetryDelay: ClosedRange<UInt64> = 250...2_500
+
     func registerFacts(in router: inout GRPCRouter) {
         router.unary(CommandMethod.submitFacts.path) { bytes, call in
-            let span = bytes.readableBytesSpan
-            // Read in their turn: after an outage a thousand come at once, and reading is a third of their cost.
-            if let store = SubmissionHead.storeWithFacts(in: span) {
-                return submitFacts(of: store, bytes: span.byteCount, for: call) {
-                    () throws(Problem) in
-                    try CommandMethod.submitFacts.request(from: bytes.readableBytesSpan)
-                }
-            }
             do throws(Problem) {
-                let incoming = try CommandMethod.submitFacts.request(from: span)
+                let incoming = try CommandMethod.submitFacts.request(from: bytes.readableBytesSpan)
                 if incoming.onlySaysHowThingsStand, maySendHeartbeat(incoming, from: call) {
-                    hear(incoming, bytes: span.byteCount, for: call)
+                    answerHeartbeat(incoming, for: call)
                 } else {
-                    submitFacts(incoming, bytes: span.byteCount, for: call)
+                    submitFacts(incoming, for: call)
                 }
             } catch {
                 call.fail(GRPCStatus(error))
@@ -30,71 +27,52 @@ extension LedgerServices {
         }
     }
 
-    /// Most agents have nothing to tell most of the time, and need nobody's turn for it.
-    private func hear(_ incoming: IncomingRequest, bytes: Int, for call: GRPCServerCall) {
+    /// Most agents have no facts most of the time, and their heartbeats need no log entry.
+    private func answerHeartbeat(_ incoming: IncomingRequest, for call: GRPCServerCall) {
         let handle = call.handle
-        // The rest of its time is for the log, if it comes to that.
-        let deadline = min(deadline(of: call), .now() + limits.facts.patience)
+        // The rest of the call's time is for the log, if it comes to that.
+        let deadline = min(deadline(of: call), .now() + Self.factTimeout)
         node.hear(incoming.request, deadline: deadline) { [self] answer in
             handle.run { call in
                 if let answer {
                     end(call, withCredit: .answered(answer))
                 } else {
-                    submitFacts(incoming, bytes: bytes, for: call)
+                    submitFacts(incoming, for: call)
                 }
             }
         }
     }
 
-    private func submitFacts(
-        _ incoming: IncomingRequest,
-        bytes: Int,
-        for call: GRPCServerCall
-    ) {
-        guard case .submitFacts(let command) = incoming.request.command else {
-            preconditionFailure("the method has one kind of command")
-        }
-        submitFacts(of: command.location, bytes: bytes, for: call) { incoming }
-    }
-
-    private func submitFacts(
-        of store: LocationID,
-        bytes: Int,
-        for call: GRPCServerCall,
-        _ read: @escaping @Sendable () throws(Problem) -> IncomingRequest
-    ) {
-        let deadline = deadline(of: call)
+    private func submitFacts(_ incoming: IncomingRequest, for call: GRPCServerCall) {
         let handle = call.handle
-        let job = FactGate.Job { [self] in
-            let loop = handle.eventLoop
-            loop.execute {
-                // Whoever has gone will ask again, with the id it had.
-                guard !handle.onLoop.isFinished else {
-                    gate.leave(bytes: bytes, after: .zero, on: loop)
-                    return
-                }
-                let begun = NIODeadline.now()
-                let done: @Sendable (Int, CommandResult) -> Void = { _, result in
-                    gate.leave(bytes: bytes, after: .now() - begun, on: loop)
-                    handle.run { end($0, withCredit: result) }
-                }
-                do throws(Problem) {
-                    let requester = requester(of: handle.onLoop)
-                    submit([try read()], by: requester, deadline: deadline, completion: done)
-                } catch {
-                    done(0, .failed(error))
-                }
-            }
-        } refuse: { problem in
-            handle.fail(GRPCStatus(problem))
+        var requester = requester(of: call)
+        // An agent whose own deadline passes takes the node for dead, so it is refused before that.
+        requester.options.startDeadline = min(earlyDeadline(of: call), .now() + Self.factTimeout)
+        submit([incoming], by: requester, deadline: deadline(of: call)) { _, result in
+            handle.run { end($0, withCredit: result) }
         }
-        // A caller whose time runs out takes the node for dead, and connects to the next.
-        let latest = earlyDeadline(of: call)
-        gate.enter(store, bytes: bytes, deadline: latest, on: call.channel.eventLoop, job)
     }
 
     private func end(_ call: GRPCServerCall, withCredit result: CommandResult) {
-        call.end(with: result) { $0.messageBytes(credit: limits.facts.credit(after: $0.outcome)) }
+        var result = result
+        if case .failed(var problem) = result, problem.reason == .overloaded {
+            problem.retryDelay = Milliseconds(.random(in: Self.factRetryDelay))
+            result = .failed(problem)
+        }
+        call.end(with: result) { $0.messageBytes(credit: $0.outcome.factCredit) }
+    }
+}
+
+extension Outcome {
+    /// The number of facts that a store may have in flight next.
+    ///
+    /// A submission is one log entry, and every other write waits while it is applied. A fact that cancels holds
+    /// counts as four, and a store's next facts are likely to cost what its last ones did.
+    var factCredit: Int {
+        let full = 64
+        guard case .facts(let receipt) = self, !receipt.fates.isEmpty else { return full }
+        let weight = receipt.fates.reduce(0) { $0 + ($1.contains(.curedHolds) ? 4 : 1) }
+        return full * receipt.fates.count / weight
     }
 }
 

@@ -8,6 +8,7 @@ package import NodeInterface
 extension TillNode {
     package func submit(
         _ requests: [Request],
+        options: WriteOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

@@ -68,7 +68,8 @@ struct ImportJob {
         let read = try await options.connection.withClient(
             actor: options.author.resolved,
             timeout: options.limits.patience,
-            attemptTimeout: .seconds(5)
+            attemptTimeout: .seconds(5),
+            isHurried: options.hurry
         ) { client in
             // A cluster that isn't there at all is given no more time than by other commands.
             let position = try await client.position(within: options.connection.timeout)

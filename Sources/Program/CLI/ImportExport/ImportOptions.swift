@@ -54,7 +54,6 @@ struct ImportOptions: ParsableArguments {
     )
     var progress: String?
 
-    /// Every import runs at full speed, since the node keeps sales ahead of it; scripts still pass this flag.
     @Flag(name: .long, help: "Go at full speed also while others write, who then wait longer.")
     var hurry = false
 

@@ -14,6 +14,7 @@ import NodeRPC
 import ProcessSupport
 package import Raft
 package import RaftTransport
+import Replica
 import SecureWire
 import WebAssets
 
@@ -40,7 +41,6 @@ package struct NodeConfiguration {
     /// Who is believed over HTTP when it says for whom it asks.
     var trustedProxies = TrustedProxies()
     var storefront = Storefront()
-    var rpcLimits = LedgerServiceLimits()
     var wireLimits = GRPCLimits()
 
     init(_ settings: Settings) throws {
@@ -116,7 +116,7 @@ package struct NodeConfiguration {
             wireLimits.connectionsMax = most
         }
         if let share = try settings.number("factsShare", in: 1...100, flag: "--facts-share") {
-            rpcLimits.facts.share = share
+            node.limits.writes.bulkShare = share
         }
         let mebibytes = try settings.number("readMemory", in: 16...65_536, flag: "--read-memory")
         node.limits.viewBytesMax =
@@ -214,7 +214,7 @@ package struct NodeConfiguration {
         members       \(node.members.map { "\($0.id)=\($0.address)" }.joined(separator: ","))
         cluster       \(node.clusterName)
         joining       \(node.isJoining ? "yes" : "no")
-        facts' share  \(rpcLimits.facts.share) %
+        facts' share  \(node.limits.writes.bulkShare) %
         access        \(hasRoles ? "roles" : "open")
         visitors      \(Self.text(httpLimits.visitors))
         proxies       \(trustedProxies)

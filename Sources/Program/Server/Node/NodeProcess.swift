@@ -16,6 +16,7 @@ import NodeInterface
 import NodeRPC
 import ProcessSupport
 import RaftTransport
+import Replica
 import SecureWire
 import ServiceLifecycle
 import UnixSignals
@@ -114,8 +115,7 @@ package struct NodeProcess {
             authorizer: authorizer,
             carts: carts,
             trustedProxies: configuration.trustedProxies,
-            requestLog: requestLog,
-            limits: configuration.rpcLimits
+            requestLog: requestLog
         )
         let health = ServiceHealth(of: node)
         var router = try GRPCRouter(services, health, on: loops.next())
@@ -157,7 +157,7 @@ package struct NodeProcess {
                     )
                     let shared =
                         acceptor.limiter.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
-                    return services.samples + [connections] + shared
+                    return [connections] + shared
                         + optional.flatMap { $0 ?? [] } + [Self.versionSample, openLedger.sample]
                 }
             ),

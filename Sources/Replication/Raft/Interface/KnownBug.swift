@@ -47,6 +47,8 @@ public enum KnownBug: String, CaseIterable, Hashable, Sendable {
     case certifiesByContact = "certifies-by-contact"
     /// A leader stamps entries with its own clock, whatever those of the others show.
     case stampsOwnClock = "stamps-own-clock"
+    /// The write scheduler lets a write overtake an earlier one of the same stream (rule 31).
+    case overtakesStream = "overtakes-stream"
 }
 
 extension RaftConfiguration {

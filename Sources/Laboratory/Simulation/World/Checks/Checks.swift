@@ -3,6 +3,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// Everything that must hold after every step, and what is known from the steps before.
 ///

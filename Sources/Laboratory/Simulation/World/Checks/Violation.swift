@@ -23,6 +23,7 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case damage = "damage is refused, with the remedy"
         case answers = "an acknowledged answer is never lost or changed"
         case refusals = "what was refused aloud was never written"
+        case scheduling = "each write gets one verdict, and keeps its order within its stream"
         case realTime = "what was acknowledged before comes before"
         case freshness = "no state is older than it claims"
         case holds = "a hold lasts as long as it was asked for"

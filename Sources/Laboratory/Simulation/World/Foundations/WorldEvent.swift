@@ -1,5 +1,6 @@
 import Node
 import Raft
+import Replica
 
 /// One life of a node's process: what was meant for an earlier one is not for this one.
 struct Life: Hashable, Sendable {

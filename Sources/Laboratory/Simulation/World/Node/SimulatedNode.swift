@@ -1,5 +1,6 @@
 import Doubles
 import Ledger
+import LedgerMachine
 import Node
 import Raft
 import RaftLog
@@ -28,8 +29,8 @@ final class SimulatedNode {
     /// Counts the starts of its process.
     var starts: Int32 = 0
 
-    var core: ReplicaCore<SimulatedLedgerState>?
-    var effects = ReplicaEffects()
+    var core: ReplicaCore<LedgerMachine<SimulatedLedgerState>>?
+    var effects = ReplicaEffects<Answer>()
     var isTurnScheduled = false
     /// What happened to it while it was paused.
     var heldBack: [WorldEvent] = []
@@ -52,7 +53,6 @@ final class SimulatedNode {
     /// What was written; the first is what survives any crash.
     var stored: [PersistedPoint] = [PersistedPoint()]
     var isStateWriting = false
-    var isApplyPaused = false
     var lastSeal = NodeInstant(nanoseconds: 0)
     /// Transactions take this much longer.
     var stateDelay: Nanoseconds = 0
@@ -75,8 +75,7 @@ final class SimulatedNode {
     var base = Position(0)
 
     // Clients that wait.
-    var submitted: [SubmitToken: ClientCall] = [:]
-    var lastToken: UInt64 = 0
+    var writes = SimulatedWrites()
     var readers: [ReadTicket: ClientCall] = [:]
     var lastTicket: UInt64 = 0
 
@@ -120,7 +119,7 @@ final class SimulatedNode {
 
     /// The attempts of clients that wait for this process, in the order in which they came.
     var waitingAttempts: [Attempt] {
-        submitted.sorted { $0.key.rawValue < $1.key.rawValue }.map(\.value.attempt)
+        writes.waitingAttempts
             + readers.sorted { $0.key.rawValue < $1.key.rawValue }.map(\.value.attempt)
     }
 
@@ -142,9 +141,8 @@ final class SimulatedNode {
         exchange = nil
         unwritten = []
         isStateWriting = false
-        isApplyPaused = false
         isReportedStuck = false
-        submitted = [:]
+        writes = SimulatedWrites()
         readers = [:]
     }
 }

@@ -1,6 +1,7 @@
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// What one seed's world is like: which faults it has, how strong, and every size and timer.
 ///
@@ -172,7 +173,11 @@ extension SwarmPlan {
         #if KNOWN_BUGS
         settings.raft.knownBug = knownBug
         #endif
-        settings.queuedRequestsMax = replica.queuedRequestsMax
+        // Under load the window holds about one command, so that writes wait for each other.
+        if isLoaded { (settings.writes.quantumBytes, settings.writes.windowBytesMax) = (96, 192) }
+        settings.writes.waitingBytesMax =
+            replica.queuedRequestsMax * max(settings.writes.quantumBytes, 512)
+        settings.backlogMax = state.unstoredEntriesMax
         settings.unappliedMax = replica.unappliedMax
         settings.forwardedMax = replica.forwardedMax
         if isLoaded { settings.shortAnswerBytes = 0 }

@@ -46,6 +46,7 @@ package struct RunStatistics: Hashable, Sendable {
     package var messagesRepeated = 0
     /// Replies that tell a follower to find the answer in its own state.
     package var answersLookedUp = 0
+    package var bulkWrites = 0
 
     package var commandsAnswered = 0
     package var commandsRefusedByRule = 0
@@ -77,7 +78,7 @@ package struct RunStatistics: Hashable, Sendable {
             \.messagesRepeated, \.commandsAnswered, \.commandsRefusedByRule, \.commandsReplayed,
             \.commandsNotApplied, \.commandsUnknown, \.staleReads, \.boundedReads, \.sessionReads,
             \.linearizableReads, \.readsFailed, \.entriesCommitted, \.undecidedHistories,
-            \.turnsDuringBursts, \.answersLookedUp,
+            \.turnsDuringBursts, \.answersLookedUp, \.bulkWrites,
         ]
     }
 
@@ -104,7 +105,7 @@ package struct RunStatistics: Hashable, Sendable {
                 + "\(failedWrites) failed, \(fullDisks) times full, \(storageStalls) stalls, "
                 + "\(bitFlips) bits flipped, \(rotRefusals) logs refused, \(logReads) log reads, \(rewinds) gone back in time",
             "network    \(messagesSent) messages, \(messagesLost) lost, "
-                + "\(messagesRepeated) repeated, \(partitions) partitions; \(answersLookedUp) answers looked up",
+                + "\(messagesRepeated) repeated, \(partitions) partitions; \(answersLookedUp) answers looked up, \(bulkWrites) bulk writes",
             "commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, "
                 + "\(commandsReplayed) replayed), \(commandsNotApplied) not applied, "
                 + "\(commandsUnknown) unknown; \(turnsDuringBursts) turns amid crowds of due holds",

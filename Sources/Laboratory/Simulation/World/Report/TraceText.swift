@@ -2,6 +2,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// A trace's facts in words, short enough for one line.
 enum TraceText {
@@ -81,7 +82,7 @@ enum TraceText {
     private static func describe(for result: ForwardResult) -> String {
         switch result {
         case .answered: "answered"
-        case .boundary(let index): "boundary at \(index)"
+        case .applied(let index): "boundary at \(index)"
         case .remembered(_, let index): "remembered at \(index)"
         case .noLeader: "no leader"
         case .overloaded: "overloaded"

@@ -1,0 +1,168 @@
+import DequeModule
+package import Ledger
+package import Raft
+package import Replica
+
+/// The ledger as a replicated state machine: it decodes entries and applies the rules to a ``ReplicaState``.
+package struct LedgerMachine<State: ReplicaState>: StateMachine {
+    /// Enough for the waits for memory to overlap, and few enough that decoding them twice after a break costs little.
+    private static var prefetchCountMax: Int { 8 }
+    /// The length of a command with about ten lines.
+    private static var prefetchBytesMax: Int { 512 }
+
+    package var state: State
+    /// What changed since the driver last emptied it.
+    package var changes = LedgerChanges()
+    /// The next entries, already decoded; it is empty between turns.
+    private var prefetched = Deque<LedgerEntry>()
+
+    package init(_ state: State) { self.state = state }
+
+    package static var peerVersions: [UInt16] { EntryLevel.peerVersions }
+
+    // MARK: - Applying
+
+    package mutating func beginApplying() throws(ReplicaHalt) {
+        do {
+            try state.beginReads()
+        } catch {
+            throw State.halt(for: error)
+        }
+    }
+
+    package mutating func endApplying() {
+        prefetched.removeAll(keepingCapacity: true)
+        state.endReads()
+    }
+
+    package mutating func apply(
+        _ entries: [Entry],
+        at offset: Int
+    ) throws(ReplicaHalt) -> ApplyResult<Answer> {
+        let entry = entries[offset]
+        let position = Position(entry.index.rawValue)
+        guard entry.kind == .command else {
+            state.header.position = position
+            return ApplyResult()
+        }
+        if prefetched.isEmpty { prefetch(entries, from: offset) }
+        let command: LedgerEntry
+        do {
+            command = try prefetched.popFirst() ?? LedgerEntry.decode(entry.payload.span.bytes)
+        } catch {
+            throw .unreadableEntry(entry.index, "\(error)")
+        }
+        do {
+            let outcome = try LedgerRules.apply(
+                command,
+                at: position,
+                to: &state,
+                changes: &changes
+            )
+            return ApplyResult(output: outcome.answer, isBoundary: outcome.boundary != nil)
+        } catch {
+            throw State.halt(for: error)
+        }
+    }
+
+    /// Decodes a few short commands, so that the state can fetch the rows of all of them at once.
+    private mutating func prefetch(_ entries: [Entry], from first: Int) {
+        guard first + 1 < entries.count else { return }
+        for offset in first..<min(first + Self.prefetchCountMax, entries.count) {
+            let entry = entries[offset]
+            // An entry that can't be decoded is met again in its turn, and halts the node there.
+            guard entry.kind == .command, entry.payload.count <= Self.prefetchBytesMax,
+                let decoded = try? LedgerEntry.decode(entry.payload.span.bytes)
+            else { break }
+            if case .request(let request, digest: _) = decoded.content {
+                state.beginPrefetch(for: request)
+            }
+            prefetched.append(decoded)
+        }
+        state.finishPrefetches()
+    }
+
+    package mutating func seal(term: UInt64, membership: [UInt8]) -> State.Transaction {
+        state.seal(term: term, membership: membership)
+    }
+
+    // MARK: - Time
+
+    package var time: UInt64 { state.header.logTime.microseconds }
+
+    package func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8) {
+        LedgerEntry.restamp(
+            &command,
+            with: LogTime(microseconds: time),
+            pacingExpiry: featureVersion >= EntryLevel.pacedExpiry.rawValue,
+            usingStoreLinks: featureVersion >= EntryLevel.storeLinks.rawValue
+        )
+    }
+
+    /// A tick ends holds that are due when no request comes, or when the requests have left some over.
+    package func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? {
+        guard let due = state.earliestExpiry else { return nil }
+        let pacesExpiry = featureVersion >= EntryLevel.pacedExpiry.rawValue
+        guard (isIdle && due.microseconds <= time) || (pacesExpiry && due <= state.header.logTime)
+        else { return nil }
+        var tick: [UInt8] = []
+        LedgerEntry(stamp: LogTime(microseconds: time), content: .tick, pacesExpiry: pacesExpiry)
+            .encode(into: &tick)
+        return tick
+    }
+
+    // MARK: - Answers
+
+    package static func encode(_ answer: Answer) -> [UInt8] {
+        var bytes: [UInt8] = []
+        answer.encode(into: &bytes)
+        return bytes
+    }
+
+    package static func decode(_ bytes: [UInt8]) -> Answer? { try? Answer.decode(bytes.span.bytes) }
+
+    package static func logIndex(of answer: Answer) -> LogIndex? {
+        LogIndex(answer.position.rawValue)
+    }
+
+    /// A provisional answer isn't remembered, so it has no key.
+    package static func lookupKey(for answer: Answer, of command: [UInt8]) -> String? {
+        guard answer.levelsToRecall.isEmpty,
+            case .request(let request, _) = try? LedgerEntry.decode(command.span.bytes).content
+        else { return nil }
+        return request.id.text
+    }
+
+    package mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Answer? {
+        guard let id = RequestID(stored: key) else { return nil }
+        do {
+            guard var answer = try state.rememberedAnswer(id)?.answer,
+                answer.position.rawValue <= index.rawValue
+            else { return nil }
+            answer.replayed = answer.position.rawValue < index.rawValue
+            return answer
+        } catch {
+            throw State.halt(for: error)
+        }
+    }
+}
+
+extension EntryLevel {
+    fileprivate static let peerVersions: [UInt16] = allCases.map { $0.peerVersion }
+
+    /// The first peer protocol version of the programs that can apply such entries.
+    package var peerVersion: UInt16 {
+        switch self {
+        case .first: 1
+        case .articleNames: 4
+        case .access: 5
+        case .barcodes: 8
+        case .images: 9
+        case .shops: 10
+        case .retention: 11
+        case .keptLines: 12
+        case .pacedExpiry: 14
+        case .storeLinks: 15
+        }
+    }
+}

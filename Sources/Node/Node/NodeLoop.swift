@@ -1,0 +1,314 @@
+import JournalFeed
+import Ledger
+import LedgerDatabase
+import LedgerMachine
+import Logging
+import NIOCore
+import NetSupport
+import NodeInterface
+import Raft
+import RaftTransport
+import Replica
+
+/// Drives a ``ReplicaCore`` with an event loop, sockets, files and the time.
+///
+/// Everything here is confined to one event loop, which also serves the peers and the gRPC clients. Inputs are stepped
+/// as they arrive, and one turn then works on all of them as a batch. Each concern is a part with its own state.
+/// The parts don't retain the loop, so work that they defer to another thread or a timer must do so.
+final class NodeLoop {
+    typealias Machine = LedgerMachine<SQLiteLedgerState>
+    typealias Core = ReplicaCore<Machine>
+
+    /// With this much waiting for a peer's socket, heartbeats are already late.
+    private static let congestedBytes = 1 << 20
+
+    let eventLoop: any EventLoop
+    let limits: NodeLimits
+    let logger: Logger
+    let shared: SharedNodeState
+    let network: PeerNetwork
+    let log: NodeLog
+    let store: NodeDatabase
+    let snapshots: NodeSnapshots
+    let peers: PeerDirectory
+    /// The cluster's identity, as text.
+    let cluster: String
+    private let neighboursAtStart: Neighbours
+    /// Called once, when the node must end its process.
+    private let onHalt: (ReplicaHalt) -> Void
+
+    var core: Core
+    var effects = ReplicaEffects<Answer>()
+    var counters = NodeCounters()
+    private(set) var isStopped = false
+
+    private(set) lazy var writes = PendingWrites(self)
+    private(set) lazy var admin = PendingAdminRequests(self)
+    private(set) lazy var view = ViewUpdater(self)
+    private(set) lazy var connections = PeerConnections(self)
+    private(set) lazy var rollback = RollbackDetector(self, neighbours: neighboursAtStart)
+    private(set) lazy var reporter = StatusReporter(self)
+    private(set) lazy var statusQueries = StatusQueries(self)
+    private(set) lazy var metrics = MetricsCollector(self)
+    private(set) lazy var writeBack = DatabaseWriteBack(self)
+    private(set) lazy var health = DiskHealth(self)
+    private(set) lazy var logDriver = LogDriver(self)
+    private(set) lazy var snapshotSource = SnapshotSource(self)
+    private(set) lazy var snapshotReceiver = SnapshotReceiver(self)
+    private(set) lazy var storeLinks = StoreLinks(self)
+    private(set) lazy var heartbeats = StoreHeartbeats(self)
+    private(set) lazy var recalls = Recalls(self)
+    private(set) lazy var volumeTransfer = VolumeTransfer(self)
+    private(set) lazy var reads = StateReads(self)
+
+    private lazy var applying = makeGroup()
+    private var isTurnScheduled = false
+    private var isWaitingForBudget = false
+    private var timerDue: NodeInstant?
+    private var ticker: RepeatedTask?
+
+    init(
+        eventLoop: any EventLoop,
+        limits: NodeLimits,
+        logger: Logger,
+        shared: SharedNodeState,
+        network: PeerNetwork,
+        log: NodeLog,
+        store: NodeDatabase,
+        snapshots: NodeSnapshots,
+        peers: PeerDirectory,
+        neighbours: Neighbours,
+        core: Core,
+        cluster: String,
+        onHalt: @escaping (ReplicaHalt) -> Void
+    ) {
+        self.eventLoop = eventLoop
+        self.limits = limits
+        self.logger = logger
+        self.shared = shared
+        self.network = network
+        self.log = log
+        self.store = store
+        self.snapshots = snapshots
+        self.peers = peers
+        neighboursAtStart = neighbours
+        self.core = core
+        self.cluster = cluster
+        self.onHalt = onHalt
+    }
+
+    /// Binds the peers' port, dials the other nodes, and begins to tick.
+    func start() -> EventLoopFuture<Void> {
+        network.start(delegate: connections).assumeIsolated().flatMap { [eventLoop] _ in
+            RunQueue.of(eventLoop).prepare()
+        }.map { [self] in
+            connections.dialPeers()
+            let bound = NIOLoopBound(self, eventLoop: eventLoop)
+            let interval = TimeAmount.milliseconds(limits.tickMilliseconds)
+            ticker = eventLoop.scheduleRepeatedTask(initialDelay: .zero, delay: interval) { _ in
+                bound.value.tick()
+            }
+        }.nonisolated()
+    }
+
+    // MARK: - What the parts share
+
+    /// Whether the state is damaged, or is being replaced by a snapshot.
+    var isStateAway: Bool { snapshotReceiver.exchange != nil || health.isDamaged }
+
+    /// The ledger's time now, and not later than any other node would say: their clocks agree within a second.
+    var ledgerTime: LogTime {
+        let tolerance = UInt64(ClockComparison.tolerance)
+        let time = LogTime(microseconds: core.stamp - min(core.stamp, tolerance))
+        return max(core.machine.state.header.logTime, time)
+    }
+
+    /// Of the state; a disk that fails here fails at the next read that matters, too.
+    var horizon: LogTime { ((try? core.machine.state.retention()) ?? Retention()).horizon }
+
+    /// Reads the core in place; as a property of this class it would be copied whole for each query.
+    func withCore<Value>(_ query: (inout Core) -> Value) -> Value { query(&core) }
+
+    func makeGroup() -> SchedulingGroup {
+        SchedulingGroup(on: eventLoop, budget: limits.runQueueBudget)
+    }
+
+    /// Converts a deadline to the core's clock.
+    func instant(of deadline: NIODeadline) -> NodeInstant {
+        let left = deadline - NIODeadline.now()
+        return SystemClock.monotonic().advanced(byNanoseconds: UInt64(max(left.nanoseconds, 0)))
+    }
+
+    // MARK: - Turns
+
+    func step(_ input: ReplicaInput) {
+        core.step(input, now: SystemClock.monotonic())
+        scheduleTurn()
+    }
+
+    /// The turn runs after the sockets of the current poll have been read.
+    func scheduleTurn() {
+        guard !isTurnScheduled, !isStopped else { return }
+        isTurnScheduled = true
+        eventLoop.assumeIsolated().execute { [self] in turn() }
+    }
+
+    /// Schedules the turn that the core wants without any input, if there is one.
+    func scheduleNextTurn() {
+        guard !isStopped, let due = withCore({ $0.nextTurn }) else { return }
+        let wait = due.nanoseconds(since: SystemClock.monotonic())
+        if wait == 0, !isWaitingForBudget {
+            isWaitingForBudget = true
+            applying.run { [self] in
+                isWaitingForBudget = false
+                scheduleTurn()
+            }
+        } else if wait > 0, timerDue.map({ due < $0 }) ?? true {
+            timerDue = due
+            eventLoop.assumeIsolated().scheduleTask(in: .nanoseconds(Int64(wait))) { [self] in
+                timerDue = nil
+                scheduleTurn()
+            }
+        }
+    }
+
+    private func tick() {
+        guard !isStopped else { return }
+        health.watchStore()
+        writes.refuseWaitingIfBlocked()
+        core.step(.tick, now: SystemClock.monotonic())
+        turn()
+        snapshotSource.tick()
+        snapshotReceiver.tick()
+        logDriver.compactIfDue()
+        heartbeats.tellContacts()
+        storeLinks.watchStoreLinks()
+        recalls.endOverdueRecalls()
+        rollback.keepMarks()
+        shared.changes.tick(now: .now())
+        reporter.publishStatus()
+    }
+
+    private func turn() {
+        isTurnScheduled = false
+        guard !isStopped else { return }
+        effects.removeAll()
+        let now = SystemClock.monotonic()
+        core.replicate(
+            now: now,
+            wallMicroseconds: SystemClock.wallMicroseconds(),
+            proposalMin: connections.pace.proposalMin(
+                among: core.appliedConfiguration.configuration,
+                now: now
+            ),
+            isConnected: { network.version(of: $0) != nil },
+            into: &effects
+        )
+        sendAndWrite()
+        if !applying.runNow({ conclude(now: now, applyingUntil: $0) }) {
+            conclude(now: now, applyingUntil: nil)
+        }
+        if let halt = effects.halt { return stopAfter(halt) }
+        health.noteDamage()
+        sendAndWrite()
+        // The view comes first, so that a client that has its answer can read the result from this node.
+        view.update()
+        writes.performEffects()
+        admin.performEffects()
+        reads.performEffects()
+        recalls.resumeRecalls()
+        for event in effects.events { reporter.note(event) }
+        snapshotSource.performEffects()
+        snapshotReceiver.performEffects()
+        for request in effects.load { logDriver.load(request) }
+        if let range = effects.loadToApply { logDriver.loadToApply(range) }
+        writeBack.sealIfDue()
+        scheduleNextTurn()
+    }
+
+    private func conclude(now: NodeInstant, applyingUntil end: NIODeadline?) {
+        core.conclude(
+            now: now,
+            applying: end != nil,
+            isCrowded: { network.waitingByteCount(to: $0) >= Self.congestedBytes },
+            until: { .now() >= end ?? .distantPast },
+            into: &effects
+        )
+    }
+
+    /// The peers come first, because their way to a disk is the longer one.
+    private func sendAndWrite() {
+        if let index = effects.persist.last?.entries.last?.index {
+            connections.pace.noteWrite(through: index, now: SystemClock.monotonic())
+        }
+        connections.send()
+        guard !effects.persist.isEmpty else { return }
+        snapshotReceiver.beginExchangeIfDue()
+        log.append(effects.persist)
+        effects.persist.removeAll(keepingCapacity: true)
+    }
+
+    // MARK: - Stopping
+
+    /// Stops because going on could break a promise; the owner ends the process.
+    func stopAfter(_ halt: ReplicaHalt) {
+        guard !isStopped else { return }
+        var halt = halt
+        // The core knows only that a write has failed; the cause decides whether a person must look.
+        if case .consensus(.storageFailed) = halt, let failure = logDriver.logFailure {
+            halt = ReplicaHalt(failure)
+        }
+        logger.critical("node halts", metadata: ["halt": "\(halt.explanation)"])
+        failEverything()
+        onHalt(halt)
+    }
+
+    /// Stops in good order: what is applied reaches the database before the files close, if the log has it in time.
+    func stop(by latest: NIODeadline = .now() + .seconds(1), _ done: @escaping @Sendable () -> Void)
+    {
+        guard !isStopped else {
+            done()
+            return
+        }
+        if !isStateAway {
+            if core.entriesAheadOfLog > 0 || core.owesLastAnswers, .now() < latest {
+                eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(1)) { [self] in
+                    stop(by: latest, done)
+                }
+                return
+            }
+            core.seal()
+            writeBack.writeSealed()
+        }
+        rollback.saveMarks()
+        failEverything()
+        // It has the database open, which is to be closed whole.
+        if let nothing = try? SQLiteLedgerState.placeholder() { core.machine.state = nothing }
+        network.shutdown().whenComplete {
+            [log, store, snapshots, bound = NIOLoopBound(self, eventLoop: eventLoop)] _ in
+            // The network calls its delegate until now.
+            withExtendedLifetime(bound) {}
+            snapshots.close {
+                store.close {
+                    log.close {
+                        done()
+                    }
+                }
+            }
+        }
+    }
+
+    private func failEverything() {
+        isStopped = true
+        ticker?.cancel()
+        writes.failAll()
+        reads.failAll()
+        recalls.endOverdueRecalls()
+        admin.failAll()
+        writeBack.digests.failAll()
+        shared.changes.end()
+        writeBack.marks.expire(now: .distantFuture)
+        statusQueries.abandonStatusQueries()
+        reporter.publishStatus()
+    }
+}

@@ -1,0 +1,249 @@
+import Ledger
+import LedgerMachine
+import Logging
+import NIOCore
+import NodeInterface
+import Raft
+import RaftTransport
+import Replica
+import Synchronization
+
+/// Sends the core's messages to the peers, passes on what they send, and decides whom to dial.
+final class PeerConnections: PeerNetworkDelegate {
+    private unowned let node: NodeLoop
+    var pace = SendPace()
+    private var isFlushScheduled = false
+    private var peersAsOf = PeersAsOf()
+    /// A peer has said that this node was removed.
+    var isTurnedAway = false
+    /// The ledger's identity; nil until the first entry is applied.
+    var ledger: LedgerID?
+
+    init(_ node: NodeLoop) { self.node = node }
+
+    func received(kind: UInt8, payload: RawSpan, from peer: NodeID) {
+        guard !node.isStopped else { return }
+        switch kind {
+        case FrameKinds.raft:
+            guard let envelope = try? Envelope(decoding: payload), envelope.from == peer else {
+                node.counters.malformedFrames += 1
+                return
+            }
+            pace.note(received: envelope)
+            node.step(.raft(envelope))
+        case FrameKinds.replica:
+            guard let message = try? PeerMessage(decoding: payload) else {
+                node.counters.malformedFrames += 1
+                return
+            }
+            node.step(.peer(message, from: peer))
+        case FrameKinds.status:
+            node.statusQueries.receiveStatus(payload, from: peer)
+        case FrameKinds.contacts:
+            node.heartbeats.receiveContacts(payload)
+        case FrameKinds.marks:
+            node.rollback.receiveMarks(payload, from: peer)
+        case FrameKinds.room:
+            node.heartbeats.receiveConnectionCapacity(payload, from: peer)
+        case FrameKinds.volumes:
+            node.volumeTransfer.receiveVolumeFrame(payload, from: peer)
+        default:
+            node.counters.malformedFrames += 1
+        }
+    }
+
+    func arriving(kind: UInt8, from peer: NodeID) {
+        guard !node.isStopped else { return }
+        node.step(.arriving(from: peer, isOfConsensus: kind == FrameKinds.raft))
+    }
+
+    /// The turn is scheduled already, behind the sockets that are still to be read.
+    func readCompleted() {}
+
+    func authorize(
+        _ peer: NodeID,
+        incarnation: Incarnation,
+        returnAddress: PeerAddress?
+    ) -> PeerVerdict {
+        let known = node.peers.peers
+        let verdict = node.peers.authorize(
+            peer,
+            incarnation: incarnation,
+            returnAddress: returnAddress
+        )
+        if node.peers.peers != known {
+            // Not now: the network is in the middle of a handshake.
+            let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+            node.eventLoop.execute { bound.value.connections.dialPeers() }
+        }
+        return verdict
+    }
+
+    func peerChanged(_ peer: NodeID, to state: PeerState) {
+        guard !node.isStopped else { return }
+        node.logger.debug(
+            "peer connection changed",
+            metadata: ["peer": "\(peer)", "state": "\(state)"]
+        )
+        switch state {
+        case .waiting(let failure):
+            if case .refused(let refusal) = failure, refusal.reason == .retired { noteRemoval() }
+            node.statusQueries.abandonStatusQueries(to: peer)
+            node.step(.peerUnreachable(peer))
+            if case .refused(let refusal) = failure {
+                node.rollback.haltIfWiped(refusedBy: peer, refusal)
+            }
+        case .connected:
+            node.rollback.remindNewPeers()
+            // A removal that was taken back before it committed.
+            isTurnedAway = false
+            if let version = node.network.version(of: peer) {
+                node.step(.peerConnected(peer, version: version))
+            }
+        case .dialling, .greeting:
+            node.rollback.neighbours.untold.insert(peer)
+        case .removed:
+            node.rollback.neighbours.untold.remove(peer)
+        }
+    }
+
+    private func noteRemoval() {
+        guard !isTurnedAway else { return }
+        isTurnedAway = true
+        node.logger.warning("this node was removed from its cluster; stop it and delete its data")
+    }
+
+    func peerOverflowed(_ peer: NodeID) {
+        guard !node.isStopped else { return }
+        node.step(.peerUnreachable(peer))
+    }
+
+    func peerInterrupted(_ peer: NodeID) {
+        guard !node.isStopped else { return }
+        node.statusQueries.abandonStatusQueries(to: peer)
+        node.step(.peerInterrupted(peer))
+    }
+
+    func send() {
+        guard !node.effects.send.isEmpty || !node.effects.peerMessages.isEmpty else { return }
+        applyNewAddresses()
+        node.rollback.remindNewPeers()
+        for envelope in node.effects.send {
+            node.network.sendEncoded(kind: FrameKinds.raft, to: envelope.to, envelope.encode)
+        }
+        for (peer, message) in node.effects.peerMessages where isUnderstood(message, by: peer) {
+            node.network.sendEncoded(kind: FrameKinds.replica, to: peer, message.encode)
+        }
+        flushByPace()
+        node.effects.send.removeAll(keepingCapacity: true)
+        node.effects.peerMessages.removeAll(keepingCapacity: true)
+    }
+
+    /// Peers of an earlier version are not sent what they don't know.
+    private func isUnderstood(_ message: PeerMessage, by peer: NodeID) -> Bool {
+        message.version <= node.network.version(of: peer) ?? PeerMessage.versions.lowerBound
+    }
+
+    /// Moves a leader's links before it sends a new configuration (rule 8).
+    ///
+    /// Otherwise a learner could acknowledge its new address over the old link, and become a voter
+    /// at an address that reaches nobody.
+    private func applyNewAddresses() {
+        if node.withCore({ $0.isLeader && $0.raftStatus.configuration.index != peersAsOf.index }) {
+            dialPeers()
+        }
+    }
+
+    /// A message that can't wait takes along all that wait for its peer.
+    private func flushByPace() {
+        for (peer, message) in node.effects.peerMessages {
+            pace.note(sent: message, to: peer)
+            node.network.flush(to: peer)
+        }
+        for envelope in node.effects.send {
+            if pace.mayWait(envelope, among: node.core.appliedConfiguration.configuration) {
+                flushSoon()
+            } else {
+                node.network.flush(to: envelope.to)
+            }
+        }
+    }
+
+    private func flushSoon() {
+        guard !isFlushScheduled else { return }
+        isFlushScheduled = true
+        node.eventLoop.assumeIsolated().scheduleTask(in: .nanoseconds(Int64(SendPace.hold))) {
+            [self, node] in
+            isFlushScheduled = false
+            if !node.isStopped { node.network.flush() }
+        }
+    }
+
+    /// The configuration, or who has come by, says whom to dial.
+    func dialPeers() {
+        guard !node.isStopped else { return }
+        peersAsOf = PeersAsOf(node.core.raftStatus, leader: node.core.answeringLeader)
+        let active = node.core.raftStatus.configuration
+        node.peers.update(
+            active.configuration,
+            committed: peersAsOf.isCommitted
+                ? active.configuration : node.core.appliedConfiguration.configuration,
+            leader: peersAsOf.leader
+        )
+        node.network.setPeers(node.peers.peers)
+    }
+
+    /// Who is to be dialled hangs on the members, on whether they are committed, and on who leads.
+    func dialPeersIfChanged(_ raft: Status) {
+        let leader = node.withCore { $0.answeringLeader }
+        if peersAsOf != PeersAsOf(raft, leader: leader) { dialPeers() }
+    }
+
+    /// What is committed here says what entries may hold, and that whoever can't read it stays out.
+    func noteEntryLevel() {
+        let level = node.core.appliedConfiguration.configuration.level
+        guard node.shared.entryLevel.exchange(level, ordering: .relaxed) != level else { return }
+        node.network.demand(version: NodeLoop.Machine.peerVersion(of: level))
+    }
+
+    /// Passes the ledger's identity on to the handshake and the volumes, once the first entry is applied.
+    func noteLedger() {
+        guard ledger == nil, node.core.appliedIndex > 0, !node.isStateAway else { return }
+        let identity = node.core.appliedConfiguration.configuration.ledger
+        ledger = identity
+        node.network.demand(ledger: identity)
+        node.store.shelf.assign(to: identity)
+    }
+}
+
+/// What the peers were last taken from.
+struct PeersAsOf: Equatable {
+    var index = LogIndex(0)
+    var isCommitted = true
+    var leader: NodeID?
+
+    init() {}
+
+    init(_ raft: Status, leader: NodeID?) {
+        index = raft.configuration.index
+        isCommitted = raft.configuration.index <= raft.commitIndex
+        self.leader = leader
+    }
+}
+
+/// The kinds of frames between nodes.
+enum FrameKinds {
+    static let raft: UInt8 = 1
+    static let replica: UInt8 = 2
+    static let status: UInt8 = 3
+    /// Stores' agents that were heard of; to peers that speak this version of ``PeerMessage`` or a later one.
+    static let contacts: UInt8 = 4
+    static let contactsSince: UInt16 = 3
+    static let marks: UInt8 = 5
+    static let marksSince: UInt16 = 6
+    static let urlsSince: UInt16 = 10
+    static let volumes: UInt8 = 6
+    static let volumesSince: UInt16 = 11
+    static let room: UInt8 = 7
+    static let roomSince: UInt16 = 11
+}

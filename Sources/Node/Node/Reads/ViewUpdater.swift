@@ -1,0 +1,186 @@
+import Access
+import JournalFeed
+import Ledger
+import LedgerDatabase
+import LedgerMachine
+import NIOCore
+import NodeInterface
+import Raft
+import Replica
+import SQLiteSupport
+
+/// Publishes what each turn has changed: to the readers' view, to subscribers, and to the authorizer.
+final class ViewUpdater {
+    private unowned let node: NodeLoop
+    /// Cached for the readers' view; an entry is dropped when its location or its agent's link changes.
+    var places: [LocationKey: LocationInfo] = [:]
+    /// What the applied entries came to, since the start.
+    private(set) var tally = LedgerTally()
+
+    init(_ node: NodeLoop) { self.node = node }
+
+    func update() {
+        let names = changedNames()
+        bringViewUpToDate()
+        publishChanges(names)
+    }
+
+    func itemView(_ key: ItemKey?) throws(SQLiteLedgerState.Failure) -> ItemView? {
+        guard let key, let item = try node.core.machine.state.item(key) else { return nil }
+        let stored = try node.core.machine.state.levels(ofItem: key)
+        var levels: [LocatedLevel] = []
+        levels.reserveCapacity(stored.count)
+        for (levelKey, level) in stored {
+            if let located = try locate(level, at: levelKey) { levels.append(located) }
+        }
+        levels.sort { $0.place.location < $1.place.location }
+        let offers = try node.core.machine.state.offers(ofItem: key).map { LocatedOffer($0.offer) }
+        return ItemView(
+            item: item,
+            levels: levels,
+            offers: offers.sorted { $0.location < $1.location }
+        )
+    }
+
+    private func locate(
+        _ level: StockLevel,
+        at key: LevelKey
+    ) throws(SQLiteLedgerState.Failure) -> LocatedLevel? {
+        guard let place = try place(key.location) else { return nil }
+        var located = LocatedLevel(place: place, level: level)
+        if place.agent != nil, level.allotted > 0 {
+            located.allotment = try node.core.machine.state.agentAllotment(key)?.allotment.open ?? 0
+        }
+        return located
+    }
+
+    private func place(_ key: LocationKey) throws(SQLiteLedgerState.Failure) -> LocationInfo? {
+        if let place = places[key] { return place }
+        guard let location = try node.core.machine.state.location(key) else { return nil }
+        places[key] = LocationInfo(location, agent: try node.storeLinks.agent(of: key))
+        return places[key]
+    }
+
+    /// Brings what changed since the last time into the readers' view, and lets them know how
+    /// complete it is: in this order, never the other.
+    private func bringViewUpToDate() {
+        guard !node.isStateAway else { return }
+        let position = Position(node.core.appliedIndex.rawValue)
+        do throws(SQLiteLedgerState.Failure) {
+            try notePlaceChanges(at: position)
+            let changes = node.shared.view.count == 0 ? [] : try viewChanges()
+            node.shared.view.advance(to: position, by: changes)
+        } catch {
+            node.health.stateFailed(error)
+            return
+        }
+        for key in node.core.machine.changes.access { publishAccess(key) }
+        node.recalls.waiters.note(changed: node.core.machine.changes.levels)
+        tally.add(node.core.machine.changes.tally)
+        node.core.machine.changes.removeAll()
+        node.shared.publish(
+            completeAsOf: node.core.completeAsOf,
+            isSoleAuthority: node.withCore { $0.isSoleAuthority },
+            isStored: node.writeBack.storedPosition == position
+        )
+    }
+
+    private func notePlaceChanges(at position: Position) throws(SQLiteLedgerState.Failure) {
+        for key in node.core.machine.changes.locations + node.core.machine.changes.stores {
+            places[key] = nil
+        }
+        for store in node.core.machine.changes.stores {
+            // A new epoch freezes allotments without changing any level, so the items are read again.
+            let isNewEpoch = try node.storeLinks.noteLink(of: store)
+            if isNewEpoch { node.shared.view.removeAll(at: position) }
+        }
+    }
+
+    /// What changed of the items in the view, as it is now.
+    ///
+    /// Each says the newest of its row. Items come first, so that a new one gets its levels.
+    private func viewChanges() throws(SQLiteLedgerState.Failure) -> [AvailabilityView.Change] {
+        var changes: [AvailabilityView.Change] = []
+        // The view may have one of them as unknown, and so without its key.
+        var edited: [ItemKey: SKU] = [:]
+        for key in Set(node.core.machine.changes.items) {
+            guard let item = try node.core.machine.state.item(key),
+                node.shared.view.contains(item.sku)
+            else {
+                continue
+            }
+            changes.append(.item(item, key))
+            edited[key] = item.sku
+        }
+        // Never by the state: a sale doesn't read its item, and of a wide catalogue most are on disk only.
+        func skuInView(_ key: LevelKey) -> SKU? {
+            node.shared.view.sku(of: key.item) ?? edited[key.item]
+        }
+        for key in Set(node.core.machine.changes.locations + node.core.machine.changes.stores) {
+            // Of a new one no item has a level, or the level is below.
+            if let place = try place(key), place.version > 1 { changes.append(.location(place)) }
+        }
+        var told = Set<LevelKey>()
+        for key in node.core.machine.changes.levels {
+            guard let sku = skuInView(key), told.insert(key).inserted,
+                let level = try locate(node.core.machine.state.level(key), at: key)
+            else { continue }
+            changes.append(.level(sku, level))
+        }
+        for key in Set(node.core.machine.changes.offers) {
+            guard let sku = skuInView(key), let offer = try node.core.machine.state.offer(key)
+            else { continue }
+            changes.append(.offer(sku, LocatedOffer(offer)))
+        }
+        return changes
+    }
+
+    /// The names of items and locations that the turn has created or changed.
+    private func changedNames() -> ChangedNames {
+        var names = ChangedNames()
+        let changes = node.core.machine.changes
+        guard !node.isStateAway, !changes.items.isEmpty || !changes.locations.isEmpty
+        else { return names }
+        do {
+            for key in changes.items {
+                names.skus[key] = try node.core.machine.state.item(key)?.sku
+            }
+            for key in changes.locations {
+                names.locations[key] = try node.core.machine.state.location(key)?.id
+            }
+        } catch {
+            node.health.stateFailed(error)
+        }
+        return names
+    }
+
+    /// Lets followers have the turn's rows, once the readers' view shows them too.
+    private func publishChanges(_ names: ChangedNames) {
+        guard !node.isStateAway else { return }
+        let last = node.shared.changes.last
+        node.shared.changes.publish(
+            node.withCore { $0.machine.state.appendedRows(after: last) },
+            names,
+            applied: Position(node.core.appliedIndex.rawValue),
+            stored: node.writeBack.storedPosition
+        )
+    }
+
+    /// Reads all of them: at the start, and when another state has taken the old one's place.
+    func loadAccess() {
+        for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }
+    }
+
+    /// Lets the edges know what the state has there now.
+    private func publishAccess(_ key: StoreRecordKey) {
+        guard !node.isStateAway else { return }
+        do throws(DatabaseError) {
+            node.shared.access.take(
+                try node.core.machine.state.storeRecord(key),
+                of: Int(key.place)
+            )
+        } catch {
+            node.health.stateFailed(error)
+        }
+    }
+}

@@ -1,0 +1,139 @@
+import Ledger
+import LedgerMachine
+import NIOCore
+import NodeInterface
+import Raft
+import RaftTransport
+import Replica
+
+/// Halts a node whose data directory was wiped or replaced by an older copy.
+///
+/// Peers remember how far each other's disks have come, and remind each other before they send anything else. So a node
+/// that has gone back in time halts before it exchanges a vote with anybody who knows (rule 27).
+final class RollbackDetector {
+    private unowned let node: NodeLoop
+    var neighbours: Neighbours
+
+    init(_ node: NodeLoop, neighbours: Neighbours) {
+        self.node = node
+        self.neighbours = neighbours
+    }
+
+    func remindNewPeers() {
+        for peer in neighbours.untold where node.network.version(of: peer) != nil {
+            neighbours.untold.remove(peer)
+            advanceMarks()
+            remind(peer)
+        }
+    }
+
+    /// Tells and saves what has changed; an idle cluster does neither.
+    func keepMarks() {
+        let now = SystemClock.monotonic()
+        guard !node.isStopped,
+            now.nanoseconds(since: neighbours.lookedAt) >= DiskWatermarks.interval
+        else { return }
+        neighbours.lookedAt = now
+        advanceMarks()
+        guard neighbours.marks != neighbours.kept else { return }
+        neighbours.kept = neighbours.marks
+        for member in node.core.appliedConfiguration.configuration.members { remind(member) }
+        saveMarks()
+    }
+
+    func receiveMarks(_ payload: RawSpan, from peer: NodeID) {
+        guard let frame = WatermarksFrame(decoding: payload) else {
+            node.counters.malformedFrames += 1
+            return
+        }
+        let last = node.core.raftStatus.last.index
+        guard !neighbours.marks.hasRolledBack(frame.yours, of: node.core.id, last: last) else {
+            let remembered = "start \(frame.yours.starts) and position \(frame.yours.settled)"
+            return node.stopAfter(
+                .wentBackInTime(
+                    "this data directory is an older copy: \(peer) remembers a later state of it (\(remembered); "
+                        + "the log here ends at \(last)). Let a new node take its place: "
+                        + "estoque cluster replace \(node.core.id) NAME=HOST:PORT"
+                )
+            )
+        }
+        neighbours.versions[peer] = frame.version
+        neighbours.urls[peer] = frame.url
+        let hasStarted = frame.own.starts > neighbours.marks[peer].starts
+        neighbours.marks[peer].advance(to: frame.own)
+        if hasStarted { saveMarks() }
+        if neighbours.agreeing.insert(peer).inserted { remind(peer) }
+    }
+
+    /// Halts if a peer's refusal shows that this node's data directory has replaced an earlier one.
+    ///
+    /// Otherwise two wiped nodes would elect each other, and serve an empty ledger. A peer is believed only if the
+    /// settings name it and this directory has never worked with it, so that a machine left over from another ledger
+    /// can't stop a cluster by taking a member's address.
+    func haltIfWiped(refusedBy peer: NodeID, _ refusal: RaftTransport.Refusal) {
+        guard refusal.reason == .wrongLedger || PeerDirectory.reportsWipe(refusal),
+            node.peers.isInSettings(peer), neighbours.marks[peer] == DiskWatermark()
+        else { return }
+        node.stopAfter(
+            .wentBackInTime(
+                """
+                this data directory was wiped, or \(peer) is left over from another node.connections.ledger (\(peer) reports: \
+                \(refusal.text)). To keep the node.connections.ledger of \(peer), add a node with a new name in this one's place: \
+                estoque node.cluster replace \(node.core.id) NAME=HOST:PORT; if most nodes were wiped, use `estoque node \
+                recover` on \(peer). To give that node.connections.ledger up, stop \(peer) and delete its data before you start this \
+                node again
+                """
+            )
+        )
+    }
+
+    /// The programs of this node and of those that it is connected to, as far as they tell.
+    var versions: [NodeID: String] {
+        neighbours.versions.filter { $0.key == node.core.id || takesMarks($0.key) }
+    }
+
+    private func takesMarks(_ peer: NodeID) -> Bool {
+        node.network.version(of: peer) ?? 0 >= FrameKinds.marksSince
+    }
+
+    private func advanceMarks() {
+        neighbours.marks.advance(node.core.raftStatus, peers: node.core.peerStatuses)
+    }
+
+    private func remind(_ peer: NodeID) {
+        guard takesMarks(peer) else { return }
+        let frame = WatermarksFrame(
+            own: neighbours.agreeing.contains(peer)
+                ? neighbours.marks[node.core.id] : DiskWatermark(),
+            yours: neighbours.marks[peer],
+            version: neighbours.versions[node.core.id] ?? "",
+            url: node.network.version(of: peer) ?? 0 >= FrameKinds.urlsSince
+                ? neighbours.urls[node.core.id] : nil
+        )
+        node.network.sendEncoded(kind: FrameKinds.marks, to: peer, frame.encode)
+        node.network.flush()
+    }
+
+    /// What a full disk doesn't take is in the next attempt.
+    func saveMarks() {
+        node.log.aside {
+            [marks = neighbours.marks, id = node.core.id, directory = node.peers.directory] in
+            try? marks.save(of: id, in: directory)
+        }
+    }
+}
+
+/// What a node knows of its neighbours beside the log.
+struct Neighbours {
+    var marks: DiskWatermarks
+    /// Of the programs, this node's among them.
+    var versions: [NodeID: String]
+    var urls: [NodeID: String]
+    /// Being dialled: the marks are the first that they are sent.
+    var untold: Set<NodeID> = []
+    /// Those whose reminder it has stood since it started: only they are told its mark, which replaces what they remember.
+    var agreeing: Set<NodeID> = []
+    /// As they were when they were last told and saved.
+    var kept: DiskWatermarks?
+    var lookedAt = NodeInstant(nanoseconds: 0)
+}

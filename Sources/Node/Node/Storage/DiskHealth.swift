@@ -1,0 +1,168 @@
+import Ledger
+import LedgerMachine
+import Logging
+import NIOCore
+import NIOPosix
+import NodeInterface
+import Raft
+import Replica
+import SQLiteSupport
+
+/// Watches for disks that take no writes and for a damaged database, so that a leader hands over and callers learn why.
+final class DiskHealth {
+    private unowned let node: NodeLoop
+    /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
+    var isLogFull = false
+    /// From when damage was found until a copy takes the database's place.
+    var isDamaged = false
+    var databaseMonitor: DatabaseMonitor
+    /// What the core was told of both disks.
+    private var isDiskBlocked = false
+
+    init(_ node: NodeLoop) {
+        self.node = node
+        databaseMonitor = DatabaseMonitor(
+            patienceMilliseconds: node.limits.databaseStallMilliseconds
+        )
+    }
+
+    /// Why this node can't write for itself, for people; a leader elsewhere may still take what comes here.
+    var writeRefusal: String? {
+        if isLogFull { return "the log's disk is full (\(node.peers.directory.log))" }
+        let database = node.peers.directory.database
+        if isDamaged { return "the database is damaged, and waits for a copy (\(database))" }
+        // A leader with nobody to hand over to goes on for as long as there is room.
+        guard let trouble = databaseMonitor.trouble,
+            trouble == .full || node.core.isApplyPaused || node.core.raftStatus.role != .leader
+        else { return nil }
+        switch trouble {
+        case .full: return "the database's disk is full (\(database))"
+        case .held:
+            return "\(databaseMonitor.holders ?? "a process") holds the database (\(database))"
+        case .stalled: return "the database's disk takes nothing (\(database))"
+        }
+    }
+
+    /// Whether a write that comes here now could go nowhere.
+    var mustRefuseWrites: Bool {
+        guard writeRefusal != nil else { return false }
+        let status = node.core.raftStatus
+        return status.leader == nil || status.role == .leader
+    }
+
+    /// Looks how the database does, once a tick.
+    func watchStore() {
+        let now = SystemClock.monotonic()
+        let before = databaseMonitor.trouble
+        databaseMonitor.note(activityCount: node.store.activityCount, at: now)
+        // What waits for the log says nothing against the database.
+        let logged = max(0, node.writeBack.unstoredEntries - node.withCore { $0.entriesAheadOfLog })
+        let unstored =
+            node.writeBack.unstoredWeight * logged / max(node.writeBack.unstoredEntries, 1)
+        databaseMonitor.look(unstored: unstored, of: node.limits.unstoredEntriesMax, at: now)
+        if databaseMonitor.trouble != before { noteStoreTrouble() }
+        let isBlocked = isLogFull || databaseMonitor.trouble != nil
+        if isBlocked != isDiskBlocked {
+            isDiskBlocked = isBlocked
+            node.step(.diskBlocked(isBlocked))
+        }
+        if databaseMonitor.shouldFindHolders(at: now) { findHolders() }
+    }
+
+    private func noteStoreTrouble() {
+        guard let trouble = databaseMonitor.trouble else {
+            node.logger.notice("database takes changes again")
+            return
+        }
+        node.logger.error(
+            "database takes no changes",
+            metadata: [
+                "store.trouble": "\(trouble)", "store.path": "\(node.peers.directory.database)",
+                "store.holders": "\(databaseMonitor.holders ?? "unknown")",
+            ]
+        )
+    }
+
+    /// The file may be on the very disk that doesn't answer, so this is not for the loop.
+    private func findHolders() {
+        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        let database = node.peers.directory.database
+        NIOThreadPool.singleton.submit { [eventLoop = node.eventLoop] state in
+            guard case .active = state else { return }
+            let holders = FileHolders.describe(database: database)
+            eventLoop.execute { bound.value.health.databaseMonitor.heldBy(holders) }
+        }
+    }
+
+    /// Reading or writing the database has failed.
+    func stateFailed(_ error: DatabaseError) {
+        guard !node.isStopped, !isDamaged else { return }
+        guard error.isDamage else { return node.stopAfter(ReplicaHalt(error)) }
+        node.step(.stateDamaged((node.store.damage ?? error).message))
+        // With nobody to ask it halts, and before anything more is read.
+        if let halt = node.core.halted { return node.stopAfter(halt) }
+        noteDamage()
+    }
+
+    /// Follows the core, which finds damage by itself, too.
+    func noteDamage() {
+        guard let damage = node.core.damage, !isDamaged else { return }
+        isDamaged = true
+        node.counters.damages += 1
+        node.logger.error(
+            "database is damaged; asking for a copy of a sound one",
+            metadata: ["store.error": "\(node.store.damage?.message ?? damage)"]
+        )
+        node.snapshotReceiver.releaseState()
+        node.reads.failReaders()
+    }
+
+    func troubleSamples() -> [NodeMetrics.Sample] {
+        let waited = Double(databaseMonitor.waited(at: SystemClock.monotonic())) / 1e9
+        let database = DatabaseMonitor.StallReason.allCases.map { trouble in
+            (disk: "database", cause: trouble.rawValue, isSo: databaseMonitor.trouble == trouble)
+        }
+        let damage = (disk: "database", cause: "damaged", isSo: isDamaged)
+        let troubles = [(disk: "log", cause: "full", isSo: isLogFull), damage] + database
+        return troubles.map { disk, cause, isSo in
+            NodeMetrics.Sample(
+                "estoque_disk_trouble",
+                .gauge,
+                isSo ? 1 : 0,
+                help:
+                    "1 while a disk takes nothing: full, held by another process, stalled, or damaged.",
+                labels: [(name: "disk", value: disk), (name: "cause", value: cause)]
+            )
+        } + [
+            NodeMetrics.Sample(
+                "estoque_store_waiting_seconds",
+                .gauge,
+                waited,
+                help: "How long applied changes have waited while the database took none."
+            ),
+            NodeMetrics.Sample(
+                "estoque_raft_handovers_total",
+                .counter,
+                Double(node.counters.handovers),
+                help: "Times this node gave leadership away because it couldn't apply or write."
+            ),
+        ]
+    }
+
+    func healingSamples() -> [NodeMetrics.Sample] {
+        [
+            NodeMetrics.Sample(
+                "estoque_store_damages_total",
+                .counter,
+                Double(node.counters.damages),
+                help: "Times the database was found damaged."
+            ),
+            NodeMetrics.Sample(
+                "estoque_store_patrols_total",
+                .counter,
+                Double(node.counters.patrols),
+                help: "Times all pages of the database were read and found sound."
+            ),
+        ]
+    }
+}

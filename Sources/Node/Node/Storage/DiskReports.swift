@@ -1,0 +1,58 @@
+import Ledger
+import LedgerDatabase
+import NIOCore
+import Raft
+import RaftLog
+import Replica
+import Synchronization
+
+/// What the disks' threads report, brought to the loop; kept until there is one.
+final class DiskReports: Sendable {
+    private enum Target {
+        case waiting([@Sendable (NodeLoop) -> Void])
+        case connected(NIOLoopBound<NodeLoop>, any EventLoop)
+    }
+
+    private let target = Mutex(Target.waiting([]))
+
+    func connect(_ loop: NIOLoopBound<NodeLoop>, on eventLoop: any EventLoop) {
+        let early = target.withLock { target -> [@Sendable (NodeLoop) -> Void] in
+            guard case .waiting(let early) = target else { return [] }
+            target = .connected(loop, eventLoop)
+            return early
+        }
+        for report in early {
+            eventLoop.execute { report(loop.value) }
+        }
+    }
+
+    func send(_ report: @escaping @Sendable (NodeLoop) -> Void) {
+        target.withLock { target in
+            switch target {
+            case .waiting(let early):
+                target = .waiting(early + [report])
+            case .connected(let loop, let eventLoop):
+                eventLoop.execute { report(loop.value) }
+            }
+        }
+    }
+
+    func log(_ event: LogEvent) {
+        switch event {
+        case .durable(let ticket):
+            send { $0.logDriver.logBecameDurable(ticket) }
+        case .failed(let error, let ticket):
+            send { $0.logDriver.logFailed(ticket ?? .zero, error) }
+        case .waitingForSpace(let error):
+            send { $0.logDriver.logWaitsForSpace(error.description) }
+        case .compacted(let position):
+            send { loop in
+                // The compaction may have waited for space, and no batch need follow it.
+                loop.health.isLogFull = false
+                loop.step(.compacted(through: position.index))
+            }
+        case .reset:
+            break
+        }
+    }
+}

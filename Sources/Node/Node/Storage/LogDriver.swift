@@ -1,0 +1,128 @@
+import Ledger
+import LedgerMachine
+import Logging
+import NIOCore
+import NodeInterface
+import Raft
+import RaftLog
+import Replica
+
+/// Passes the log's reports to the core, reads entries for it, and compacts the log.
+final class LogDriver {
+    private unowned let node: NodeLoop
+    var logFailure: LogError?
+    /// The log is kept behind this for the archive, as it is for a peer; nil without one.
+    var archivedThrough: LogIndex?
+    var compaction = CompactionProgress()
+
+    init(_ node: NodeLoop) { self.node = node }
+
+    func logBecameDurable(_ ticket: Ticket) {
+        guard !node.isStopped else { return }
+        node.health.isLogFull = false
+        // The core wants the new state before it hears that its installation is durable.
+        if let exchange = node.snapshotReceiver.exchange, ticket >= exchange.ticket {
+            node.snapshotReceiver.exchange?.durableTicket = ticket
+            return
+        }
+        node.step(.storageDone(ticket))
+    }
+
+    func logFailed(_ ticket: Ticket, _ error: LogError) {
+        guard !node.isStopped else { return }
+        node.logger.critical("log failed", metadata: ["log.error": "\(error)"])
+        logFailure = error
+        node.step(.storageFailed(ticket))
+    }
+
+    func logWaitsForSpace(_ reason: String) {
+        node.health.isLogFull = true
+        node.logger.error("log disk full", metadata: ["log.error": "\(reason)"])
+    }
+
+    func load(_ request: LoadRequest) {
+        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        node.log.read(
+            from: request.from,
+            through: request.through,
+            bytesMax: request.payloadBytesMax,
+            then: { [eventLoop = node.eventLoop] entries in
+                eventLoop.execute {
+                    bound.value.step(
+                        .entriesLoaded(
+                            LoadedEntries(
+                                peer: request.peer,
+                                from: request.from,
+                                entries: entries
+                            )
+                        )
+                    )
+                }
+            },
+            orFail: { [eventLoop = node.eventLoop] error in
+                eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
+            }
+        )
+    }
+
+    func loadToApply(_ range: ClosedRange<LogIndex>) {
+        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        node.log.read(
+            from: range.lowerBound,
+            through: range.upperBound,
+            bytesMax: 8 << 20,
+            then: { [eventLoop = node.eventLoop] entries in
+                eventLoop.execute { bound.value.step(.entriesToApply(entries)) }
+            },
+            orFail: { [eventLoop = node.eventLoop] error in
+                eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
+            }
+        )
+    }
+
+    func compactIfDue() {
+        let elapsed = SystemClock.monotonic().nanoseconds(since: compaction.triedAt)
+        if elapsed >= node.limits.compactionMilliseconds * 1_000_000 { compactLog() }
+    }
+
+    /// Lets go of log that neither this node nor a live peer needs, and of more at the bound of bytes.
+    func compactLog() {
+        compaction.triedAt = SystemClock.monotonic()
+        let allowed = LogIndex(node.writeBack.checkpointedPosition.rawValue)
+        guard !node.isStopped, !node.isStateAway, !compaction.isRunning, allowed > 0 else { return }
+        let needed = [
+            allowed, node.core.neededByPeers, node.snapshotSource.shelf.floor, archivedThrough,
+        ].compactMap { $0 }
+        let plan = LogCompaction(
+            wanted: needed.min() ?? allowed,
+            allowed: allowed,
+            keptBytes: node.limits.logBytesRetained,
+            bytesMax: node.limits.logBytesMax
+        )
+        guard plan != compaction.last else { return }
+        compaction.last = plan
+        compaction.isRunning = true
+        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        node.log.compact(
+            plan,
+            then: { [eventLoop = node.eventLoop] byteCount in
+                eventLoop.execute {
+                    bound.value.logDriver.compaction.isRunning = false
+                    bound.value.logDriver.compaction.logBytes = byteCount
+                }
+            },
+            orFail: { [eventLoop = node.eventLoop] error in
+                eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
+            }
+        )
+    }
+}
+
+/// The last look at what may go of the log.
+struct CompactionProgress {
+    var last: LogCompaction?
+    var isRunning = false
+    var triedAt = NodeInstant(nanoseconds: 0)
+    /// What the log's segments took on the disk then.
+    var logBytes = 0
+}

@@ -1,0 +1,367 @@
+import Dispatch
+import Ledger
+import LedgerDatabase
+import LedgerMachine
+import LedgerVerify
+import NIOPosix
+import Raft
+package import Replica
+package import SQLiteSupport
+import Synchronization
+import Threads
+
+/// The event loop's handle on the database, which owns the threads that write, checkpoint, read and copy it.
+///
+/// A snapshot install replaces the file while the node runs: every user of the file is closed, and reopened on the
+/// new one. Each report from a thread carries an epoch number, so that a report about the old file is never applied
+/// to the new one.
+final class NodeDatabase: Sendable {
+    private let file: DatabaseFile
+    private let reports: DiskReports
+    let readers: NIOThreadPool
+    /// The writer waits so long at most for a digest to begin.
+    private let patience: DispatchTimeInterval
+    private let state: Mutex<State>
+    /// Threads with a reader each, for pages of the books.
+    let books: ReaderPool
+    /// One more for those who follow the changes, whom nobody's long question may hold up.
+    let followers: ReaderPool
+    /// And one for the searches of a shop's visitors: they may be many, and its reader keeps an index of all items.
+    let visitors: ReaderPool
+    private var pools: [ReaderPool] { [books, followers, visitors] }
+
+    private struct State {
+        /// Nil while the file is exchanged, and after the end.
+        var threads: Threads?
+        var epoch: DatabaseEpoch
+        var copy: SnapshotBuilder?
+        var verification: BackgroundVerification?
+        var isClosed = false
+    }
+
+    private struct Threads {
+        let writer: DatabaseWriter
+        let checkpointer: Checkpointer
+        let scrubber: PageScrubber?
+        let volumeManager: VolumeManager
+        let progress: DatabaseProgress
+    }
+
+    var damage: DatabaseError? { file.damage }
+    var shelf: VolumeArchive { file.archive }
+    /// Changes all the time while a transaction or a checkpoint gets on.
+    var activityCount: Int {
+        file.writes + state.withLock { $0.threads?.progress.writerWork.steps ?? 0 }
+    }
+
+    /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
+    init(
+        _ file: DatabaseFile,
+        header: DatabaseHeader?,
+        limits: NodeLimits,
+        reports: DiskReports
+    ) throws(DatabaseError) {
+        self.file = file
+        self.reports = reports
+        readers = NIOThreadPool(numberOfThreads: 1)
+        patience = .milliseconds(Int(clamping: limits.databaseStallMilliseconds))
+        let epoch = DatabaseEpoch(number: header == nil ? 2 : 1)
+        var threads: Threads?
+        if let header {
+            threads = try Self.threads(file, header, epoch, readers, patience, reports)
+        }
+        readers.start()
+        state = Mutex(State(threads: threads, epoch: epoch))
+        books = ReaderPool(file, threads: limits.queryThreads, jobsMax: limits.queuedQueriesMax)
+        followers = ReaderPool(file, threads: 1, jobsMax: 1)
+        visitors = ReaderPool(file, threads: 1, jobsMax: limits.queuedQueriesMax)
+        if header == nil { closeForInstall() }
+    }
+
+    private static func threads(
+        _ file: DatabaseFile,
+        _ header: DatabaseHeader,
+        _ epoch: DatabaseEpoch,
+        _ readers: NIOThreadPool,
+        _ patience: DispatchTimeInterval,
+        _ reports: DiskReports
+    ) throws(DatabaseError) -> Threads {
+        let progress = DatabaseProgress(header)
+        let number = epoch.number
+        let writer = try DatabaseWriter(file, progress: progress) { event in
+            switch event {
+            case .committed(let batch, let position):
+                if epoch.takeBoundary(batch) {
+                    let isTooLong: @Sendable () -> Bool = {
+                        progress.walPages >= file.limits.walPagesMax / 4 * 3
+                    }
+                    let isBegun = digest(file, epoch, on: readers, patience, isTooLong) { result in
+                        reports.send { loop in
+                            switch result {
+                            case .success(let digest): loop.writeBack.digested(digest)
+                            case .failure(let error) where error.code == .cancelled:
+                                loop.writeBack.digestGivenUp(position)
+                            case .failure(let error):
+                                loop.writeBack.storeFailed(error, epoch: number)
+                            }
+                        }
+                    }
+                    if !isBegun { reports.send { $0.writeBack.digestGivenUp(position) } }
+                }
+                reports.send { $0.writeBack.stored(batch, through: position, epoch: number) }
+            case .stalled(let error):
+                reports.send { $0.writeBack.storeStalled(error, epoch: number) }
+            case .failed(let error):
+                reports.send { $0.writeBack.storeFailed(error, epoch: number) }
+            }
+        }
+        do throws(DatabaseError) {
+            let checkpointer = try Checkpointer(file, progress: progress) { result in
+                switch result {
+                case .success(let position):
+                    reports.send { $0.writeBack.checkpointed(through: position, epoch: number) }
+                case .failure(let error):
+                    reports.send { $0.writeBack.storeFailed(error, epoch: number) }
+                }
+            }
+            let scrubber = PageScrubber(file) { damage in
+                reports.send { loop in
+                    if let damage { return loop.writeBack.storeFailed(damage, epoch: number) }
+                    loop.counters.patrols += 1
+                }
+            }
+            let volumeManager = VolumeManager(file, writer: writer) {
+                volume,
+                node,
+                offset,
+                answer in
+                reports.send {
+                    $0.volumeTransfer.askForPiece(of: volume, at: offset, node: node, answer)
+                }
+            } report: { standing, failure in
+                reports.send { $0.volumeTransfer.volumesStand(standing, failure) }
+            }
+            return Threads(
+                writer: writer,
+                checkpointer: checkpointer,
+                scrubber: scrubber,
+                volumeManager: volumeManager,
+                progress: progress
+            )
+        } catch {
+            writer.stop(abandoning: true)
+            throw error
+        }
+    }
+
+    /// Queues a transaction; behind one that a boundary closed, a digest is computed.
+    func write(_ batch: WriteBatch, boundary: Position?) {
+        state.withLock { state in
+            if boundary != nil { state.epoch.addBoundary(batch.number) }
+            state.threads?.writer.enqueue(batch, mayJoinNext: boundary == nil)
+        }
+    }
+
+    // MARK: - Copies
+
+    /// Begins a copy of the database into a new file; false when there is none to be copied now.
+    ///
+    /// `report` is called on the copy's own thread, which it may keep busy.
+    func copy(
+        to path: String,
+        report: @escaping @Sendable (Result<DatabaseHeader, DatabaseError>) -> Void
+    ) -> Bool {
+        state.withLock { state in
+            guard let threads = state.threads else { return false }
+            state.copy = SnapshotBuilder(
+                of: file,
+                to: path,
+                progress: threads.progress,
+                report: report
+            )
+            return true
+        }
+    }
+
+    /// Begins a verification on a thread of its own; nil when one is under way.
+    func verify(
+        told: @escaping @Sendable (VerifyProgress) -> Void,
+        report: @escaping @Sendable (Result<VerifyReport, DatabaseError>) -> Void
+    ) -> BackgroundVerification? {
+        state.withLock { state in
+            guard let threads = state.threads, state.verification?.hasEnded != false
+            else { return nil }
+            let verification = BackgroundVerification(
+                of: file,
+                progress: threads.progress,
+                onProgress: told,
+                report: report
+            )
+            state.verification = verification
+            return verification
+        }
+    }
+
+    // MARK: - Exchange and end
+
+    /// Closes everything that has the file open; what was not written of it is not.
+    ///
+    /// Digests and copies under way are given up. Blocks until it is done; does nothing if it is done
+    /// already.
+    func closeForInstall() {
+        let (threads, copy, verification) = state.withLock {
+            state -> (Threads?, SnapshotBuilder?, BackgroundVerification?) in
+            guard let threads = state.threads else { return (nil, nil, nil) }
+            state.epoch.end()
+            state.epoch = DatabaseEpoch(number: state.epoch.number + 1)
+            defer { state.threads = nil }
+            return (threads, state.copy, state.verification)
+        }
+        verification?.cancel()
+        copy?.cancel()
+        verification?.join()
+        threads?.volumeManager.stop()
+        threads?.writer.stop(abandoning: true)
+        threads?.checkpointer.stop(abandoning: true)
+        threads?.scrubber?.stop()
+        for pool in pools { pool.suspend() }
+        waitForReaders()
+    }
+
+    /// Opens the file that is there now, on another thread, and gives the loop its state.
+    func reopen(after install: SnapshotInstall) {
+        readers.submit { [self] poolState in
+            guard case .active = poolState else { return }
+            let epoch = state.withLock { $0.epoch }
+            do throws(DatabaseError) {
+                try file.beginChecking { gap in reports.send { gap.log(to: $0.logger) } }
+                let header = try file.prepare()
+                let threads = try Self.threads(
+                    file,
+                    header,
+                    epoch,
+                    readers,
+                    patience,
+                    reports
+                )
+                let isWanted = state.withLock { state in
+                    guard !state.isClosed else { return false }
+                    state.threads = threads
+                    return true
+                }
+                guard isWanted else {
+                    threads.volumeManager.stop()
+                    threads.writer.stop()
+                    threads.checkpointer.stop()
+                    threads.scrubber?.stop()
+                    return
+                }
+                let installed = Handoff(try file.openState())
+                for pool in pools { pool.resume() }
+                reports.send { $0.snapshotReceiver.stateExchanged(installed, install.last) }
+            } catch {
+                reports.send { $0.writeBack.storeFailed(error, epoch: epoch.number) }
+            }
+        }
+    }
+
+    /// Writes what is queued, as far as a few seconds allow, and closes; calls back on another thread.
+    func close(_ done: @escaping @Sendable () -> Void) {
+        // Not the readers' thread: the writer may be waiting for that one.
+        PlatformThread(name: "store-close") { [self] in
+            let (threads, copy, verification) = state.withLock { state in
+                state.isClosed = true
+                state.epoch.end()
+                defer { state.threads = nil }
+                return (state.threads, state.copy, state.verification)
+            }
+            verification?.cancel()
+            copy?.cancel()
+            verification?.join()
+            threads?.scrubber?.stop()
+            threads?.volumeManager.stop()
+            for pool in pools { pool.stop() }
+            let isWritten = threads?.writer.stop(within: .seconds(2)) ?? false
+            threads?.checkpointer.stop(abandoning: true)
+            try? readers.syncShutdownGracefully()
+            // Whatever keeps the writer waiting would keep this waiting, too.
+            if isWritten { try? file.settle() }
+            done()
+        }
+    }
+
+    /// The readers are one thread, so behind this nothing that was begun before is left.
+    private func waitForReaders() {
+        let isDone = DispatchSemaphore(value: 0)
+        readers.submit { _ in isDone.signal() }
+        isDone.wait()
+    }
+
+    // MARK: - Digests
+
+    /// Called by the writer between two transactions; it waits until the reader has begun its own,
+    /// so that the digest is of the state exactly here, however long it then takes.
+    ///
+    /// False when the reader is busy with an earlier digest for longer than the writer may wait.
+    /// `isTooLong` ends one that keeps the write-ahead log from beginning anew.
+    private static func digest(
+        _ file: DatabaseFile,
+        _ epoch: DatabaseEpoch,
+        on readers: NIOThreadPool,
+        _ patience: DispatchTimeInterval,
+        _ isTooLong: @escaping @Sendable () -> Bool,
+        report: @escaping @Sendable (Result<LedgerDigest, DatabaseError>) -> Void
+    ) -> Bool {
+        let hasBegun = DispatchSemaphore(value: 0)
+        let isGivenUp = Monitor(false)
+        readers.submit { state in
+            guard case .active = state, !epoch.hasEnded, !isGivenUp.current else {
+                hasBegun.signal()
+                return
+            }
+            do throws(DatabaseError) {
+                let reader = try file.openReader()
+                let digest = try reader.snapshot { (reader) throws(DatabaseError) in
+                    // The first read is what begins SQLite's read transaction.
+                    _ = try reader.header()
+                    hasBegun.signal()
+                    return try reader.digest { epoch.hasEnded || isTooLong() }
+                }
+                report(.success(digest))
+            } catch {
+                hasBegun.signal()
+                report(.failure(error))
+            }
+        }
+        if hasBegun.wait(timeout: .now() + patience) == .success { return true }
+        isGivenUp.update { $0 = true }
+        return false
+    }
+}
+
+/// The period during which one file is the database, with its write batches that end at a digest boundary.
+private final class DatabaseEpoch: Sendable {
+    let number: UInt64
+    private let ended = Atomic(false)
+    private let boundaries = Mutex<Set<UInt64>>([])
+
+    init(number: UInt64) {
+        self.number = number
+    }
+
+    var hasEnded: Bool { ended.load(ordering: .relaxed) }
+
+    func end() { ended.store(true, ordering: .relaxed) }
+
+    func addBoundary(_ batch: UInt64) {
+        boundaries.withLock { _ = $0.insert(batch) }
+    }
+
+    func takeBoundary(_ batch: UInt64) -> Bool {
+        boundaries.withLock { $0.remove(batch) != nil }
+    }
+}
+
+extension SQLiteLedgerState: ReplicaState {
+    package static func halt(for failure: DatabaseError) -> ReplicaHalt { ReplicaHalt(failure) }
+}

@@ -1,0 +1,120 @@
+import Ledger
+import LedgerDatabase
+import LedgerMachine
+import NIOCore
+import NodeInterface
+import Raft
+import Replica
+import SQLiteSupport
+
+/// Tracks which stores are connected, and up to when their sales are known.
+final class StoreLinks {
+    private unowned let node: NodeLoop
+    /// Cached, so that the state need not be searched for all agents.
+    private var epochs: [LocationKey: UInt32] = [:]
+    private var connected: Set<LocationKey> = []
+    /// Stores for which this node's `DisconnectStore` is in flight.
+    private var disconnecting: Set<LocationKey> = []
+    private var nextCheck = NIODeadline.distantPast
+    /// Nil on a node that doesn't lead.
+    private var leadingSince: NIODeadline?
+
+    init(_ node: NodeLoop) { self.node = node }
+
+    /// Reads all agents: at the start, and after a snapshot has replaced the state.
+    func loadStoreLinks() {
+        guard !node.isStateAway else { return }
+        (epochs, connected) = ([:], [])
+        do throws(DatabaseError) {
+            for number in stride(
+                from: 1,
+                through: node.core.machine.state.header.lastLocationKey,
+                by: 1
+            ) {
+                _ = try noteLink(of: LocationKey(number))
+            }
+        } catch {
+            node.health.stateFailed(error)
+        }
+    }
+
+    /// Takes up a store's agent as it is now.
+    ///
+    /// Returns true if its allotments were frozen by a new epoch.
+    func noteLink(of store: LocationKey) throws(DatabaseError) -> Bool {
+        guard let agent = try agent(of: store) else { return false }
+        if agent.link.isConnected {
+            connected.insert(store)
+        } else {
+            connected.remove(store)
+        }
+        nextCheck = .distantPast
+        return epochs.updateValue(agent.epoch, forKey: store).map { $0 != agent.epoch }
+            ?? false
+    }
+
+    func agent(of store: LocationKey) throws(DatabaseError) -> StoreAgent? {
+        guard case .agent(let agent)? = try node.core.machine.state.storeRecord(.agent(store))
+        else {
+            return nil
+        }
+        return agent
+    }
+
+    /// Publishes the watermark of the connected stores and, on the leader, disconnects the silent ones.
+    ///
+    /// It runs once a second, which is how often nodes share the heartbeats that they have received.
+    func watchStoreLinks() {
+        let now = NIODeadline.now()
+        guard now >= nextCheck, !node.isStateAway, !node.isStopped else { return }
+        nextCheck = now + .seconds(1)
+        leadingSince = node.withCore { $0.isLeader } ? leadingSince ?? now : nil
+        let silence = node.limits.storeSilenceMilliseconds
+        // A new leader may have just started, and knows no heartbeats from before.
+        let mayDisconnect =
+            leadingSince.map { now - $0 >= .milliseconds(Int64(silence)) } ?? false
+        let silentBefore = node.ledgerTime.earlier(by: Milliseconds(silence))
+        let position = node.core.machine.state.header.position
+        var earliest: LogTime?
+        for store in connected {
+            guard let agent = lastKnownAgent(of: store) else { return }
+            earliest = min(earliest ?? agent.knownThrough, agent.knownThrough)
+            if mayDisconnect, agent.lastSeen < silentBefore { disconnect(store) }
+        }
+        node.shared.publish(
+            watermark: earliest.map { SalesWatermark(time: $0, position: position) }
+        )
+    }
+
+    /// Has the log record that a store can't be reached.
+    func disconnect(_ store: LocationKey) {
+        guard !node.isStopped, let agent = lastKnownAgent(of: store), agent.link.isConnected,
+            disconnecting.insert(store).inserted
+        else { return }
+        let command = DisconnectStore(
+            location: agent.location,
+            expectedVersion: agent.version,
+            knownThrough: agent.knownThrough
+        )
+        let deadline =
+            NIODeadline.now() + .milliseconds(Int64(node.limits.storeSilenceMilliseconds))
+        node.writes.submit(.ofCluster(.disconnectStore(command)), deadline: deadline) { [self] _ in
+            disconnecting.remove(store)
+        }
+    }
+
+    /// The agent, brought up to date by the heartbeats that aren't in the log.
+    ///
+    /// Nil if the state can't be read.
+    private func lastKnownAgent(of store: LocationKey) -> StoreAgent? {
+        guard !node.isStateAway else { return nil }
+        do throws(DatabaseError) {
+            return try agent(of: store).map {
+                node.shared.contacts.refreshed($0, asOf: node.core.machine.state.header.position)
+            }
+        } catch {
+            node.health.stateFailed(error)
+            return nil
+        }
+    }
+}

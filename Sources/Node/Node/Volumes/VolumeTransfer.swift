@@ -1,0 +1,122 @@
+import Ledger
+import LedgerDatabase
+import LedgerMachine
+import Logging
+import NIOCore
+import NodeInterface
+import Raft
+import RaftTransport
+import Replica
+import SQLiteSupport
+
+/// Moves volumes between nodes: a snapshot has none, so a new node serves at once and fetches them afterwards.
+final class VolumeTransfer {
+    private unowned let node: NodeLoop
+    var volumes = VolumeWatch()
+
+    init(_ node: NodeLoop) { self.node = node }
+
+    func volumesStand(_ standing: RetentionReport?, _ failure: DatabaseError?) {
+        if let failure, failure != volumes.failure {
+            node.logger.error("volumes can't be kept", metadata: ["store.error": "\(failure)"])
+        }
+        volumes.failure = failure
+        guard let standing else { return }
+        if let newest = standing.missing.first, volumes.standing.missing.isEmpty {
+            node.logger.warning(
+                "volumes are missing, and fetched from other nodes",
+                metadata: ["count": "\(standing.missing.count)", "newest": "\(newest.name)"]
+            )
+        }
+        volumes.standing = standing
+    }
+
+    /// The leader is asked last: it has the most to do.
+    func askForPiece(
+        of volume: Volume,
+        at offset: Int,
+        node attempt: Int,
+        _ answer: @escaping @Sendable (VolumeManager.Chunk) -> Void
+    ) {
+        let raft = node.core.raftStatus
+        let others = raft.configuration.configuration.members.filter { $0 != raft.id }.sorted()
+        let peers = others.filter { $0 != raft.leader } + others.filter { $0 == raft.leader }
+        guard !node.isStopped, attempt < peers.count else { return answer(.nobody) }
+        let question = VolumeFrame(kind: .question, volume: volume, offset: offset)
+        guard send(question, to: peers[attempt]) else { return answer(.lacking) }
+        volumes.asked = (question, peers[attempt], answer)
+    }
+
+    func receiveVolumeFrame(_ payload: RawSpan, from peer: NodeID) {
+        guard let frame = VolumeFrame(decoding: payload) else {
+            node.counters.malformedFrames += 1
+            return
+        }
+        guard frame.kind != .question else { return answer(frame, of: peer) }
+        guard let asked = volumes.asked, asked.peer == peer, asked.question.volume == frame.volume,
+            asked.question.offset == frame.offset
+        else { return }
+        volumes.asked = nil
+        asked.answer(frame.kind == .piece ? .bytes(frame.piece) : .lacking)
+    }
+
+    /// Who gets no answer, since the readers have their hands full, asks another.
+    private func answer(_ question: VolumeFrame, of peer: NodeID) {
+        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        _ = node.store.books.run { [shelf = node.store.shelf, eventLoop = node.eventLoop] _ in
+            let piece = shelf.chunk(
+                of: question.volume,
+                at: question.offset,
+                count: VolumeFrame.chunkBytes
+            )
+            let answer = VolumeFrame(
+                kind: piece == nil ? .lacking : .piece,
+                volume: question.volume,
+                offset: question.offset,
+                piece: piece ?? []
+            )
+            eventLoop.execute { _ = bound.value.volumeTransfer.send(answer, to: peer) }
+        }
+    }
+
+    private func send(_ frame: VolumeFrame, to peer: NodeID) -> Bool {
+        guard !node.isStopped, node.network.version(of: peer) ?? 0 >= FrameKinds.volumesSince else {
+            return false
+        }
+        defer { node.network.flush() }
+        return node.network.sendEncoded(kind: FrameKinds.volumes, to: peer, frame.encode)
+            == .queued
+    }
+}
+
+/// What the loop knows of the keeper of volumes.
+struct VolumeWatch {
+    var standing = RetentionReport()
+    var failure: DatabaseError?
+    /// The keeper asks for one piece at a time.
+    var asked:
+        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Chunk) -> Void)?
+
+    var samples: [NodeMetrics.Sample] {
+        [
+            (
+                "estoque_retention_seconds", Double(standing.retention.days) * 86_400,
+                "How long what is over stays in the database; 0: for good."
+            ),
+            (
+                "estoque_journal_rows_in_database", Double(standing.rowsLive),
+                "Rows of the journal that haven't moved into volumes."
+            ),
+            ("estoque_volumes", Double(standing.volumes), "Volumes that this node has."),
+            (
+                "estoque_volumes_missing", Double(standing.missing.count),
+                "Volumes that it should have and hasn't."
+            ),
+            (
+                "estoque_volumes_failing", failure == nil ? 0 : 1,
+                "1 while volumes can't be read, written, fetched or dropped."
+            ),
+        ]
+        .map { NodeMetrics.Sample($0, .gauge, $1, help: $2) }
+    }
+}

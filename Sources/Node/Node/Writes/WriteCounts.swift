@@ -1,0 +1,140 @@
+import Ledger
+import NodeInterface
+import Replica
+
+private typealias Sample = NodeMetrics.Sample
+
+/// What became of the requests that were submitted on this node.
+struct RequestCounts {
+    var submitted: UInt64 = 0
+    private var answered: UInt64 = 0
+    private var refused: UInt64 = 0
+    private var replayed: UInt64 = 0
+    private var unknown: UInt64 = 0
+    private var turnedAway: UInt64 = 0
+    private var durations = DurationHistogram()
+
+    mutating func count(_ result: WriteResult<Answer>, afterNanoseconds duration: UInt64) {
+        durations.record(nanoseconds: duration)
+        switch result {
+        case .applied: break
+        case .answered(let answer):
+            answered += 1
+            if answer.replayed { replayed += 1 }
+            if case .refused = answer.outcome { refused += 1 }
+        case .unknown: unknown += 1
+        case .noLeader, .overloaded: turnedAway += 1
+        }
+    }
+
+    var histogram: NodeMetrics.Histogram {
+        NodeMetrics.Histogram(
+            "estoque_request_duration_seconds",
+            help: "Time from a request's arrival on this node to its verdict.",
+            bounds: DurationHistogram.bounds,
+            counts: durations.counts,
+            sum: Double(durations.sumNanoseconds) / 1e9
+        )
+    }
+
+    var samples: [NodeMetrics.Sample] {
+        [
+            Sample(
+                "estoque_requests_total",
+                .counter,
+                Double(submitted),
+                help: "Requests submitted on this node."
+            ),
+            Sample(
+                "estoque_requests_answered_total",
+                .counter,
+                Double(answered),
+                help: "Requests applied and answered, refusals included."
+            ),
+            Sample(
+                "estoque_requests_refused_total",
+                .counter,
+                Double(refused),
+                help: "Requests refused by a rule of the ledger."
+            ),
+            Sample(
+                "estoque_requests_replayed_total",
+                .counter,
+                Double(replayed),
+                help: "Requests that had been answered before."
+            ),
+            Sample(
+                "estoque_requests_unknown_total",
+                .counter,
+                Double(unknown),
+                help: "Requests whose outcome this node could not tell."
+            ),
+            Sample(
+                "estoque_requests_turned_away_total",
+                .counter,
+                Double(turnedAway),
+                help: "Requests refused before they reached the log."
+            ),
+        ]
+    }
+}
+
+/// How stores' submissions of facts pass through the write scheduler.
+struct FactCounts {
+    var waiting = 0
+    private var bytesInFlight = 0
+    private var started: UInt64 = 0
+    private var refused: UInt64 = 0
+    private var waitedNanoseconds: UInt64 = 0
+
+    mutating func start(bytes: Int, afterNanoseconds waited: UInt64) {
+        waiting -= 1
+        started += 1
+        bytesInFlight += bytes
+        waitedNanoseconds += waited
+    }
+
+    mutating func finish(bytes: Int, hadStarted: Bool) {
+        if hadStarted {
+            bytesInFlight -= bytes
+        } else {
+            waiting -= 1
+            refused += 1
+        }
+    }
+
+    var samples: [NodeMetrics.Sample] {
+        [
+            Sample(
+                "estoque_fact_submissions_waiting",
+                .gauge,
+                Double(waiting),
+                help: "Submissions of stores that wait for their turn at this node."
+            ),
+            Sample(
+                "estoque_fact_bytes_under_way",
+                .gauge,
+                Double(bytesInFlight),
+                help: "Bytes of submissions that are being committed."
+            ),
+            Sample(
+                "estoque_fact_submissions_started_total",
+                .counter,
+                Double(started),
+                help: "Submissions of stores that were sent to the log."
+            ),
+            Sample(
+                "estoque_fact_submissions_refused_total",
+                .counter,
+                Double(refused),
+                help: "Submissions that were refused while they waited, to be sent again later."
+            ),
+            Sample(
+                "estoque_fact_wait_seconds_total",
+                .counter,
+                Double(waitedNanoseconds) / 1e9,
+                help: "Total time that the started submissions had waited."
+            ),
+        ]
+    }
+}

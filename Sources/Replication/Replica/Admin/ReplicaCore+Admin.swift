@@ -1,0 +1,170 @@
+import Raft
+
+/// Changes of members and of leadership: decided by the leader, asked of any node.
+struct AdminRequests {
+    enum Origin {
+        case local(AdminToken)
+        case peer(NodeID, id: UInt64)
+    }
+
+    struct Forwarded {
+        var token: AdminToken
+        var leader: NodeID
+        var deadline: NodeInstant
+    }
+
+    /// Waits for a leader.
+    var waiting: [(token: AdminToken, request: AdminRequest, deadline: NodeInstant)] = []
+    var forwarded: [UInt64: Forwarded] = [:]
+    var lastID: UInt64 = 0
+    /// The request that the core is being asked for in this very step.
+    var asking: Origin?
+    var results: [(token: AdminToken, result: AdminResult)] = []
+
+    var count: Int { waiting.count + forwarded.count }
+}
+
+extension ReplicaCore {
+    mutating func administer(
+        _ token: AdminToken,
+        _ request: AdminRequest,
+        deadline: NodeInstant
+    ) {
+        guard admin.count < settings.adminRequestsMax else {
+            admin.results.append((token, .noLeader))
+            return
+        }
+        admin.waiting.append((token, request, deadline))
+    }
+
+    /// Asks the core on a leader, forwards on a follower, and otherwise goes on waiting.
+    mutating func settleAdmin(asking leader: NodeID?, now: NodeInstant) {
+        guard admin.count > 0 else { return }
+        if isLeader {
+            let waiting = admin.waiting
+            admin.waiting = []
+            for entry in waiting { ask(entry.request, for: .local(entry.token)) }
+        } else if let leader {
+            for entry in admin.waiting {
+                if case .change(.raise(let level), _) = entry.request,
+                    let version = versions[leader], version < Machine.peerVersion(of: level)
+                {
+                    // It wouldn't know what it is asked.
+                    admin.results.append((entry.token, .refused(.behind(leader))))
+                    continue
+                }
+                admin.lastID &+= 1
+                admin.forwarded[admin.lastID] = AdminRequests.Forwarded(
+                    token: entry.token,
+                    leader: leader,
+                    deadline: entry.deadline
+                )
+                peerMessages.append((leader, .admin(id: admin.lastID, entry.request)))
+            }
+            admin.waiting = []
+        }
+        expireAdmin(now: now)
+    }
+
+    /// A peer forwarded it: it goes no further.
+    mutating func receive(_ request: AdminRequest, id: UInt64, from peer: NodeID) {
+        guard isLeader else {
+            peerMessages.append((peer, .adminReply(id: id, .noLeader)))
+            return
+        }
+        ask(request, for: .peer(peer, id: id))
+    }
+
+    mutating func receive(_ result: AdminResult, id: UInt64, from sender: NodeID) {
+        guard let request = admin.forwarded[id], request.leader == sender else { return }
+        admin.forwarded[id] = nil
+        admin.results.append((request.token, result))
+    }
+
+    /// The core answers in the step that asks it.
+    private mutating func ask(_ request: AdminRequest, for origin: AdminRequests.Origin) {
+        admin.asking = origin
+        if case .change(.raise(let level), _) = request, let result = answer(toRaising: level) {
+            answerAdmin(result)
+            return
+        }
+        switch request {
+        case .change(let change, let expecting):
+            stepRaft(
+                .changeMembership(
+                    MembershipRequest(
+                        token: MembershipToken(rawValue: 0),
+                        change: change,
+                        expecting: expecting
+                    )
+                )
+            )
+        case .transferLeadership(let target):
+            stepRaft(.transferLeadership(to: target))
+        }
+        for outcome in raftEffects.membershipOutcomes { answerAdmin(AdminResult(outcome.result)) }
+        for outcome in raftEffects.transferOutcomes { answerAdmin(AdminResult(outcome)) }
+        raftEffects.membershipOutcomes.removeAll(keepingCapacity: true)
+        raftEffects.transferOutcomes.removeAll(keepingCapacity: true)
+    }
+
+    /// Entries of a level may be written once each member is known to read them; nil: then the core is asked.
+    private func answer(toRaising level: UInt8) -> AdminResult? {
+        let active = raft.status.configuration
+        if active.configuration.level >= level, active.index <= raft.status.commitIndex {
+            return .accepted(active.index)
+        }
+        guard Int(level) < Machine.peerVersions.count else {
+            return .refused(.behind(id))
+        }
+        let needed = Machine.peerVersion(of: level)
+        let behind = active.configuration.members.first {
+            $0 != id && versions[$0] ?? 0 < needed
+        }
+        return behind.map { member in
+            versions[member] == nil
+                ? .refused(AdminRefusal(.memberBehind, "\(member) can't be reached"))
+                : .refused(.behind(member))
+        }
+    }
+
+    private mutating func answerAdmin(_ result: AdminResult) {
+        guard let origin = admin.asking else { return }
+        admin.asking = nil
+        switch origin {
+        case .local(let token): admin.results.append((token, result))
+        case .peer(let peer, let id): peerMessages.append((peer, .adminReply(id: id, result)))
+        }
+    }
+
+    /// Whoever was asked won't answer any more.
+    mutating func abandonAdmin(to peer: NodeID) {
+        let lost = admin.forwarded.filter { $0.value.leader == peer }
+        for id in lost.keys.sorted() {
+            guard let request = admin.forwarded.removeValue(forKey: id) else { continue }
+            admin.results.append((request.token, .unknown))
+        }
+    }
+
+    private mutating func expireAdmin(now: NodeInstant) {
+        for entry in admin.waiting where entry.deadline <= now {
+            admin.results.append((entry.token, .noLeader))
+        }
+        admin.waiting.removeAll { $0.deadline <= now }
+        // One that leads no more still answers, and the election that a transfer begins may overtake its answer.
+        let latest = now.advanced(byNanoseconds: settings.leaderAnswerNanoseconds)
+        for (id, request) in admin.forwarded where request.leader != raft.leader {
+            admin.forwarded[id]?.deadline = min(request.deadline, latest)
+        }
+        for id in admin.forwarded.filter({ $0.value.deadline <= now }).keys.sorted() {
+            guard let request = admin.forwarded.removeValue(forKey: id) else { continue }
+            admin.results.append((request.token, .unknown))
+        }
+    }
+}
+
+extension AdminRefusal {
+    fileprivate static func behind(_ member: NodeID) -> AdminRefusal {
+        AdminRefusal(.memberBehind, "\(member) runs an earlier program")
+    }
+}

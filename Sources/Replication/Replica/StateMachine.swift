@@ -1,0 +1,92 @@
+package import Raft
+
+/// What a ``ReplicaCore`` replicates: deterministic state that changes only by applying log entries.
+///
+/// Commands are opaque bytes to the replica. The first four functions are all that a machine needs; the others have
+/// defaults, and serve machines that keep time, prefetch, or give large replies.
+package protocol StateMachine {
+    /// The reply to a command.
+    associatedtype Output: Equatable & Sendable
+    /// The changes between two positions, which the driver writes to disk as one (rule 20).
+    associatedtype Transaction: Sendable
+
+    /// Applies `entries[offset]`, of whatever kind; the entries after it are committed too, and may be prefetched.
+    mutating func apply(
+        _ entries: [Entry],
+        at offset: Int
+    ) throws(ReplicaHalt) -> ApplyResult<Output>
+    /// Closes the open transaction after the last applied entry, whose term and encoded membership are given.
+    mutating func seal(term: UInt64, membership: [UInt8]) -> Transaction
+    static func encode(_ output: Output) -> [UInt8]
+    static func decode(_ bytes: [UInt8]) -> Output?
+
+    /// For each feature version that this program can apply, the first peer protocol version that implies it.
+    static var peerVersions: [UInt16] { get }
+
+    /// The time of the last applied command, in microseconds since the Unix epoch.
+    var time: UInt64 { get }
+    /// Writes what the leader decides into a command that is about to be proposed.
+    func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8)
+    /// Returns a command that only advances the time, if something is due that no other command will handle.
+    func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]?
+
+    /// Brackets a run of calls to ``apply(_:at:)``, which may then share a read transaction.
+    mutating func beginApplying() throws(ReplicaHalt)
+    mutating func endApplying()
+
+    /// The index of the entry that produced a reply, by which a follower notices that others write too.
+    static func logIndex(of output: Output) -> LogIndex?
+    /// A key by which a node that has applied the command can find its reply, so that the reply need not be sent.
+    static func lookupKey(for output: Output, of command: [UInt8]) -> String?
+    mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Output?
+}
+
+/// The result of applying one entry.
+package struct ApplyResult<Output> {
+    package var output: Output?
+    /// The open transaction must close exactly here, so that nodes can compare their state.
+    package var isBoundary: Bool
+
+    package init(output: Output? = nil, isBoundary: Bool = false) {
+        self.output = output
+        self.isBoundary = isBoundary
+    }
+}
+
+extension StateMachine {
+    package static var peerVersions: [UInt16] { [PeerMessage.versions.lowerBound] }
+    package var time: UInt64 { 0 }
+    package func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8) {}
+    package func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? { nil }
+    package mutating func beginApplying() throws(ReplicaHalt) {}
+    package mutating func endApplying() {}
+    package static func logIndex(of output: Output) -> LogIndex? { nil }
+    package static func lookupKey(for output: Output, of command: [UInt8]) -> String? { nil }
+    package mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Output? {
+        nil
+    }
+
+    /// The first peer protocol version of programs that can apply entries of a feature version.
+    package static func peerVersion(of featureVersion: UInt8) -> UInt16 {
+        Int(featureVersion) < peerVersions.count
+            ? peerVersions[Int(featureVersion)] : PeerMessage.versions.upperBound
+    }
+
+    /// Returns the membership that an entry sets, and throws if this program must not apply the entry (rule 21).
+    package static func membership(setBy entry: Entry) throws(ReplicaHalt) -> LoggedConfiguration? {
+        if entry.kind == .command || entry.kind == .noop { return nil }
+        guard entry.kind == .configuration else {
+            throw .unreadableEntry(entry.index, "kind \(entry.kind.rawValue)")
+        }
+        let members: Configuration
+        do {
+            members = try Configuration(payload: entry.payload)
+        } catch {
+            throw .unreadableEntry(entry.index, "\(error)")
+        }
+        guard Int(members.level) < peerVersions.count else {
+            throw .unreadableEntry(entry.index, "entries of level \(members.level)")
+        }
+        return LoggedConfiguration(index: entry.index, configuration: members)
+    }
+}

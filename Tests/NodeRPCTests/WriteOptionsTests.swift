@@ -1,0 +1,50 @@
+import Ledger
+import LedgerAPI
+import LedgerClient
+import NIOCore
+import NodeRPC
+import Testing
+
+/// What the services tell the write scheduler, and what they make of its refusals.
+@Suite struct WriteOptionsTests {
+    @Test
+    func `facts must start before their agent gives the node up, and are sent back for longer`()
+        async throws
+    {
+        try await withShop { client, node in
+            _ = try await client.send(StoreShop.register(Shop.store))
+            var outbox = Outbox(Shop.store)
+            let submission = outbox.write([.sale("s-1", Shop.tea, 1, at: Shop.store)])
+            node.refuseFacts()
+            let error = await #expect(throws: EstoqueError.self) {
+                try await client.submitFacts(submission, timeout: .seconds(2))
+            }
+            #expect(error?.reason == .overloaded && error?.isOutcomeUnknown == false)
+            #expect(try #require(error?.retryDelay) >= .milliseconds(250))
+            let (options, deadline) = try #require(node.lastSubmission)
+            #expect(try #require(options.startDeadline) < deadline)
+        }
+    }
+
+    @Test func `facts of too many bytes are malformed`() async throws {
+        try await withShop { client, _ in
+            _ = try await client.send(StoreShop.register(Shop.store))
+            var outbox = Outbox(Shop.store)
+            var long = WrittenFact.unreadable
+            long.payload = [UInt8](repeating: 7, count: LedgerLimits.factBytesMax)
+            let whole = outbox.write(Array(repeating: long, count: 16))
+            let taken = try await client.submitFacts(whole).value.receipt
+            #expect(taken.fates.allSatisfy { $0 == [.quarantined] })
+            #expect(taken.lastHash == outbox.hash)
+            let more = await #expect(throws: EstoqueError.self) {
+                try await client.submitFacts(outbox.write(Array(repeating: long, count: 17)))
+            }
+            #expect(more?.reason == .malformed)
+            long.payload.append(7)
+            let longer = await #expect(throws: EstoqueError.self) {
+                try await client.submitFacts(outbox.write([long]))
+            }
+            #expect(longer?.problem.violations.map(\.field) == ["facts[0].payload"])
+        }
+    }
+}
