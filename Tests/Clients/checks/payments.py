@@ -82,11 +82,12 @@ def only_staff_can_mark_an_order_as_paid(cluster: Cluster) -> None:
         hold = {"reservation_id": order, "ttl_ms": 60_000, "lines": [line(sku, location, 1)]}
         assert cart(node, "Reserve", hold, SECRET, {}) == cart(node, "Confirm", {"reservation_id": order}, SECRET, {}) == ""
         request = make("MarkPaid", reservation_id=order, payment_reference="pi_1")
-        for metadata, reason in (((), "UNAUTHENTICATED"), ((("estoque-cart", SECRET),), "MALFORMED")):
-            assert failing(functools.partial(node.ledger.MarkPaid, request, timeout=15, metadata=metadata)).reason == reason
+        for metadata, reason in (((), "ROLE"), ((("estoque-cart", SECRET),), "MALFORMED")):
+            failure = failing(functools.partial(node.ledger.MarkPaid, request, timeout=15, metadata=metadata))
+            assert failure.reason == reason, failure
 
         path, key = f"/v1/reservations/{order}/mark-paid", {"idempotency-key": new_id()}
-        assert post(node, path, {"payment": "pi_1"}, key).status == 401
+        assert post(node, path, {"payment": "pi_1"}, key).json["reason"] == "ROLE"
         first, retry = (post(node, path, {"payment": "pi_1"}, {**key, **bearer("the-stores-token")}).json for _ in range(2))
         assert first["reservation"]["payment"] == {"reference": "pi_1", "time": first["time"]}, first
         assert retry == {**first, "replayed": True}, retry
