@@ -13,6 +13,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 ESTOQUE = os.path.abspath(os.environ.get("ESTOQUE", ROOT / ".build/release/estoque"))
 LOAD_GENERATORS = os.path.abspath(os.environ.get("LOAD_GENERATORS", os.path.dirname(ESTOQUE)))
 RESERVED = []
+AS_IN_THE_UNIT_FILE = {"GLIBC_TUNABLES": "glibc.malloc.tcache_count=1024"}
 
 
 def built(path):
@@ -89,7 +90,7 @@ class Cluster:
         if joining:
             words += ["--join", "--cluster-id", self.cluster_id]
         log = open(f"{self.directory}/{name}.log", "ab")
-        self.processes[name] = subprocess.Popen(words, stdout=log, stderr=log)
+        self.processes[name] = subprocess.Popen(words, stdout=log, stderr=log, env=os.environ | AS_IN_THE_UNIT_FILE)
 
     def stop(self, name, kill=False):
         process = self.processes.pop(name)

@@ -18,7 +18,7 @@ extension ClusterTests {
                 let client = cluster.roamingClient(
                     from: 0,
                     actor: "head-office",
-                    patience: .seconds(20)
+                    timeout: .seconds(20)
                 )
                 let agent = try StoreAgentProcess(of: cluster)
                 let result: Result<Void, any Error>

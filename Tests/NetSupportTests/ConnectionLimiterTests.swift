@@ -32,7 +32,7 @@ import Testing
     }
 
     private let loop = EmbeddedEventLoop()
-    private let limiter = ConnectionLimiter(countMax: 3, patience: .seconds(10))
+    private let limiter = ConnectionLimiter(countMax: 3, timeout: .seconds(10))
 
     private func connect() throws -> Connection { try Connection(in: limiter, on: loop) }
 

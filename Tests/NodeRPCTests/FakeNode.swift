@@ -132,6 +132,7 @@ func serving(
     books: (any LedgerQueryService)? = nil,
     limits: LedgerServiceLimits = LedgerServiceLimits(),
     timeout: Duration = .seconds(10),
+    isHurried: Bool = false,
     _ body: (EstoqueClient) async throws -> Void
 ) async throws {
     var router = GRPCRouter()
@@ -145,6 +146,7 @@ func serving(
     var options = ClientOptions()
     options.timeout = timeout
     options.attemptTimeout = timeout
+    options.isHurried = isHurried
     let client = EstoqueClient(
         nodes: [NodeAddress(host: "127.0.0.1", port: server.localAddress.port ?? 0)],
         actor: Ledger.Actor(unchecked: "admin"),

@@ -77,7 +77,7 @@ extension LedgerBackedNode: LedgerQueryService {
         after cursor: ChangeCursor,
         of location: LocationID?,
         limit: Int,
-        patience: TimeAmount,
+        timeout: TimeAmount,
         completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
         let batch = reading { ledger in
@@ -141,7 +141,7 @@ extension LedgerBackedNode: LedgerQueryService {
     func backup(
         _ consistency: Consistency,
         deadline: NIODeadline,
-        tell: @escaping @Sendable (BackupEvent) -> Void
+        report: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun { preconditionFailure("no test asks it") }
 }
 

@@ -13,9 +13,8 @@ final class LedgerBackedNode: LedgerNode {
     private struct State {
         var ledger = InMemoryLedgerState()
         var clock: UInt64 = 1_700_000_000_000_000
-        /// Submissions of facts, if they are not to be applied yet.
-        var held: [@Sendable () -> Void]?
-        var onHeld: (@Sendable () -> Void)?
+        var refusesFacts = false
+        var lastSubmission: (options: WriteOptions, deadline: NIODeadline)?
         var lists: [StoreTable: StoreList] = [:]
         var onSubmit: (@Sendable () -> Void)?
         var chores = 0
@@ -58,21 +57,10 @@ final class LedgerBackedNode: LedgerNode {
         }
     }
 
-    /// Applies no facts until ``releaseFacts()``; `onHeld` hears of each submission that waits.
-    func holdFacts(_ onHeld: @escaping @Sendable () -> Void) {
-        state.withLock { state in
-            state.held = []
-            state.onHeld = onHeld
-        }
-    }
+    /// Answers all further facts as overloaded.
+    func refuseFacts() { state.withLock { $0.refusesFacts = true } }
 
-    func releaseFacts() {
-        let held = state.withLock { state in
-            defer { state.held = nil }
-            return state.held ?? []
-        }
-        for apply in held { apply() }
-    }
+    var lastSubmission: (options: WriteOptions, deadline: NIODeadline)? { state.withLock { $0.lastSubmission } }
 
     /// What the ledger holds.
     func reading<Value: Sendable>(_ body: (inout InMemoryLedgerState) -> Value) -> Value {
@@ -95,16 +83,12 @@ final class LedgerBackedNode: LedgerNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         state.withLock { $0.onSubmit }?()
-        guard case .submitFacts? = requests.first?.command else {
-            apply(requests, completion)
-            return
+        let refusesFacts = state.withLock { state in
+            state.lastSubmission = (options, deadline)
+            return state.refusesFacts
         }
-        let onHeld = state.withLock { state -> (@Sendable () -> Void)? in
-            guard state.held != nil else { return nil }
-            state.held?.append { self.apply(requests, completion) }
-            return state.onHeld ?? {}
-        }
-        if let onHeld { onHeld() } else { apply(requests, completion) }
+        if refusesFacts, case .submitFacts? = requests.first?.command { return completion(0, .overloaded) }
+        apply(requests, completion)
     }
 
     private func apply(

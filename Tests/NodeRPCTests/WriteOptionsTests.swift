@@ -26,6 +26,17 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func `a batch is hurried only if its client says so, and keeps the order of its connection`(isHurried: Bool) async throws {
+        let node = LedgerBackedNode()
+        try await serving(node, books: node, isHurried: isHurried) { client in
+            let request = Request(id: RequestID(unchecked: "r"), actor: client.actor, command: Shop.stocking[0])
+            _ = try await client.batch([request])
+            #expect(node.lastSubmission?.options.priority == (isHurried ? .hurried : .bySize))
+            #expect(node.lastSubmission?.options.connection != nil)
+        }
+    }
+
     @Test func `facts of too many bytes are malformed`() async throws {
         try await withShop { client, _ in
             _ = try await client.send(StoreShop.register(Shop.store))

@@ -15,7 +15,7 @@ import Testing
     private static func keepsLittle(_ settings: inout NodeSettings) {
         settings.limits.sealMilliseconds = 20
         settings.limits.changeBytesRetained = 0
-        settings.limits.store.indexSegmentRows = 100
+        settings.limits.database.indexSegmentRows = 100
     }
 
     @Test(arguments: [true, false])
@@ -89,7 +89,7 @@ import Testing
                     after: .sequence(next),
                     of: nil,
                     limit: 10,
-                    patience: .minutes(1)
+                    timeout: .minutes(1)
                 ) { result in
                     let kinds = (try? result.get())?.entries.map(\.row.kind)
                     told.withLock { $0.append(kinds ?? []) }
@@ -171,7 +171,7 @@ import Testing
             settings.limits.log = LogLimits(segmentBytes: 64 << 10)
             settings.limits.logBytesRetained = 128 << 10
             settings.limits.compactionMilliseconds = 50
-            settings.limits.store.checkpointMilliseconds = 20
+            settings.limits.database.checkpointMilliseconds = 20
         } _: { cluster in
             let leader = try await cluster.leader()
             let away = try #require(cluster.ids.first { $0 != leader })
@@ -205,7 +205,7 @@ extension NodeCluster {
     ) async throws -> ChangeBatch {
         let node = try node(id)
         return try await withCheckedContinuation { continuation in
-            node.changes(after: cursor, of: nil, limit: limit, patience: .zero) {
+            node.changes(after: cursor, of: nil, limit: limit, timeout: .zero) {
                 continuation.resume(returning: $0)
             }
         }.get()

@@ -51,9 +51,9 @@ import Testing
             newest.sort = .newest
             let found = try await find(newest, at: node)
             #expect(found == ["cup", "tea"])
-            let gate = await occupy(node.store.visitors)
+            let gate = await occupy(node.database.visitors)
             defer { gate.signal() }
-            while node.store.visitors.run({ _ in }) {}
+            while node.database.visitors.run({ _ in }) {}
             await #expect(throws: QueryFailure.read(.overloaded)) {
                 try await find(newest, at: node)
             }
@@ -86,7 +86,7 @@ import Testing
     @Test(arguments: [Consistency.stale, .bounded(maxStaleness: Self.pause)])
     func `so is the wait for a search in old rows`(consistency: Consistency) async throws {
         try await withNode { node in
-            let gate = await occupy(node.store.books)
+            let gate = await occupy(node.database.queryReaders)
             let result: Result<Stamped<Sale?>, NodeInterface.ReadFailure> =
                 await withCheckedContinuation {
                     continuation in

@@ -18,7 +18,7 @@ import Testing
         settings.limits.logBytesRetained = 128 << 10
         settings.limits.compactionMilliseconds = 50
         settings.limits.sealMilliseconds = 20
-        settings.limits.store.checkpointMilliseconds = 20
+        settings.limits.database.checkpointMilliseconds = 20
     }
 
     @Test func `a node that was away while the log was compacted comes back by a snapshot`()

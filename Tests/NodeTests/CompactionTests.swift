@@ -14,25 +14,25 @@ import Testing
     private func index(
         wanted: LogIndex = 1_000,
         allowed: LogIndex = 1_000,
-        keptBytes: Int = 0,
+        retainedBytes: Int = 0,
         bytesMax: Int = 10_000
     ) -> LogIndex? {
         LogCompaction(
             wanted: wanted,
             allowed: allowed,
-            keptBytes: keptBytes,
+            retainedBytes: retainedBytes,
             bytesMax: bytesMax
         ).index(for: Self.extents)
     }
 
     @Test(arguments: [(0, 90), (100, 90), (101, 80), (500, 50), (901, nil), (5_000, nil)])
-    func `keeps some bytes for peers that come back`(keptBytes: Int, expected: Int?) {
-        #expect(index(keptBytes: keptBytes) == expected.map { LogIndex(UInt64($0)) })
+    func `keeps some bytes for peers that come back`(retainedBytes: Int, expected: Int?) {
+        #expect(index(retainedBytes: retainedBytes) == expected.map { LogIndex(UInt64($0)) })
     }
 
     @Test func `keeps what somebody still needs`() {
         #expect(index(wanted: 35) == 35)
-        #expect(index(wanted: 35, keptBytes: 800) == 20)
+        #expect(index(wanted: 35, retainedBytes: 800) == 20)
         #expect(index(wanted: 0) == nil)
     }
 
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test func `has nothing to do in an empty log`() {
-        let compaction = LogCompaction(wanted: 5, allowed: 5, keptBytes: 0, bytesMax: 0)
+        let compaction = LogCompaction(wanted: 5, allowed: 5, retainedBytes: 0, bytesMax: 0)
         #expect(compaction.index(for: []) == nil)
         #expect(compaction.index(for: [LogExtent(endIndex: 6, byteCount: 100)]) == nil)
     }
@@ -63,9 +63,9 @@ import Testing
         _ index: UInt64,
         path: String,
         at now: NodeInstant
-    ) throws -> SnapshotCache.Copy {
+    ) throws -> SnapshotCache.Snapshot {
         let configuration = try #require(Configuration(voters: ["n1"]))
-        return SnapshotCache.Copy(
+        return SnapshotCache.Snapshot(
             description: SnapshotDescription(
                 last: LogPosition(index: LogIndex(index), term: 1),
                 byteCount: 10,

@@ -41,10 +41,10 @@ struct DigestTests {
             let node = try await cluster.node("n1")
             let isOver = DispatchSemaphore(value: 0)
             defer { isOver.signal() }
-            node.store.readers.submit { _ in isOver.wait() }
+            node.database.readers.submit { _ in isOver.wait() }
             async let first = cluster.digest("n1", at: nil)
             try await eventually("its boundary is applied") {
-                await node.ask { !$0.digests.underWay.isEmpty }
+                await node.ask { !$0.digests.inFlight.isEmpty }
             }
             let second = Mutex<LedgerDigest?>(nil)
             node.digest(at: nil, deadline: .now() + .seconds(60)) { result in

@@ -33,8 +33,8 @@ import Testing
             spaceRetryInterval: .milliseconds(10)
         )
         settings.limits.sealMilliseconds = 10
-        settings.limits.store.retryMilliseconds = 10
-        settings.limits.store.checkpointMilliseconds = 20
+        settings.limits.database.retryMilliseconds = 10
+        settings.limits.database.checkpointMilliseconds = 20
     }
 
     /// Submits until a node refuses, and gives the number of acknowledged ones.
@@ -295,7 +295,7 @@ import Testing
             try await cluster.fill(10, at: "n1")
             let node = try await cluster.node("n1")
             let isOver = DispatchSemaphore(value: 0)
-            node.store.readers.submit { _ in isOver.wait() }
+            node.database.readers.submit { _ in isOver.wait() }
             #expect(try await cluster.lacksDigest("n1", at: nil))
             try await cluster.fill(10, at: "n1")
             let applied = node.status.applied

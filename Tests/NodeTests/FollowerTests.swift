@@ -33,7 +33,7 @@ import Testing
         settings.limits.logBytesRetained = 128 << 10
         settings.limits.compactionMilliseconds = 50
         settings.limits.sealMilliseconds = 20
-        settings.limits.store.checkpointMilliseconds = 20
+        settings.limits.database.checkpointMilliseconds = 20
     }
 
     /// With `lagMax` the feed follows the journal across the gap, or begins anew and says so.

@@ -14,9 +14,9 @@ import Testing
     private static func small(_ settings: inout NodeSettings) {
         settings.limits.log = LogLimits(segmentBytes: 32 << 10)
         settings.limits.sealMilliseconds = 10
-        settings.limits.unstoredEntriesMax = 64
+        settings.limits.backlogMax = 64
         settings.limits.databaseStallMilliseconds = 50
-        settings.limits.store.retryMilliseconds = 10
+        settings.limits.database.retryMilliseconds = 10
     }
 
     /// Writes through a node, one after the other, until another one leads; nothing takes long.

@@ -34,7 +34,7 @@ import Testing
             )
         )
         return await withCheckedContinuation { continuation in
-            node.hear(request, deadline: .now() + .seconds(30)) {
+            node.answerHeartbeat(request, deadline: .now() + .seconds(30)) {
                 continuation.resume(returning: $0)
             }
         }
@@ -79,11 +79,11 @@ import Testing
         try await NodeCluster.run { cluster in
             let registered = try await register(cluster)
             let leader = try await cluster.leader()
-            let asked = try #require(cluster.ids.first { $0 != leader })
+            let requested = try #require(cluster.ids.first { $0 != leader })
             var heard = registered.logTime
             for _ in 0..<20 {
                 let answer = try #require(
-                    try await hear(cluster, asked, completeThrough: heard)
+                    try await hear(cluster, requested, completeThrough: heard)
                 )
                 guard case .facts(let receipt) = answer.outcome else {
                     Issue.record("\(answer.outcome)")
@@ -93,7 +93,7 @@ import Testing
                 #expect(answer.logTime >= heard)
                 heard = answer.logTime
             }
-            _ = try #require(try await hear(cluster, asked, completeThrough: heard))
+            _ = try #require(try await hear(cluster, requested, completeThrough: heard))
             #expect(try await cluster.node(leader).status.applied == registered.position)
             for id in cluster.ids {
                 try await eventually("\(id) knows it") {
@@ -125,7 +125,7 @@ import Testing
     @Test func `a reader that lacks what was told doesn't claim to know it`() {
         let contacts = StoreContacts()
         let time = LogTime(microseconds: 5_000_000)
-        contacts.hear(
+        contacts.record(
             StoreContacts.Contact(
                 epoch: 1,
                 position: Position(10),

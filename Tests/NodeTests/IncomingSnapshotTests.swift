@@ -81,7 +81,7 @@ import Testing
     }
 
     /// The piece of some contents that begins at an offset.
-    private static func piece(
+    private static func chunk(
         at offset: UInt64,
         of contents: [UInt8] = contents,
         length: Int = 100
@@ -106,7 +106,7 @@ import Testing
         var offsets: [UInt64] = []
         while case .wanted(let offset) = outcome, offsets.count < 100 {
             offsets.append(offset)
-            outcome = incoming.take(Self.piece(at: offset, of: contents), of: Self.position)
+            outcome = incoming.take(Self.chunk(at: offset, of: contents), of: Self.position)
         }
         return (outcome, offsets)
     }
@@ -134,15 +134,15 @@ import Testing
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
         #expect(incoming.begin(try Self.fetch()) == .wanted(offset: 0))
-        var damaged = Self.piece(at: 0)
+        var damaged = Self.chunk(at: 0)
         damaged.bytes[7] ^= 1
         #expect(incoming.take(damaged, of: Self.position) == .wanted(offset: 0))
-        #expect(incoming.take(Self.piece(at: 100), of: Self.position) == .wanted(offset: 0))
-        #expect(incoming.take(Self.piece(at: 0), of: Self.position) == .wanted(offset: 100))
+        #expect(incoming.take(Self.chunk(at: 100), of: Self.position) == .wanted(offset: 0))
+        #expect(incoming.take(Self.chunk(at: 0), of: Self.position) == .wanted(offset: 100))
         // A good one in between begins the count anew.
-        #expect(incoming.take(Self.piece(at: 0), of: Self.position) == .wanted(offset: 100))
+        #expect(incoming.take(Self.chunk(at: 0), of: Self.position) == .wanted(offset: 100))
         #expect(
-            incoming.take(Self.piece(at: 100, length: 0), of: Self.position)
+            incoming.take(Self.chunk(at: 100, length: 0), of: Self.position)
                 == .wanted(offset: 100)
         )
         guard case .failed(let reason) = incoming.take(damaged, of: Self.position) else {
@@ -151,7 +151,7 @@ import Testing
         }
         #expect(reason.contains("3 pieces"))
         #expect(!isThere(disk))
-        guard case .failed = incoming.take(Self.piece(at: 100), of: Self.position) else {
+        guard case .failed = incoming.take(Self.chunk(at: 100), of: Self.position) else {
             Issue.record("taken after it was given up")
             return
         }
@@ -163,7 +163,7 @@ import Testing
         var incoming = try make(disk)
         _ = incoming.begin(try Self.fetch())
         for offset in [0, 100, 200, 300] as [UInt64] {
-            _ = incoming.take(Self.piece(at: offset), of: Self.position)
+            _ = incoming.take(Self.chunk(at: offset), of: Self.position)
         }
         disk.crash(loss)
         incoming = try make(disk)
@@ -192,11 +192,11 @@ import Testing
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
         _ = incoming.begin(try Self.fetch())
-        _ = incoming.take(Self.piece(at: 0, length: 600), of: Self.position)
+        _ = incoming.take(Self.chunk(at: 0, length: 600), of: Self.position)
         let other = LogPosition(index: 71, term: 4)
         #expect(incoming.begin(try Self.fetch(other)) == .wanted(offset: 0))
         #expect(!isThere(disk))
-        guard case .failed = incoming.take(Self.piece(at: 600), of: Self.position) else {
+        guard case .failed = incoming.take(Self.chunk(at: 600), of: Self.position) else {
             Issue.record("a piece of the old one was taken")
             return
         }
@@ -208,11 +208,11 @@ import Testing
         // Also of an earlier life, and when there is nothing.
         try incoming.drop()
         _ = incoming.begin(try Self.fetch())
-        _ = incoming.take(Self.piece(at: 0, length: 600), of: Self.position)
+        _ = incoming.take(Self.chunk(at: 0, length: 600), of: Self.position)
         #expect(isThere(disk))
         try incoming.drop()
         #expect(!isThere(disk))
-        guard case .failed = incoming.take(Self.piece(at: 600), of: Self.position) else {
+        guard case .failed = incoming.take(Self.chunk(at: 600), of: Self.position) else {
             Issue.record("a piece was taken")
             return
         }
@@ -226,10 +226,10 @@ import Testing
         let incoming = try make(disk)
         _ = incoming.begin(try Self.fetch())
         for offset in [0, 100, 200, 300] as [UInt64] {
-            _ = incoming.take(Self.piece(at: offset), of: Self.position)
+            _ = incoming.take(Self.chunk(at: offset), of: Self.position)
         }
         let others = Self.contents.map { $0 ^ 0x55 } + [1, 2, 3]
-        let next = incoming.take(Self.piece(at: 400, of: others), of: Self.position)
+        let next = incoming.take(Self.chunk(at: 400, of: others), of: Self.position)
         #expect(next == .wanted(offset: 0))
         #expect(send(others, to: incoming, next).outcome == .complete)
         #expect(disk.image()[Self.directory.incoming] == others)
@@ -242,7 +242,7 @@ import Testing
         while case .wanted(let offset) = outcome {
             // A byte rots on the disk while the rest comes.
             if offset == 500 { disk.corrupt(Self.directory.incoming, at: 77, flipping: 4) }
-            outcome = incoming.take(Self.piece(at: offset), of: Self.position)
+            outcome = incoming.take(Self.chunk(at: offset), of: Self.position)
         }
         guard case .failed(let reason) = outcome else {
             Issue.record("\(outcome)")

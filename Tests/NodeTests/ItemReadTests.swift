@@ -70,8 +70,8 @@ import Testing
             try await withThrowingTaskGroup { group in
                 for start in 0..<200 {
                     // Each in an order of its own.
-                    let asked = Array(skus[(start % 50)...] + skus[..<(start % 50)])
-                    group.addTask { _ = try await node.read(asked) }
+                    let requested = Array(skus[(start % 50)...] + skus[..<(start % 50)])
+                    group.addTask { _ = try await node.read(requested) }
                 }
                 try await group.waitForAll()
             }

@@ -31,7 +31,7 @@ struct KeptLineTests {
             let leader = try await cluster.leader()
             let id = try #require(cluster.ids.first { $0 != leader })
             let node = try await cluster.node(id)
-            func level() -> UInt8 { node.shared.entryLevel.load(ordering: .relaxed) }
+            func level() -> UInt8 { node.shared.featureVersion.load(ordering: .relaxed) }
             func movements(of command: Command) async throws -> Int? {
                 #expect(!(try await cluster.commit(command, at: id)).outcome.isRefusal)
                 try await cluster.catchUp(id)

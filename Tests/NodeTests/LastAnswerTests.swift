@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import Replica
 
 /// A leader has committed a follower's write, and gets to apply it only when its successor leads.
 @Suite struct LastAnswerTests {
@@ -43,7 +44,7 @@ import Testing
             let (old, follower) = try await (cluster.node(id), cluster.node(others[0]))
             try await cluster.fill(1, at: id)
 
-            await old.ask { $0.step(.backlog(NodeLimits().unstoredEntriesMax)) }
+            await old.ask { $0.step(.backlog(NodeLimits().backlogMax)) }
             async let result = cluster.submit(.receive(1, "tea", at: "s1"), at: others[0])
             try await eventually("the write is proposed") {
                 await old.ask { loop in

@@ -14,12 +14,12 @@ import Testing
 
     private static func ask(
         _ cluster: NodeCluster,
-        _ asked: NodeID,
+        _ requested: NodeID,
         of node: NodeID
     ) async throws -> NodeStatus? {
-        let asked = try await cluster.node(asked)
+        let requested = try await cluster.node(requested)
         return await withCheckedContinuation { continuation in
-            asked.status(of: node, deadline: .now() + Self.long) {
+            requested.status(of: node, deadline: .now() + Self.long) {
                 continuation.resume(returning: $0)
             }
         }
@@ -80,10 +80,10 @@ import Testing
                 }
             }
             try await eventually("it is half a second old") {
-                let asked = NIODeadline.now()
+                let requested = NIODeadline.now()
                 let told = try #require(try await Self.ask(cluster, others[0], of: others[1]))
                 let now = NIODeadline.now()
-                let age = try #require(told.aged(since: asked, at: now).staleness)
+                let age = try #require(told.aged(since: requested, at: now).staleness)
                 #expect(age >= now - cut)
                 return age > .milliseconds(500)
             }

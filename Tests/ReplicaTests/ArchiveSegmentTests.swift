@@ -16,27 +16,27 @@ struct ArchiveSegmentTests {
     func `a piece is read whole or not at all`(seed: UInt64) throws {
         let entries = Self.entries([7, 8, 9], seed: seed)
         let ledger = seed == 1 ? .legacy : LedgerID(high: seed, low: 7)
-        let piece = try #require(
+        let chunk = try #require(
             ArchiveSegment(of: entries, cluster: "c1", ledger: ledger, node: "eu-west/1")
         )
-        let bytes = piece.encode(entries)
-        #expect(ArchiveSegment(name: piece.name)?.decode(bytes) == entries)
+        let bytes = chunk.encode(entries)
+        #expect(ArchiveSegment(name: chunk.name)?.decode(bytes) == entries)
         for place in bytes.indices {
             var damaged = bytes
             damaged[place] ^= 1 << seed
-            #expect(piece.decode(damaged) == nil)
-            #expect(piece.decode(Array(bytes[..<place])) == nil)
+            #expect(chunk.decode(damaged) == nil)
+            #expect(chunk.decode(Array(bytes[..<place])) == nil)
         }
     }
 
     @Test(arguments: ["c2-7-9-n1", "c1-6-9-n1", "c1-7-8-n1", "c1-7-10-n1"])
     func `a piece under another name is refused`(name: String) throws {
         let entries = Self.entries([7, 8, 9])
-        let piece = try #require(
+        let chunk = try #require(
             ArchiveSegment(of: entries, cluster: "c1", ledger: .legacy, node: "n1")
         )
         let other = try #require(ArchiveSegment(name: name + ".entries"))
-        #expect(other.decode(piece.encode(entries)) == nil)
+        #expect(other.decode(chunk.encode(entries)) == nil)
     }
 
     @Test func `pieces of two ledgers have different names, and neither is read as the other`()

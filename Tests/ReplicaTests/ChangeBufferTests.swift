@@ -35,13 +35,13 @@ struct ChangeBufferTests {
             after cursor: ChangeCursor,
             of location: LocationID? = nil,
             limit: Int = 100,
-            patience: TimeAmount = .seconds(1)
+            timeout: TimeAmount = .seconds(1)
         ) {
             let query = ChangeQuery(
                 cursor: cursor,
                 location: location,
                 limit: limit,
-                deadline: now + patience,
+                deadline: now + timeout,
                 completion: { [told] in told.add(name, $0) }
             )
             pass([], [query])
@@ -128,9 +128,9 @@ struct ChangeBufferTests {
     @Test func `where nothing changes it is said so when patience is over`() throws {
         var publisher = try Desk()
         publisher.write(["s1"])
-        publisher.ask("s2", after: .sequence(0), of: "s2", patience: .seconds(2))
-        publisher.ask("all", after: .sequence(1), patience: .seconds(1))
-        publisher.ask("at once", after: .sequence(1), patience: .zero)
+        publisher.ask("s2", after: .sequence(0), of: "s2", timeout: .seconds(2))
+        publisher.ask("all", after: .sequence(1), timeout: .seconds(1))
+        publisher.ask("at once", after: .sequence(1), timeout: .zero)
         publisher.ask("ahead", after: .sequence(2))
         #expect(publisher.answers() == ["at once": [], "ahead": [0]])
         publisher.wait(.seconds(1))

@@ -34,13 +34,13 @@ struct ChangePublisherTests {
 
         deinit { readers.stop() }
 
-        func ask(_ name: Int, after sequence: UInt64 = 0, patience: TimeAmount = .minutes(1)) {
+        func ask(_ name: Int, after sequence: UInt64 = 0, timeout: TimeAmount = .minutes(1)) {
             publisher.ask(
                 ChangeQuery(
                     cursor: .sequence(sequence),
                     location: nil,
                     limit: 10,
-                    deadline: .now() + patience,
+                    deadline: .now() + timeout,
                     completion: { [given] result in
                         let text =
                             switch result {
@@ -72,8 +72,8 @@ struct ChangePublisherTests {
 
     @Test func `who waits is answered at the deadline, and at the end`() async throws {
         let publisher = try Desk()
-        publisher.ask(1, patience: .seconds(1))
-        publisher.ask(2, patience: .minutes(1))
+        publisher.ask(1, timeout: .seconds(1))
+        publisher.ask(2, timeout: .minutes(1))
         publisher.publisher.tick(now: .now() - .seconds(1))
         #expect(publisher.answers(1) == [])
         // The book looks at the clock itself.
@@ -122,7 +122,7 @@ struct ChangePublisherTests {
         let publisher = try Desk()
         publisher.ask(1, after: 1)
         try await eventually("a cursor ahead is answered") { publisher.answers(1).count == 1 }
-        publisher.ask(2, patience: .milliseconds(10))
+        publisher.ask(2, timeout: .milliseconds(10))
         publisher.suspend()
         try await eventually {
             publisher.publisher.tick(now: .now())

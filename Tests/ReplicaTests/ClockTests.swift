@@ -130,10 +130,10 @@ private let days: Int64 = 3 * 86_400 * second
         cluster.run(ticks: 600)
         #expect(cluster.nodes.values.allSatisfy { !$0.clocks.verdict.isDisputed })
         #expect(state("long", in: cluster).allSatisfy { $0 == .held })
-        let asked = try #require(cluster.leader)
+        let requested = try #require(cluster.leader)
         for (index, command) in commands.enumerated() {
             let again = try unwrap(
-                cluster.execute(command, id: "first-\(index)", at: asked)?.answer
+                cluster.execute(command, id: "first-\(index)", at: requested)?.answer
             )
             #expect(again.replayed && again.position == answers[index].position)
         }
@@ -151,8 +151,8 @@ private let days: Int64 = 3 * 86_400 * second
         try restartFromLog(&cluster)
         cluster.cut = ["n3"]
         cluster.wallErrors[ahead] = days
-        let asked: [NodeID] = isAsked ? ["n1", "n2"] : []
-        let tokens = asked.map { cluster.submit(.item("cup"), id: "at-\($0)", at: $0) }
+        let requested: [NodeID] = isAsked ? ["n1", "n2"] : []
+        let tokens = requested.map { cluster.submit(.item("cup"), id: "at-\($0)", at: $0) }
         cluster.run(ticks: 200)
         #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
         #expect(state("long", in: cluster) == [.held, .held])
@@ -210,20 +210,20 @@ private let days: Int64 = 3 * 86_400 * second
     @Test func `a voter that is left alone knows that all clocks were set just before`() throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
-        let heir = try #require(cluster.followers.first)
+        let successor = try #require(cluster.followers.first)
         cluster.run(ticks: 110)
         cluster.wall -= UInt64(days)
         cluster.run(ticks: 3)
         #expect(cluster.ids.allSatisfy { cluster.nodes[$0]?.clocks.verdict.isOwnShared == true })
         let first = try unwrap(cluster.execute(.item("tea"), id: "q1", at: leader)?.answer)
-        let others = cluster.ids.filter { $0 != heir }
+        let others = cluster.ids.filter { $0 != successor }
         _ = cluster.administer(
-            .change(.exactly(voters: [heir], learners: others), expecting: nil),
+            .change(.exactly(voters: [successor], learners: others), expecting: nil),
             at: leader
         )
         cluster.run(ticks: 5)
-        #expect(cluster.leader == heir)
-        let next = try unwrap(cluster.execute(.item("cup"), id: "q2", at: heir)?.answer)
+        #expect(cluster.leader == successor)
+        let next = try unwrap(cluster.execute(.item("cup"), id: "q2", at: successor)?.answer)
         #expect(next.logTime.microseconds - first.logTime.microseconds < second)
     }
 
@@ -274,12 +274,12 @@ private let days: Int64 = 3 * 86_400 * second
         var clocks = ClockComparison(id: "n1")
         let wall: Int64 = 1_700_000_000_000_000
         _ = clocks.time(wall: UInt64(wall + errors[0]), now: start)
-        let asked = clocks.ask(configuration, leadingIn: 1, now: start)
-        #expect(asked == Array(members.dropFirst()))
+        let requested = clocks.ask(configuration, leadingIn: 1, now: start)
+        #expect(requested == Array(members.dropFirst()))
         let now = start.advanced(byNanoseconds: 2 * wayNanoseconds)
         for (peer, error) in zip(members, errors).dropFirst() {
             let told = UInt64(wall + error) + wayNanoseconds / 1_000
-            clocks.hear(from: peer, wall: told, askedAt: start, now: now)
+            clocks.record(from: peer, wall: told, requestedAt: start, now: now)
         }
         let own = UInt64(wall + errors[0]) + 2 * wayNanoseconds / 1_000
         _ = clocks.time(wall: own, now: now)
@@ -328,13 +328,13 @@ private let days: Int64 = 3 * 86_400 * second
         _ = clocks.ask(configuration, leadingIn: 1, now: start)
         let later = start.advanced(byNanoseconds: 1_000)
         let earlier = NodeInstant(nanoseconds: start.nanoseconds - 1)
-        clocks.hear(from: "n2", wall: 5, askedAt: earlier, now: later)
-        clocks.hear(from: "n2", wall: 5, askedAt: later.advanced(byNanoseconds: 1), now: later)
-        clocks.hear(from: "n9", wall: 5, askedAt: start, now: later)
+        clocks.record(from: "n2", wall: 5, requestedAt: earlier, now: later)
+        clocks.record(from: "n2", wall: 5, requestedAt: later.advanced(byNanoseconds: 1), now: later)
+        clocks.record(from: "n9", wall: 5, requestedAt: start, now: later)
         let unknown = clocks.time(wall: 5, now: later)
         #expect(unknown == nil)
-        clocks.hear(from: "n2", wall: .max, askedAt: start, now: later)
-        clocks.hear(from: "n3", wall: 0, askedAt: start, now: later)
+        clocks.record(from: "n2", wall: .max, requestedAt: start, now: later)
+        clocks.record(from: "n3", wall: 0, requestedAt: start, now: later)
         let absurd = clocks.time(wall: .max, now: later)
         #expect(absurd != nil)
         #expect(clocks.verdict.wrong.map(\.node) == ["n3"])

@@ -10,69 +10,69 @@ struct DatabaseMonitorTests {
     }
 
     @Test func `a slow transaction is no trouble while there is room`() {
-        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         for time in stride(from: UInt64(0), to: 60_000, by: 100) {
-            watch.look(unstored: 49, of: 100, at: at(time))
+            watch.check(backlog: 49, of: 100, at: at(time))
             #expect(watch.trouble == nil)
         }
         #expect(watch.waited(at: at(60_000)) == 60_000_000_000)
-        watch.look(unstored: 50, of: 100, at: at(60_000))
+        watch.check(backlog: 50, of: 100, at: at(60_000))
         #expect(watch.trouble == .stalled)
     }
 
     @Test func `work puts trouble off, and ends none`() {
-        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
-        watch.look(unstored: 60, of: 100, at: at(0))
+        var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
+        watch.check(backlog: 60, of: 100, at: at(0))
         watch.note(activityCount: 1, at: at(600))
         watch.note(activityCount: 1, at: at(1_500))
-        watch.look(unstored: 60, of: 100, at: at(1_500))
+        watch.check(backlog: 60, of: 100, at: at(1_500))
         #expect(watch.trouble == nil)
-        watch.look(unstored: 60, of: 100, at: at(1_600))
+        watch.check(backlog: 60, of: 100, at: at(1_600))
         #expect(watch.trouble == .stalled)
         watch.note(activityCount: 2, at: at(1_700))
-        watch.look(unstored: 60, of: 100, at: at(1_700))
+        watch.check(backlog: 60, of: 100, at: at(1_700))
         #expect(watch.trouble == .stalled)
     }
 
     @Test func `a database at work has ten times as long for a transaction`() {
-        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         for time in stride(from: UInt64(0), to: 15_000, by: 100) {
             watch.note(activityCount: Int(time), at: at(time))
-            watch.look(unstored: 60, of: 100, at: at(time))
+            watch.check(backlog: 60, of: 100, at: at(time))
             #expect(watch.trouble == (time < 10_000 ? nil : .stalled), "\(time)")
         }
     }
 
     @Test func `who holds the database is asked for now and then, and named`() {
-        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
-        watch.look(unstored: 60, of: 100, at: at(0))
+        var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
+        watch.check(backlog: 60, of: 100, at: at(0))
         var asks = watch.shouldFindHolders(at: at(0))
         #expect(!asks)
-        watch.look(unstored: 60, of: 100, at: at(1_000))
+        watch.check(backlog: 60, of: 100, at: at(1_000))
         asks = watch.shouldFindHolders(at: at(1_000))
         #expect(asks)
         asks = watch.shouldFindHolders(at: at(1_100))
         #expect(!asks)
         watch.heldBy("process 7 (sqlite3)")
-        watch.look(unstored: 70, of: 100, at: at(1_100))
+        watch.check(backlog: 70, of: 100, at: at(1_100))
         #expect(watch.trouble == .held)
         asks = watch.shouldFindHolders(at: at(3_000))
         #expect(asks)
         watch.committed(at: at(3_100))
-        watch.look(unstored: 70, of: 100, at: at(3_100))
+        watch.check(backlog: 70, of: 100, at: at(3_100))
         #expect(watch.trouble == nil)
         #expect(watch.holders == nil)
     }
 
     @Test func `a full disk is known at once, and forgotten with the next transaction`() {
-        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         watch.failed(DatabaseError(.full, "no room"))
-        watch.look(unstored: 1, of: 100, at: at(0))
+        watch.check(backlog: 1, of: 100, at: at(0))
         #expect(watch.trouble == .full)
         let asks = watch.shouldFindHolders(at: at(5_000))
         #expect(!asks)
         watch.committed(at: at(5_000))
-        watch.look(unstored: 0, of: 100, at: at(5_000))
+        watch.check(backlog: 0, of: 100, at: at(5_000))
         #expect(watch.trouble == nil)
         #expect(watch.waited(at: at(9_000)) == 0)
     }

@@ -82,15 +82,15 @@ import Testing
     }
 
     @Test func `a certificate waits for apply, and the newest counts`() {
-        var certificate = FreshnessCertificate()
-        certificate.confirm(index: 5, askedAt: NodeInstant(nanoseconds: 10), applied: 4)
+        var certificate = StalenessProof()
+        certificate.confirm(index: 5, requestedAt: NodeInstant(nanoseconds: 10), applied: 4)
         #expect(certificate.completeAsOf == nil)
-        certificate.confirm(index: 6, askedAt: NodeInstant(nanoseconds: 20), applied: 4)
+        certificate.confirm(index: 6, requestedAt: NodeInstant(nanoseconds: 20), applied: 4)
         certificate.applied(through: 5)
         #expect(certificate.completeAsOf == NodeInstant(nanoseconds: 10))
         certificate.applied(through: 6)
         #expect(certificate.completeAsOf == NodeInstant(nanoseconds: 20))
-        certificate.confirm(index: 6, askedAt: NodeInstant(nanoseconds: 15), applied: 6)
+        certificate.confirm(index: 6, requestedAt: NodeInstant(nanoseconds: 15), applied: 6)
         #expect(certificate.completeAsOf == NodeInstant(nanoseconds: 20))
     }
 }
@@ -100,7 +100,7 @@ import Testing
         _ cluster: inout TestCluster,
         _ requirement: ReadRequirement,
         at node: NodeID,
-        patience: UInt64 = 1_000_000_000
+        timeout: UInt64 = 1_000_000_000
     ) -> ReadTicket {
         let ticket = ReadTicket(rawValue: UInt64(cluster.reads.count + 1))
         cluster.step(
@@ -108,7 +108,7 @@ import Testing
             .read(
                 ticket,
                 requirement,
-                deadline: cluster.now.advanced(byNanoseconds: patience)
+                deadline: cluster.now.advanced(byNanoseconds: timeout)
             )
         )
         return ticket

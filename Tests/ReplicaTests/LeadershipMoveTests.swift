@@ -135,11 +135,11 @@ import Testing
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let next = cluster.followers[0]
-        let asked = cluster.followers[isAtTarget ? 0 : 1]
+        let requested = cluster.followers[isAtTarget ? 0 : 1]
         let token = AdminToken(rawValue: 1_000_000)
         let deadline = cluster.now.advanced(byNanoseconds: 60_000_000_000)
-        cluster.step(asked, .administer(token, .transferLeadership(to: next), deadline: deadline))
-        cluster.flush(asked)
+        cluster.step(requested, .administer(token, .transferLeadership(to: next), deadline: deadline))
+        cluster.flush(requested)
         while let (id, input) = cluster.inbox.popLast() { cluster.step(id, input) }
         cluster.flush(old)
         let place = cluster.inbox.firstIndex {

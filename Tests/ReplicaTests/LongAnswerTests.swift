@@ -40,18 +40,18 @@ struct LongAnswerTests {
     }
 
     @Test(arguments: [
-        (count: 100, lines: 330, isCrowded: false, version: 13, isSent: false),
-        (count: 3, lines: 330, isCrowded: false, version: 13, isSent: false),
-        (count: 1, lines: 20, isCrowded: true, version: 13, isSent: false),
-        (count: 1, lines: 20, isCrowded: false, version: 13, isSent: true),
-        (count: 1, lines: 1, isCrowded: true, version: 13, isSent: true),
-        (count: 1, lines: 20, isCrowded: true, version: 12, isSent: true),
+        (count: 100, lines: 330, isCongested: false, version: 13, isSent: false),
+        (count: 3, lines: 330, isCongested: false, version: 13, isSent: false),
+        (count: 1, lines: 20, isCongested: true, version: 13, isSent: false),
+        (count: 1, lines: 20, isCongested: false, version: 13, isSent: true),
+        (count: 1, lines: 1, isCongested: true, version: 13, isSent: true),
+        (count: 1, lines: 20, isCongested: true, version: 12, isSent: true),
     ])
     mutating func `what isn't sent is told once the follower has applied it`(
-        _ trial: (count: Int, lines: Int, isCrowded: Bool, version: Int, isSent: Bool)
+        _ trial: (count: Int, lines: Int, isCongested: Bool, version: Int, isSent: Bool)
     ) throws {
         let command = extensions(trial.count, lines: trial.lines)
-        cluster.isCrowded = trial.isCrowded
+        cluster.isCongested = trial.isCongested
         cluster.step(leader, .peerConnected(follower, version: UInt16(trial.version)))
         cluster.step(follower, .backlog(.pausing))
         let token = cluster.submit(command, id: "long", at: follower)
@@ -68,7 +68,7 @@ struct LongAnswerTests {
 
     @Test mutating func `a replay says that it is one`() throws {
         let command = extensions(1, lines: 20)
-        cluster.isCrowded = true
+        cluster.isCongested = true
         var first = try #require(cluster.execute(command, id: "long", at: follower)?.answer)
         #expect(!first.replayed)
         first.replayed = true
@@ -77,9 +77,9 @@ struct LongAnswerTests {
 
     @Test mutating func `a follower that doesn't get there in time says that it doesn't know`() {
         let command = extensions(1, lines: 20)
-        cluster.isCrowded = true
+        cluster.isCongested = true
         cluster.step(follower, .backlog(.pausing))
-        let token = cluster.submit(command, id: "long", at: follower, patience: 100_000_000)
+        let token = cluster.submit(command, id: "long", at: follower, timeout: 100_000_000)
         cluster.run(ticks: 25)
         #expect(cluster.verdicts.removeValue(forKey: token) == .unknown)
         cluster.step(follower, .backlog(0))

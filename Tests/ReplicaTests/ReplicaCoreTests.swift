@@ -37,12 +37,12 @@ import Testing
     @Test func `what was forwarded is unknown once the leader's answers may be lost`() throws {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
-        let (asked, other) = (cluster.followers[0], cluster.followers[1])
-        let token = cluster.submit(.item("cup"), id: "q1", at: asked)
-        cluster.flush(asked)
+        let (requested, other) = (cluster.followers[0], cluster.followers[1])
+        let token = cluster.submit(.item("cup"), id: "q1", at: requested)
+        cluster.flush(requested)
         for (peer, verdict) in [(other, nil), (leader, WriteResult<Answer>.unknown)] {
-            cluster.step(asked, .peerInterrupted(peer))
-            cluster.flush(asked)
+            cluster.step(requested, .peerInterrupted(peer))
+            cluster.flush(requested)
             #expect(cluster.verdicts[token] == verdict)
         }
     }

@@ -21,7 +21,7 @@ struct RequestCoalescerTests {
                     exchanges += 1
                     done(exchanges)
                 }
-                gathering.ask(until: .distantFuture, by: exchange) { promise.succeed($0) }
+                gathering.request(until: .distantFuture, by: exchange) { promise.succeed($0) }
                 return promise.futureResult
             }
             return EventLoopFuture.whenAllSucceed(answers, on: loop)

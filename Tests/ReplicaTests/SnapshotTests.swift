@@ -112,13 +112,13 @@ import Testing
     }
 
     @Test func `a peer that is late every other time still gets long pieces`() {
-        var length = AdaptiveChunkSize(usual: 256 << 10, bytesPerSecond: 64 << 20)
+        var length = AdaptiveChunkSize(standard: 256 << 10, bytesPerSecond: 64 << 20)
         var now = NodeInstant(nanoseconds: 0)
         for number in 0..<30 {
             length.send(from: 0, now: now)
             let isLate = number > 5 && number % 2 == 0
             now = now.advanced(byNanoseconds: isLate ? 450_000_000 : 1_000_000)
-            length.asked(for: length.bytes, now: now)
+            length.requested(for: length.bytes, now: now)
         }
         #expect(length.bytes == 256 << 10)
     }

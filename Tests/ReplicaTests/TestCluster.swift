@@ -47,14 +47,14 @@ struct TestCluster {
     /// How many of them have.
     private(set) var carriedBytes = 0
     /// Whether much waits for every socket.
-    var isCrowded = false
+    var isCongested = false
     /// These take nothing in, not even ticks.
     var busy: Set<NodeID> = []
     /// Nodes that have time for one entry a turn.
     var overworked: Set<NodeID> = []
     /// What a node says arrives so many nanoseconds later.
     var delays: [NodeID: UInt64] = [:]
-    private var underWay: [(due: NodeInstant, to: NodeID, input: ReplicaInput)] = []
+    private var inFlight: [(due: NodeInstant, to: NodeID, input: ReplicaInput)] = []
     var admin: [AdminToken: AdminResult] = [:]
     /// Copies of states that were taken, by the node that has them.
     var copies: [NodeID: [LogPosition: InMemoryLedgerState]] = [:]
@@ -133,7 +133,7 @@ struct TestCluster {
         )
         nodes[id]?.conclude(
             now: now,
-            isCrowded: { [isCrowded] _ in isCrowded },
+            isCongested: { [isCongested] _ in isCongested },
             until: { isOverworked || isTimeUp() },
             into: &effects
         )
@@ -167,10 +167,10 @@ struct TestCluster {
             func after(_ bytes: Int) -> NodeInstant {
                 leaves.advanced(byNanoseconds: UInt64(bytes) * 1_000_000_000 / lineRate)
             }
-            let piece = PeerNetworkLimits.progressBytes
-            for bytes in stride(from: piece, to: count, by: piece) {
+            let chunk = PeerNetworkLimits.progressBytes
+            for bytes in stride(from: chunk, to: count, by: chunk) {
                 let arriving = ReplicaInput.arriving(from: from, isOfConsensus: isOfConsensus)
-                underWay.append((after(bytes), to, arriving))
+                inFlight.append((after(bytes), to, arriving))
             }
             leaves = after(count)
             lineFreeAt[[from, to]] = leaves
@@ -178,7 +178,7 @@ struct TestCluster {
         }
         let due = leaves.advanced(byNanoseconds: delays[from] ?? 0)
         if delays[from] != nil || due > now {
-            underWay.append((due, to, input))
+            inFlight.append((due, to, input))
         } else {
             inbox.append((to, input))
         }
@@ -211,9 +211,9 @@ struct TestCluster {
         if let fetch = effects.beginFetch {
             inbox.append((id, .fetchBegun(fetch.last, offset: 0)))
         }
-        for piece in effects.readChunks {
-            let read = copies[id]?[piece.position] == nil ? nil : chunk(for: piece)
-            inbox.append((id, .chunkRead(peer: piece.peer, piece.position, read)))
+        for chunk in effects.readChunks {
+            let read = copies[id]?[chunk.position] == nil ? nil : chunk(for: chunk)
+            inbox.append((id, .chunkRead(peer: chunk.peer, chunk.position, read)))
         }
         for (position, chunk) in effects.writeChunks {
             inbox.append(
@@ -226,10 +226,10 @@ struct TestCluster {
         }
     }
 
-    private func chunk(for piece: PieceRead) -> SnapshotChunk {
-        let count = Int(min(piece.bytesMax, copyBytes - piece.offset))
+    private func chunk(for chunk: ChunkRead) -> SnapshotChunk {
+        let count = Int(min(chunk.bytesMax, copyBytes - chunk.offset))
         return SnapshotChunk(
-            offset: piece.offset,
+            offset: chunk.offset,
             totalBytes: copyBytes,
             totalChecksum: 1,
             checksum: 2,
@@ -299,10 +299,10 @@ struct TestCluster {
             now = now.advanced(byNanoseconds: Self.tick)
             wall += Self.tick / 1_000
             for id in ids { step(id, .tick) }
-            for message in underWay where message.due <= now {
+            for message in inFlight where message.due <= now {
                 inbox.append((message.to, message.input))
             }
-            underWay.removeAll { $0.due <= now }
+            inFlight.removeAll { $0.due <= now }
             settle()
         }
     }
@@ -328,7 +328,7 @@ struct TestCluster {
         _ command: Command,
         id: String,
         at node: NodeID,
-        patience: UInt64 = 30_000_000_000
+        timeout: UInt64 = 30_000_000_000
     ) -> SubmitToken {
         lastToken += 1
         let token = SubmitToken(rawValue: lastToken)
@@ -342,7 +342,7 @@ struct TestCluster {
         step(
             node,
             .submit(
-                Write(token, commands: [entry], deadline: now.advanced(byNanoseconds: patience))
+                Write(token, commands: [entry], deadline: now.advanced(byNanoseconds: timeout))
             )
         )
         return token

@@ -13,8 +13,8 @@ struct VolumeFrameTests {
         var random = SplitMix(seed: 14)
         let volume = Volume(rows: 7...90, checksum: 0xFEED_F00D)
         for frame in [
-            VolumeFrame(kind: .question, volume: volume, offset: 0),
-            VolumeFrame(kind: .piece, volume: volume, offset: 1 << 40, piece: [1, 2, 3]),
+            VolumeFrame(kind: .request, volume: volume, offset: 0),
+            VolumeFrame(kind: .chunk, volume: volume, offset: 1 << 40, chunk: [1, 2, 3]),
         ] {
             var bytes: [UInt8] = []
             frame.encode(into: &bytes)

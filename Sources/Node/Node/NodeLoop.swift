@@ -28,12 +28,12 @@ final class NodeLoop {
     let shared: SharedNodeState
     let network: PeerNetwork
     let log: NodeLog
-    let store: NodeDatabase
+    let database: NodeDatabase
     let snapshots: NodeSnapshots
     let peers: PeerDirectory
     /// The cluster's identity, as text.
     let cluster: String
-    private let neighboursAtStart: Neighbours
+    private let recordsAtStart: PeerRecords
     /// Called once, when the node must end its process.
     private let onHalt: (ReplicaHalt) -> Void
 
@@ -46,7 +46,7 @@ final class NodeLoop {
     private(set) lazy var admin = PendingAdminRequests(self)
     private(set) lazy var view = ViewUpdater(self)
     private(set) lazy var connections = PeerConnections(self)
-    private(set) lazy var rollback = RollbackDetector(self, neighbours: neighboursAtStart)
+    private(set) lazy var rollback = RollbackDetector(self, records: recordsAtStart)
     private(set) lazy var reporter = StatusReporter(self)
     private(set) lazy var statusQueries = StatusQueries(self)
     private(set) lazy var metrics = MetricsCollector(self)
@@ -74,10 +74,10 @@ final class NodeLoop {
         shared: SharedNodeState,
         network: PeerNetwork,
         log: NodeLog,
-        store: NodeDatabase,
+        database: NodeDatabase,
         snapshots: NodeSnapshots,
         peers: PeerDirectory,
-        neighbours: Neighbours,
+        records: PeerRecords,
         core: Core,
         cluster: String,
         onHalt: @escaping (ReplicaHalt) -> Void
@@ -88,10 +88,10 @@ final class NodeLoop {
         self.shared = shared
         self.network = network
         self.log = log
-        self.store = store
+        self.database = database
         self.snapshots = snapshots
         self.peers = peers
-        neighboursAtStart = neighbours
+        recordsAtStart = records
         self.core = core
         self.cluster = cluster
         self.onHalt = onHalt
@@ -114,7 +114,7 @@ final class NodeLoop {
     // MARK: - What the parts share
 
     /// Whether the state is damaged, or is being replaced by a snapshot.
-    var isStateAway: Bool { snapshotReceiver.exchange != nil || health.isDamaged }
+    var isStateAway: Bool { snapshotReceiver.pendingInstall != nil || health.isDamaged }
 
     /// The ledger's time now, and not later than any other node would say: their clocks agree within a second.
     var ledgerTime: LogTime {
@@ -174,17 +174,17 @@ final class NodeLoop {
 
     private func tick() {
         guard !isStopped else { return }
-        health.watchStore()
+        health.checkDatabase()
         writes.refuseWaitingIfBlocked()
         core.step(.tick, now: SystemClock.monotonic())
         turn()
         snapshotSource.tick()
         snapshotReceiver.tick()
         logDriver.compactIfDue()
-        heartbeats.tellContacts()
+        heartbeats.sendContacts()
         storeLinks.watchStoreLinks()
         recalls.endOverdueRecalls()
-        rollback.keepMarks()
+        rollback.shareWatermarks()
         shared.changes.tick(now: .now())
         reporter.publishStatus()
     }
@@ -230,7 +230,7 @@ final class NodeLoop {
         core.conclude(
             now: now,
             applying: end != nil,
-            isCrowded: { network.waitingByteCount(to: $0) >= Self.congestedBytes },
+            isCongested: { network.waitingByteCount(to: $0) >= Self.congestedBytes },
             until: { .now() >= end ?? .distantPast },
             into: &effects
         )
@@ -243,7 +243,7 @@ final class NodeLoop {
         }
         connections.send()
         guard !effects.persist.isEmpty else { return }
-        snapshotReceiver.beginExchangeIfDue()
+        snapshotReceiver.beginInstallIfDue()
         log.append(effects.persist)
         effects.persist.removeAll(keepingCapacity: true)
     }
@@ -280,16 +280,16 @@ final class NodeLoop {
             core.seal()
             writeBack.writeSealed()
         }
-        rollback.saveMarks()
+        rollback.saveWatermarks()
         failEverything()
         // It has the database open, which is to be closed whole.
         if let nothing = try? SQLiteLedgerState.placeholder() { core.machine.state = nothing }
         network.shutdown().whenComplete {
-            [log, store, snapshots, bound = NIOLoopBound(self, eventLoop: eventLoop)] _ in
+            [log, database, snapshots, bound = NIOLoopBound(self, eventLoop: eventLoop)] _ in
             // The network calls its delegate until now.
             withExtendedLifetime(bound) {}
             snapshots.close {
-                store.close {
+                database.close {
                     log.close {
                         done()
                     }
@@ -307,7 +307,7 @@ final class NodeLoop {
         admin.failAll()
         writeBack.digests.failAll()
         shared.changes.end()
-        writeBack.marks.expire(now: .distantFuture)
+        writeBack.persistence.expire(now: .distantFuture)
         statusQueries.abandonStatusQueries()
         reporter.publishStatus()
     }

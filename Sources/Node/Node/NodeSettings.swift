@@ -27,7 +27,7 @@ package struct NodeSettings: Sendable {
     package var isJoining = false
     package var limits = NodeLimits()
     /// Where rows go that leave the database.
-    package var shelf: VolumeArchive
+    package var volumeArchive: VolumeArchive
     /// Of the program, as others are told it.
     package var version = "unknown"
     /// Where it serves HTTP, for links from the other nodes' pages.
@@ -50,7 +50,7 @@ package struct NodeSettings: Sendable {
     ) {
         self.id = id
         self.dataDirectory = dataDirectory
-        shelf = VolumeArchive(beside: DataDirectory(path: dataDirectory).database)
+        volumeArchive = VolumeArchive(beside: DataDirectory(path: dataDirectory).database)
         self.peerListen = peerListen
         self.members = members
         self.clusterName = clusterName
@@ -69,7 +69,7 @@ package struct NodeLimits: Sendable {
     /// A transaction closes after so many entries even before that.
     package var sealEntries = 16_384
     /// Entries that may be applied in memory and not yet in SQLite; then apply waits.
-    package var unstoredEntriesMax = 65_536
+    package var backlogMax = 65_536
     /// For both bounds so many bytes of rows count as an entry: one command may write hundreds of times as much as a sale.
     package var entryWeightBytes = 2 << 10
     /// With half of them waiting and the database taking nothing for so long, others should lead.
@@ -112,7 +112,7 @@ package struct NodeLimits: Sendable {
     /// Sizes of the log's files and writes.
     package var log = LogLimits()
     /// The database's caches, backlog and checkpoints.
-    package var store = DatabaseLimits()
+    package var database = DatabaseLimits()
     /// States on their way between nodes.
     package var snapshots = SnapshotLimits()
     /// So many bytes of log are kept for peers that come back, though nobody needs them now.
@@ -126,6 +126,6 @@ package struct NodeLimits: Sendable {
 
     package init() {}
 
-    /// What is held against `sealEntries` and `unstoredEntriesMax`.
+    /// What is held against `sealEntries` and `backlogMax`.
     func weight(entries: Int, bytes: Int) -> Int { max(entries, bytes / entryWeightBytes) }
 }

@@ -15,20 +15,20 @@ package final class ReplicaNode: LedgerNode {
     package let eventLoop: any EventLoop
     let loop: NIOLoopBound<NodeLoop>
     let shared: SharedNodeState
-    let store: NodeDatabase
+    let database: NodeDatabase
     private let ports: @Sendable () -> PortStatus
 
     init(
         eventLoop: any EventLoop,
         loop: NodeLoop,
         shared: SharedNodeState,
-        store: NodeDatabase,
+        database: NodeDatabase,
         ports: @escaping @Sendable () -> PortStatus
     ) {
         self.eventLoop = eventLoop
         self.loop = NIOLoopBound(loop, eventLoop: eventLoop)
         self.shared = shared
-        self.store = store
+        self.database = database
         self.ports = ports
     }
 
@@ -49,7 +49,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        let level = shared.entryLevel.load(ordering: .relaxed)
+        let level = shared.featureVersion.load(ordering: .relaxed)
         guard level < EntryLevel.storeLinks.rawValue,
             requests.contains(where: { $0.command.kind == .setAccess })
         else { return submit(requests, options, at: level, deadline: deadline, completion) }
@@ -72,7 +72,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        wishLevel(for: requests, at: level, deadline: deadline)
+        requestFeatureVersion(for: requests, at: level, deadline: deadline)
         let requests = movingKeptLines(requests, at: level)
         if level < EntryLevel.newest.rawValue,
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
@@ -81,7 +81,7 @@ package final class ReplicaNode: LedgerNode {
         } else if level >= EntryLevel.retention.rawValue,
             requests.contains(where: { !$0.command.returnedTo.isEmpty })
         {
-            addCopies(to: requests, deadline: deadline) { [self] _, result in
+            attachDocuments(to: requests, deadline: deadline) { [self] _, result in
                 switch result {
                 case .success(let requests):
                     commit(requests, options, deadline: deadline, completion)
@@ -122,12 +122,12 @@ package final class ReplicaNode: LedgerNode {
     ) {
         let bytes = request.entry.count
         onLoop { [self] loop in
-            guard loop.reads.trialBytes + bytes <= loop.limits.dryRunBytesMax else {
+            guard loop.reads.dryRunBytes + bytes <= loop.limits.dryRunBytesMax else {
                 return completion(.failure(.overloaded))
             }
-            loop.reads.trialBytes += bytes
+            loop.reads.dryRunBytes += bytes
             tryOut(request, deadline: deadline) { [self] result in
-                self.loop.value.reads.trialBytes -= bytes
+                self.loop.value.reads.dryRunBytes -= bytes
                 completion(result)
             }
         }
@@ -141,7 +141,7 @@ package final class ReplicaNode: LedgerNode {
         onLoop { loop in
             loop.reads.whenReadable(.linearizable, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
-                self.addCopies(to: [request], deadline: deadline) { loop, result in
+                self.attachDocuments(to: [request], deadline: deadline) { loop, result in
                     switch result {
                     case .success(let whole):
                         loop.reads.validate(whole[0], deadline: deadline, completion)
@@ -152,20 +152,20 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
-    package func hear(
+    package func answerHeartbeat(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
     ) {
-        wishLevel(
+        requestFeatureVersion(
             for: [request],
-            at: shared.entryLevel.load(ordering: .relaxed),
+            at: shared.featureVersion.load(ordering: .relaxed),
             deadline: deadline
         )
         onLoop { loop in
             let confirm = { loop.reads.whenReadable(.linearizable, deadline: $0, $1) }
-            loop.heartbeats.confirmations.ask(until: deadline, by: confirm) { failure in
-                completion(failure == nil ? loop.heartbeats.hear(request) : nil)
+            loop.heartbeats.confirmations.request(until: deadline, by: confirm) { failure in
+                completion(failure == nil ? loop.heartbeats.answer(request) : nil)
             }
         }
     }
@@ -237,7 +237,7 @@ package final class ReplicaNode: LedgerNode {
     ) {
         onLoop { loop in
             let query = { loop.statusQueries.leaderStatus(deadline: $0, $1) }
-            loop.statusQueries.leaderQueries.ask(until: deadline, by: query, completion)
+            loop.statusQueries.leaderQueries.request(until: deadline, by: query, completion)
         }
     }
 
@@ -259,7 +259,7 @@ package final class ReplicaNode: LedgerNode {
                 return loop.writeBack.digests.wait(for: position, deadline: deadline, completion)
             }
             // One is computed at a time: a boundary that came meanwhile would hold up the writer, and get none.
-            if let earlier = loop.writeBack.digests.underWay.last {
+            if let earlier = loop.writeBack.digests.inFlight.last {
                 return loop.writeBack.digests.wait(for: earlier, deadline: deadline) {
                     [self] result in
                     if case .failure(.read) = result { return completion(result) }

@@ -29,7 +29,7 @@ final class SharedNodeState: Sendable {
     let access = GrantTable()
     let connectionCapacities = ConnectionCapacities()
     /// What entries may hold, as far as is committed here.
-    let entryLevel = Atomic<UInt8>(0)
+    let featureVersion = Atomic<UInt8>(0)
     /// The second of uptime in which a level was last asked for that no request waits for.
     let featureVersionRequestedAt = Atomic<UInt64>(0)
     private let published: Mutex<Published>

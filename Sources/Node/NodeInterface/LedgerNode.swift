@@ -100,7 +100,7 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// What the node knows of itself and its cluster, as of the last turn of its loop.
     var status: NodeStatus { get }
     /// Why no leader does what is asked here, where it isn't the usual reason.
-    var absence: String? { get }
+    var noLeaderReason: String? { get }
     /// Whether it is a store's agent, and not a node: it acts at its own location alone, and sends on the rest.
     var isStoreAgent: Bool { get }
     /// Counters for `/metrics`, as of now.
@@ -129,7 +129,7 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// Answers a store's agent that has nothing to tell, without an entry in the log.
     ///
     /// Nil when it must be submitted: no quorum has confirmed the state, or the log has to say it.
-    func hear(
+    func answerHeartbeat(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
@@ -223,13 +223,13 @@ extension LedgerNode {
     package func runBackgroundTask(_ work: @escaping @Sendable () -> Void) { work() }
 
     /// The usual one.
-    package var absence: String? { nil }
+    package var noLeaderReason: String? { nil }
 
     /// Mostly it is a node.
     package var isStoreAgent: Bool { false }
 
     /// Everything is submitted.
-    package func hear(
+    package func answerHeartbeat(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void

@@ -141,12 +141,12 @@ package protocol LedgerQueryService: AnyObject, Sendable {
     /// Applied changes behind a cursor, in order, about `limit` (1 to 5,000) rows of them, or fewer long ones.
     ///
     /// With a location only those that its agent has to know of. All rows of an entry come together. While there
-    /// is none the answer waits for the first, and comes without any when `patience` is over.
+    /// is none the answer waits for the first, and comes without any when `timeout` is over.
     func changes(
         after cursor: ChangeCursor,
         of location: LocationID?,
         limit: Int,
-        patience: TimeAmount,
+        timeout: TimeAmount,
         completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     )
 
@@ -166,7 +166,7 @@ package protocol LedgerQueryService: AnyObject, Sendable {
     func backup(
         _ consistency: Consistency,
         deadline: NIODeadline,
-        tell: @escaping @Sendable (BackupEvent) -> Void
+        report: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun
 }
 

@@ -73,7 +73,7 @@ package struct LedgerServiceLimits: Sendable {
     /// A Batch's answers end after so many bytes; the words about the rest fit into 64 MiB with them.
     package var batchAnswerBytesMax = 60 << 20
     /// How long a call without a deadline of its own may take.
-    package var patience = TimeAmount.seconds(30)
+    package var timeout = TimeAmount.seconds(30)
     /// What a client is told to wait before it tries again.
     package var retryDelay = Milliseconds(50)
 
@@ -82,7 +82,7 @@ package struct LedgerServiceLimits: Sendable {
 
 extension LedgerServices {
     func deadline(of call: GRPCServerCall) -> NIODeadline {
-        call.deadline ?? .now() + limits.patience
+        call.deadline ?? .now() + limits.timeout
     }
 
     /// Why a submitted request has no answer of the ledger.
@@ -134,8 +134,8 @@ extension LedgerServices {
             hint: status.leader.map { "\($0)" },
             retryDelay: limits.retryDelay
         )
-        if let absence = node.absence {
-            problem.message = absence
+        if let noLeaderReason = node.noLeaderReason {
+            problem.message = noLeaderReason
         } else if status.isRemoved {
             problem.message = "this node was removed from its cluster; ask another"
         } else if !status.cluster.isEmpty, status.members.isEmpty {

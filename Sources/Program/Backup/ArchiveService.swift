@@ -62,7 +62,7 @@ package final class ArchiveService: Service {
     private let logger: Logger
     private let progress: Mutex<Progress>
     private static let commandTimeout = Duration.seconds(300)
-    private static let patience = Duration.seconds(10)
+    private static let timeout = Duration.seconds(10)
     /// The archive's disk may be another machine's, and hang: no thread that others need goes there.
     private let queue = DispatchQueue(label: "archive")
 
@@ -187,7 +187,7 @@ package final class ArchiveService: Service {
         _ call: @escaping @Sendable () throws -> R
     ) async throws -> R {
         let watch = Task { [logger] in
-            guard (try? await Task.sleep(for: Self.patience)) != nil else { return }
+            guard (try? await Task.sleep(for: Self.timeout)) != nil else { return }
             logger.error(
                 "entries can't be archived",
                 metadata: ["reason": "\(directory) doesn't answer"]

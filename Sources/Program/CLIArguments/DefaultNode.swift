@@ -18,12 +18,12 @@ enum DefaultNode {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         guard descriptor >= 0 else { return false }
         defer { close(descriptor) }
-        var patience = timeval(tv_sec: 0, tv_usec: timeoutMicroseconds)
+        var timeout = timeval(tv_sec: 0, tv_usec: timeoutMicroseconds)
         setsockopt(
             descriptor,
             SOL_SOCKET,
             SO_RCVTIMEO,
-            &patience,
+            &timeout,
             socklen_t(MemoryLayout<timeval>.size)
         )
         var address = sockaddr_in()

@@ -12,8 +12,8 @@ struct LeaderWatch {
     /// How often the way to it has failed since then.
     private var failures = 0
     /// When consensus was told that the leader is late; nil while it isn't.
-    private var toldAt: NodeInstant?
-    private var lookedAt = NodeInstant(nanoseconds: 0)
+    private var reportedAt: NodeInstant?
+    private var checkedAt = NodeInstant(nanoseconds: 0)
 
     /// So many entries in that time come through no poor line: the leader answers late since it is busy.
     private static let busyEntries = 100
@@ -24,15 +24,15 @@ struct LeaderWatch {
     /// What can't be changed is asked for again so often.
     private static let repeatNanoseconds: UInt64 = 10_000_000_000
 
-    mutating func answered(askedAt: NodeInstant, last: LogIndex) {
-        guard askedAt > answeredAsOf else { return }
-        answeredAsOf = askedAt
+    mutating func answered(requestedAt: NodeInstant, last: LogIndex) {
+        guard requestedAt > answeredAsOf else { return }
+        answeredAsOf = requestedAt
         lastIndex = last
         failures = 0
     }
 
     /// Time that questions or answers spend behind a long message says nothing against the leader.
-    mutating func waitedOnLine(with peer: NodeID, until now: NodeInstant) {
+    mutating func waitedForLink(with peer: NodeID, until now: NodeInstant) {
         if peer == leader { answeredAsOf = max(answeredAsOf, now) }
     }
 
@@ -41,9 +41,9 @@ struct LeaderWatch {
     }
 
     /// Gives what consensus is to be told now, if anything: whether the leader is late.
-    mutating func look(_ status: Status, patience: UInt64, at now: NodeInstant) -> Bool? {
-        let absence = now.nanoseconds(since: lookedAt)
-        lookedAt = now
+    mutating func check(_ status: Status, timeout: UInt64, at now: NodeInstant) -> Bool? {
+        let absence = now.nanoseconds(since: checkedAt)
+        checkedAt = now
         if absence >= Self.absenceNanoseconds {
             answeredAsOf = min(now, answeredAsOf.advanced(byNanoseconds: absence))
         }
@@ -54,16 +54,16 @@ struct LeaderWatch {
             answeredAsOf = now
             lastIndex = status.last.index
             failures = 0
-            toldAt = nil
+            reportedAt = nil
         }
         let isBusy = lastIndex.distance(to: status.last.index) >= Self.busyEntries
-        let isSlow = now.nanoseconds(since: answeredAsOf) >= patience && !isBusy
+        let isSlow = now.nanoseconds(since: answeredAsOf) >= timeout && !isBusy
         guard isSlow || failures >= Self.failuresMax else {
-            defer { toldAt = nil }
-            return toldAt == nil ? nil : false
+            defer { reportedAt = nil }
+            return reportedAt == nil ? nil : false
         }
-        if let toldAt, now.nanoseconds(since: toldAt) < Self.repeatNanoseconds { return nil }
-        toldAt = now
+        if let reportedAt, now.nanoseconds(since: reportedAt) < Self.repeatNanoseconds { return nil }
+        reportedAt = now
         return true
     }
 }
@@ -72,10 +72,10 @@ extension ReplicaCore {
     mutating func watchLeader(now: NodeInstant) {
         longForwarded = longForwarded.filter { forwarded[$0] != nil }
         if let long = longForwarded.last.flatMap({ forwarded[$0] }) {
-            leaderWatch.waitedOnLine(with: long.leader, until: now)
+            leaderWatch.waitedForLink(with: long.leader, until: now)
         }
-        let patience = settings.leaderAnswerNanoseconds
-        if let isLate = leaderWatch.look(raft.status, patience: patience, at: now) {
+        let timeout = settings.leaderAnswerNanoseconds
+        if let isLate = leaderWatch.check(raft.status, timeout: timeout, at: now) {
             stepRaft(.leaderLate(isLate))
         }
     }

@@ -203,20 +203,20 @@ extension PeerMessage {
         guard body.byteCount >= 8 * numbers else { throw .truncated }
         guard kind == 8 || body.byteCount == 8 * numbers else { throw .trailingBytes }
         var fields: [UInt64] = []
-        for place in 0..<numbers { fields.append(Self.integer(body, at: 8 * place)) }
+        for slot in 0..<numbers { fields.append(Self.integer(body, at: 8 * slot)) }
         guard index <= .max >> 2, fields[0] <= .max >> 2 else { throw .badField }
         let position = LogPosition(index: LogIndex(index), term: Term(fields[0]))
         switch kind {
         case 7:
             self = .snapshotRequest(position, offset: fields[1])
         case 8:
-            let rest = body.extracting((8 * numbers)...)
+            let tail = body.extracting((8 * numbers)...)
             let chunk = SnapshotChunk(
                 offset: fields[1],
                 totalBytes: fields[2],
                 totalChecksum: fields[3],
                 checksum: UInt32(truncatingIfNeeded: fields[4]),
-                bytes: Self.copy(rest)
+                bytes: Self.copy(tail)
             )
             // The whole has the piece, so that nobody adds numbers that overflow.
             guard chunk.totalBytes <= .max >> 2, chunk.offset <= chunk.totalBytes,

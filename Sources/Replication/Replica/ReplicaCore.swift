@@ -90,7 +90,7 @@ package struct ReplicaCore<Machine: StateMachine> {
     var configuration: LoggedConfiguration
 
     var reads = ReadRounds()
-    var freshness = FreshnessCertificate()
+    var freshness = StalenessProof()
     var admin = AdminRequests()
     var snapshots = SnapshotTraffic()
     /// The exchange of the state that is under way.
@@ -191,12 +191,12 @@ package struct ReplicaCore<Machine: StateMachine> {
             watchApply()
             allowForLongApply(now: now)
             watchLeader(now: now)
-            askForState(now: now)
+            requestSnapshot(now: now)
             stepRaft(.tick)
         case .raft(let envelope):
             stepRaft(.received(envelope))
             if settings.raft.has(.certifiesByContact), raft.leader == envelope.from {
-                freshness.confirm(index: applied, askedAt: now, applied: applied)
+                freshness.confirm(index: applied, requestedAt: now, applied: applied)
             }
         case .peer(let message, let sender):
             receive(message, from: sender, now: now)
@@ -204,15 +204,15 @@ package struct ReplicaCore<Machine: StateMachine> {
             // Other messages may come on and on from a node that leads no more.
             guard isOfConsensus || raft.role == .leader else { return }
             stepRaft(.arriving(from: peer))
-            leaderWatch.waitedOnLine(with: peer, until: now)
+            leaderWatch.waitedForLink(with: peer, until: now)
         case .peerConnected(let peer, let version):
             versions[peer] = version
         case .peerUnreachable(let peer):
             stepRaft(.peerUnreachable(peer))
             leaderWatch.failedToReach(peer)
-            abandonQuestions(to: peer)
+            abandonRequests(to: peer)
         case .peerInterrupted(let peer):
-            abandonQuestions(to: peer)
+            abandonRequests(to: peer)
         case .submit(let write):
             submit(write, now: now)
         case .refuseWaiting(let refusal):
@@ -279,31 +279,31 @@ package struct ReplicaCore<Machine: StateMachine> {
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
         var leader = isLeader ? nil : raft.leader
         if let known = leader, !isConnected(known) || raft.isLeaderSilent { leader = nil }
-        settleFormerLeader(asking: leader, now: now)
+        settleFormerLeader(requesting: leader, now: now)
         scheduler.schedule(backpressure: backpressure, now: now)
         performSchedulerActions(now: now)
-        if !formerLeader.isAwaited { proposeQueued(atLeast: proposalMin, orAsk: leader) }
-        settleAdmin(asking: leader, now: now)
+        if !formerLeader.isAwaited { proposeQueued(atLeast: proposalMin, orForwardTo: leader) }
+        settleAdmin(requesting: leader, now: now)
         watchFetch(now: now)
         serveSnapshots(now: now)
-        beginReadRounds(asking: leader, now: now)
+        beginReadRounds(requesting: leader, now: now)
         flushRaft()
         if hasMoreToApply { handOutConsensus(into: &effects) }
     }
 
     /// The second half: applies what is committed, unless the driver puts that off, and says all that is left to do.
     ///
-    /// `isCrowded` says whether much waits for a peer's socket.
+    /// `isCongested` says whether much waits for a peer's socket.
     package mutating func conclude(
         now: NodeInstant,
         applying: Bool = true,
-        isCrowded: (NodeID) -> Bool = { _ in false },
+        isCongested: (NodeID) -> Bool = { _ in false },
         until isTimeUp: () -> Bool = { false },
         into effects: inout ReplicaEffects<Machine.Output>
     ) {
         if halted == nil {
             // Applying can make consensus say more (what became applied), and an expiry due.
-            if applying { applyCommitted(now: now, isCrowded: isCrowded, until: isTimeUp) }
+            if applying { applyCommitted(now: now, isCongested: isCongested, until: isTimeUp) }
             recallAnswers(until: isTimeUp)
             noteLogTime(now: now)
             proposeTickIfDue(now: now)
@@ -374,7 +374,7 @@ package struct ReplicaCore<Machine: StateMachine> {
         now: NodeInstant,
         into effects: inout ReplicaEffects<Machine.Output>
     ) {
-        if halted != nil || (!isLeader && applyWatch.isToldBlocked) {
+        if halted != nil || (!isLeader && applyWatch.isReportedBlocked) {
             abandonPending()
         } else if hasLostLeadership {
             abandonPending(after: toApply.last?.last ?? applied)

@@ -15,7 +15,7 @@ package struct ReplicaEffects<Output: Equatable & Sendable>: Sendable {
     /// Peers that need a copy of the state: take one, or use one that is young enough.
     package var takeSnapshots: [NodeID] = []
     /// Pieces of copies that peers have asked for.
-    package var readChunks: [PieceRead] = []
+    package var readChunks: [ChunkRead] = []
     /// A state is to be brought here, to the side of the present one; what is here of another is
     /// of no more use.
     package var beginFetch: SnapshotFetch?
@@ -53,7 +53,7 @@ package struct ReplicaEffects<Output: Equatable & Sendable>: Sendable {
 }
 
 /// A piece of the copy at a position, which is to be read for a peer.
-package struct PieceRead: Sendable {
+package struct ChunkRead: Sendable {
     package let peer: NodeID
     package let position: LogPosition
     package let offset: UInt64

@@ -35,7 +35,7 @@ package struct ReplicaSettings: Sendable {
     /// A state is sent no faster than this, to all peers together (bytes a second).
     package var snapshotBytesPerSecond: UInt64 = 64 << 20
     /// A piece that hasn't come by then is asked for again.
-    package var snapshotPatienceNanoseconds: UInt64 = 500_000_000
+    package var snapshotTimeoutNanoseconds: UInt64 = 500_000_000
     /// A state whose pieces were asked for in vain so often in a row is given up.
     package var snapshotRetriesMax = 10
 

@@ -11,10 +11,10 @@ package final class IOWorker: Sendable {
     }
 
     private let state = Monitor(State())
-    private let patience: Duration
+    private let timeout: Duration
 
-    package init(name: String, patience: Duration) {
-        self.patience = patience
+    package init(name: String, timeout: Duration) {
+        self.timeout = timeout
         PlatformThread(name: name) { [state] in
             while let call = state.wait(Self.next) { call() }
         }
@@ -24,13 +24,13 @@ package final class IOWorker: Sendable {
 
     /// Nil when it takes too long; and at once, without the call, while an earlier one does.
     package func call<R: Sendable>(_ body: @escaping @Sendable () -> R) -> R? {
-        if let begunAt = state.current.begunAt, begunAt + patience <= .now { return nil }
+        if let begunAt = state.current.begunAt, begunAt + timeout <= .now { return nil }
         let answer = Monitor<R?>(nil)
         later {
             let value = body()
             answer.update { $0 = value }
         }
-        return answer.wait(timeout: patience) { $0 }
+        return answer.wait(timeout: timeout) { $0 }
     }
 
     /// For a call that must be made however late, and that nobody waits for.

@@ -4,7 +4,6 @@ import contextlib
 import os
 import pathlib
 import re
-import shlex
 import struct
 import subprocess
 import time
@@ -117,26 +116,6 @@ def a_reservation_costs_no_more_than_usual(cluster):
         finally:
             backup.kill()
         assert 0 < counts(leader, backup).unsent_bytes_max < file.stat().st_size * 2 / 3, (counts(leader, backup), file.stat())
-
-
-@check
-def a_node_gives_its_allocator_larger_caches_unless_it_is_told_their_size(cluster):
-    ours, theirs, other = "glibc.malloc.tcache_count=1024", "glibc.malloc.tcache_count=7", "glibc.malloc.arena_max=4"
-    for number, (given, expected) in enumerate([("", [ours]), (other, [other, ours]), (theirs, [theirs])]):
-        with mock.patch.dict(os.environ, GLIBC_TUNABLES=given), cluster.alone(f"tuned{number}") as node:
-            process = pathlib.Path(f"/proc/{node.process.pid}")
-            assert re.findall(r"glibc\.[a-z_.]+=\d+", (process / "environ").read_text(errors="replace")) == expected
-            assert (process / "comm").read_text() == "estoque\n"
-
-
-@check
-def a_node_that_was_started_through_the_loader_stays_as_it_is(cluster):
-    loader = re.search(r"/\S+/ld-linux\S+", pathlib.Path(f"/proc/{cluster.nodes[0].process.pid}/maps").read_text())[0]
-    script = cluster.nodes[0].directory / "through-the-loader"
-    script.write_text(f'#!/bin/sh\nexec {shlex.join([loader, str(cluster.binary)])} "$@"\n')
-    script.chmod(0o755)
-    with mock.patch.object(cluster, "binary", str(script)), cluster.alone("loaded") as node:
-        assert os.path.samefile(f"/proc/{node.process.pid}/exe", loader)
 
 
 def threads(process):

@@ -141,11 +141,11 @@ final class Cluster: Sendable {
     func roamingClient(
         from first: Int,
         actor: String,
-        patience: Duration = .seconds(5)
+        timeout: Duration = .seconds(5)
     ) -> EstoqueClient {
         var options = ClientOptions()
-        options.timeout = patience
-        options.attemptTimeout = min(patience, .seconds(1))
+        options.timeout = timeout
+        options.attemptTimeout = min(timeout, .seconds(1))
         let order = everyone.indices.map { everyone[($0 + first) % everyone.count].rpc }
         return EstoqueClient(nodes: order, actor: Actor(unchecked: actor), options: options)
     }

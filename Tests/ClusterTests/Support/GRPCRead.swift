@@ -6,7 +6,7 @@ import LedgerClient
 /// Reads over gRPC.
 enum GRPCRead {
     /// How long a node may take; one that stands still may wake within it, and answer then.
-    static let patience = Duration.seconds(2)
+    static let timeout = Duration.seconds(2)
 
     /// What a node answers; nil when it does not, or not at the level asked for.
     static func read(
@@ -36,24 +36,24 @@ enum GRPCRead {
                 sku,
                 at: location,
                 consistency,
-                timeout: patience
+                timeout: timeout
             )
             return ReadReport(result) { .level($0.level) }
         case .item(let sku):
-            let result = try await client.item(sku, consistency, timeout: patience)
+            let result = try await client.item(sku, consistency, timeout: timeout)
             return ReadReport(result) { .item($0.item, levels: $0.levels) }
         case .location(let id):
-            let result = try await client.location(id, consistency, timeout: patience)
+            let result = try await client.location(id, consistency, timeout: timeout)
             return ReadReport(result) { .location($0) }
         case .reservation(let id):
-            let result = try await client.reservation(id, consistency, timeout: patience)
+            let result = try await client.reservation(id, consistency, timeout: timeout)
             return ReadReport(result) { .reservation($0) }
         case .availability(let skus, let location):
             let result = try await client.availability(
                 skus,
                 at: location,
                 consistency,
-                timeout: patience
+                timeout: timeout
             )
             return ReadReport(result) { .availability($0.map(AvailabilityReport.init)) }
         }

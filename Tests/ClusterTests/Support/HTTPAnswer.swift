@@ -16,12 +16,12 @@ struct HTTPAnswer: Sendable {
         attributes: .concurrent
     )
     /// How long the node may be silent; one that stands still may wake within it.
-    private static let patience = 2
+    private static let timeout = 2
     private static let bytesMax = 1 << 20
 
     /// Asks a server of this machine with GET; nil when there is no answer, or half of one.
     static func get(_ target: String, port: Int) async -> HTTPAnswer? {
-        await perform("GET \(target) HTTP/1.1", [], "", port: port, patience: patience)
+        await perform("GET \(target) HTTP/1.1", [], "", port: port, timeout: timeout)
     }
 
     /// The same with POST and a JSON body; whoever is asked may have others to ask first.
@@ -33,7 +33,7 @@ struct HTTPAnswer: Sendable {
     ) async -> HTTPAnswer? {
         let fields =
             headers + ["Content-Type: application/json", "Content-Length: \(body.utf8.count)"]
-        return await perform("POST \(target) HTTP/1.1", fields, body, port: port, patience: 15)
+        return await perform("POST \(target) HTTP/1.1", fields, body, port: port, timeout: 15)
     }
 
     private static func perform(
@@ -41,13 +41,13 @@ struct HTTPAnswer: Sendable {
         _ headers: [String],
         _ body: String,
         port: Int,
-        patience: Int
+        timeout: Int
     ) async -> HTTPAnswer? {
         let lines = [line, "Host: 127.0.0.1:\(port)", "Connection: close"] + headers
         let request = lines.joined(separator: "\r\n") + "\r\n\r\n" + body
         return await withCheckedContinuation { continuation in
             queue.async {
-                continuation.resume(returning: roundTrip(request, port: port, patience))
+                continuation.resume(returning: roundTrip(request, port: port, timeout))
             }
         }
     }
@@ -55,9 +55,9 @@ struct HTTPAnswer: Sendable {
     private static func roundTrip(
         _ request: String,
         port: Int,
-        _ patience: Int
+        _ timeout: Int
     ) -> HTTPAnswer? {
-        guard let connection = connect(port, patience) else { return nil }
+        guard let connection = connect(port, timeout) else { return nil }
         defer { _ = close(connection) }
         var unsent = Array(request.utf8)[...]
         while !unsent.isEmpty {
@@ -80,7 +80,7 @@ struct HTTPAnswer: Sendable {
         return nil
     }
 
-    private static func connect(_ port: Int, _ patience: Int) -> Int32? {
+    private static func connect(_ port: Int, _ timeout: Int) -> Int32? {
         #if canImport(Glibc)
         let connection = socket(
             AF_INET,
@@ -91,7 +91,7 @@ struct HTTPAnswer: Sendable {
         let connection = socket(AF_INET, SOCK_STREAM, 0)
         #endif
         guard connection >= 0 else { return nil }
-        var limit = timeval(tv_sec: patience, tv_usec: 0)
+        var limit = timeval(tv_sec: timeout, tv_usec: 0)
         let size = socklen_t(MemoryLayout<timeval>.size)
         setsockopt(connection, SOL_SOCKET, SO_RCVTIMEO, &limit, size)
         setsockopt(connection, SOL_SOCKET, SO_SNDTIMEO, &limit, size)

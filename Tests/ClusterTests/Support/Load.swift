@@ -19,7 +19,7 @@ enum Load {
             cluster.roamingClient(from: $0, actor: "store-\($0)")
         }
         let impatient = cluster.nodes.indices.map {
-            cluster.roamingClient(from: $0, actor: "kiosk-\($0)", patience: .milliseconds(150))
+            cluster.roamingClient(from: $0, actor: "kiosk-\($0)", timeout: .milliseconds(150))
         }
         let clients = patient + impatient
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -41,7 +41,7 @@ struct DigestComparisonTests {
                     probe,
                     startingWith: 0,
                     within: ClusterProbe.digestTimeout,
-                    patience: .seconds(dead == nil ? 30 : 3)
+                    timeout: .seconds(dead == nil ? 30 : 3)
                 )
             }.result
             await probe.close()

@@ -55,7 +55,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
             true
         } notes: { _ in
         }
-        try await follower.follow(nodes, patience: .seconds(5)) { node, position, take in
+        try await follower.follow(nodes, timeout: .seconds(5)) { node, position, take in
             received.withLock { $0.append("\(node) \(position?.rawValue ?? 0)") }
             let end: UInt64 = node.host == "a" ? 3 : 6
             for row in rows where row.position > (position ?? Position(0)) {
@@ -76,7 +76,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         var follower = impatientFollower(limit: 1)
         follower.idleTimeout = .seconds(60)
         follower.positionNow = { Position($0.host == "a" ? 7 : 8) }
-        try await follower.follow(nodes, patience: .seconds(60)) { node, position, take in
+        try await follower.follow(nodes, timeout: .seconds(60)) { node, position, take in
             received.withLock { $0.append(position) }
             if node.host == "a" { throw Broken() }
             _ = take([only], only.position)
@@ -96,11 +96,11 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
 
     /// By default its silence alone is as long as the command's patience.
     @Test(arguments: [Duration.seconds(60), .milliseconds(30)])
-    func `a node that says nothing is given up`(patience: Duration) async throws {
+    func `a node that says nothing is given up`(timeout: Duration) async throws {
         let received = Mutex<[String]>([])
         let only = try row(1)
         let follower = impatientFollower(limit: 1)
-        try await follower.follow(nodes, patience: patience) { node, _, take in
+        try await follower.follow(nodes, timeout: timeout) { node, _, take in
             received.withLock { $0.append(node.host) }
             if node.host == "a" { try await Task.sleep(for: .seconds(3_600)) }
             _ = take([only], only.position)
@@ -113,7 +113,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         let only = try row(1)
         var follower = impatientFollower(limit: 1)
         follower.linkIdleTime = { _ in .milliseconds(1) }
-        try await follower.follow(nodes, patience: .seconds(60)) { node, _, take in
+        try await follower.follow(nodes, timeout: .seconds(60)) { node, _, take in
             received.withLock { $0.append(node.host) }
             if node.host == "a" { try await Task.sleep(for: .milliseconds(200)) }
             _ = take([only], only.position)
@@ -128,7 +128,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         let only = try row(1)
         var follower = impatientFollower(limit: 1)
         follower.linkIdleTime = { _ in .zero }
-        try await follower.follow(nodes, patience: .zero) { node, _, take in
+        try await follower.follow(nodes, timeout: .zero) { node, _, take in
             received.withLock { $0.append(node.host) }
             if node.host == "b" {
                 try await Task.sleep(for: .milliseconds(40))
@@ -146,7 +146,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
     @Test func `when no node has anything for long, it ends with the reason`() async throws {
         let follower = impatientFollower(limit: nil)
         await #expect(throws: Broken.self) {
-            try await follower.follow(nodes, patience: .milliseconds(50)) { _, _, _ in
+            try await follower.follow(nodes, timeout: .milliseconds(50)) { _, _, _ in
                 throw Broken()
             }
         }

@@ -164,7 +164,7 @@ import Testing
             text,
             as: StockRows.self,
             into: cluster,
-            limits: .small(patience: .milliseconds(30))
+            limits: .small(timeout: .milliseconds(30))
         )
         #expect(cut.tally.imported == 35)
         #expect(cut.tally.unanswered > 0)

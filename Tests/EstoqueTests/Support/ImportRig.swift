@@ -48,11 +48,11 @@ extension ImportLimits {
     /// Small batches, and short pauses.
     static func small(
         entriesPerBatch: Int = 7,
-        patience: Duration = .seconds(20)
+        timeout: Duration = .seconds(20)
     ) -> ImportLimits {
         var limits = ImportLimits()
         limits.entriesPerBatchMax = entriesPerBatch
-        limits.patience = patience
+        limits.timeout = timeout
         limits.pauseMin = .milliseconds(1)
         limits.pauseMax = .milliseconds(2)
         return limits

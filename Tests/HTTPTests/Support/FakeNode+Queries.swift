@@ -103,12 +103,12 @@ extension FakeNode: LedgerQueryService {
         after cursor: ChangeCursor,
         of location: LocationID?,
         limit: Int,
-        patience: TimeAmount,
+        timeout: TimeAmount,
         completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
-        let deadline = NIODeadline.now() + patience
+        let deadline = NIODeadline.now() + timeout
         let waits = with { state in
-            guard case .sequence(let sequence) = cursor, patience > .zero,
+            guard case .sequence(let sequence) = cursor, timeout > .zero,
                 state.books.feed.entries.count <= Int(sequence)
             else { return false }
             let waiter = FakeFeed.Waiter(sequence: sequence, deadline: deadline) { [self] in
@@ -155,7 +155,7 @@ extension FakeNode: LedgerQueryService {
     func backup(
         _ consistency: Consistency,
         deadline: NIODeadline,
-        tell: @escaping @Sendable (BackupEvent) -> Void
+        report: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun { preconditionFailure("no test asks it") }
 
     /// Wakes those for whom there is something, and those whose time is over.

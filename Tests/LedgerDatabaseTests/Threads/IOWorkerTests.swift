@@ -6,7 +6,7 @@ struct IOWorkerTests {
     @Test func `a call that hangs is given up, none is made behind it, and the order is kept`()
         async throws
     {
-        let courier = IOWorker(name: "test", patience: .milliseconds(20))
+        let courier = IOWorker(name: "test", timeout: .milliseconds(20))
         let (isLetGo, made) = (Monitor(false), Monitor<[String]>([]))
         let hung: Void? = courier.call {
             made.update { $0.append("hung") }
@@ -26,7 +26,7 @@ struct IOWorkerTests {
     @Test func `what was left for later is done when the worker is gone`() async throws {
         let (isLetGo, isDone) = (Monitor(false), Monitor(false))
         do {
-            let courier = IOWorker(name: "test", patience: .zero)
+            let courier = IOWorker(name: "test", timeout: .zero)
             courier.later { isLetGo.wait { $0 ? () : nil } }
             courier.later { isDone.update { $0 = true } }
         }

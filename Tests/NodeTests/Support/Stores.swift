@@ -91,7 +91,7 @@ enum Stores {
         )
         settings.clusterID = clusterID
         settings.limits.log = LogLimits(segmentBytes: segmentBytes)
-        settings.limits.store = limits
+        settings.limits.database = limits
         settings.logFileSystem = log
         return settings
     }

@@ -69,7 +69,7 @@ import Testing
         let log = [1, 2].map {
             Entry(term: 1, index: LogIndex($0), kind: .command, payload: payload)
         }
-        let wish = ClientIntent(request, askedAt: .zero)
+        let wish = ClientIntent(request, requestedAt: .zero)
         var book = AttemptTracker()
         book.handedIn(wish)
         book.handedIn(wish)

@@ -15,7 +15,7 @@ extension FailureDetector {
         var wait = pause
         var othersQueried = 0
         for _ in 0..<Self.checksMax {
-            guard link.callers.areWaiting, let own = await link.health(within: patience),
+            guard link.callers.areWaiting, let own = await link.health(within: timeout),
                 !own.hasLeader || own.age >= pause
             else { return false }
             // One that has a leader still may be about to miss it, or merely busy.
@@ -24,7 +24,7 @@ extension FailureDetector {
                 othersQueried += 1
                 if let other, other.hasLeader, other.age + pause < own.age {
                     // An election may have ended between the two questions.
-                    return await link.health(within: patience)?.hasLeader == false
+                    return await link.health(within: timeout)?.hasLeader == false
                 }
             }
             try? await Task.sleep(for: wait)
@@ -33,7 +33,7 @@ extension FailureDetector {
         return false
     }
 
-    private var patience: Duration { options.attemptTimeout / 2 }
+    private var timeout: Duration { options.attemptTimeout / 2 }
 
     /// Each in turn, over the link that callers would go on with.
     private func healthOfOther(_ turn: Int) async -> NodeHealth? {
@@ -41,7 +41,7 @@ extension FailureDetector {
         let other = (node + 1 + turn % (count - 1)) % count
         let deadline = NIODeadline.now() + TimeAmount(options.connectTimeout)
         return try? await nodes.link(to: other, by: deadline, mayMoveOn: true).health(
-            within: patience
+            within: timeout
         )
     }
 }

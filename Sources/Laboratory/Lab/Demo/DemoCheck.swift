@@ -167,7 +167,7 @@ struct DemoCheck: Sendable {
                 cluster.probe,
                 startingWith: leader.node,
                 within: .seconds(30),
-                patience: .seconds(30)
+                timeout: .seconds(30)
             )
             finding.problems = comparison.problems
             let digest = comparison.digests[leader.node] ?? ""

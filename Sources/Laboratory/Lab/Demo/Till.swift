@@ -15,7 +15,7 @@ struct Till: Sendable {
     /// Any other hold: longer than an election.
     private static let longHold = Milliseconds(120_000)
     /// How long the till asks for an answer before it writes down that there is none.
-    private static let patience = Duration.seconds(60)
+    private static let timeout = Duration.seconds(60)
 
     /// Serves customers until the shop closes; none is left standing.
     func run() async {
@@ -104,7 +104,7 @@ struct Till: Sendable {
     func submit(_ command: Command, counting kind: Score.Kind?) async -> Bool {
         let request = Request(id: .mint(), actor: client.actor, command: command)
         do {
-            let answer = try await client.session.send(request, timeout: Self.patience)
+            let answer = try await client.session.send(request, timeout: Self.timeout)
             records.record(request, answer)
             scoreboard.answered(isReplay: answer.replayed)
             if let kind { scoreboard.count(kind) }

@@ -16,7 +16,7 @@ struct ReplayRun: Sendable {
     let invoicesAtOnce: Int
 
     /// How long one command may take, failovers included.
-    private static let patience = Duration.seconds(60)
+    private static let timeout = Duration.seconds(60)
     private static let holdTTL = Milliseconds(3_600_000)
 
     /// Catalogue and stock; says what will be asked for at the end.
@@ -43,7 +43,7 @@ struct ReplayRun: Sendable {
             try await withThrowingTaskGroup { group in
                 for command in commands {
                     group.addTask {
-                        _ = try await session.submit(command, timeout: Self.patience)
+                        _ = try await session.submit(command, timeout: Self.timeout)
                     }
                 }
                 try await group.waitForAll()
@@ -122,7 +122,7 @@ struct ReplayRun: Sendable {
 
     private func done(_ command: Command, _ tally: inout ReplayTally) async -> Bool {
         do throws(EstoqueError) {
-            _ = try await session.submit(command, timeout: Self.patience)
+            _ = try await session.submit(command, timeout: Self.timeout)
             tally.commands += 1
             return true
         } catch {

@@ -15,11 +15,11 @@ struct HoldBurst: Sendable {
 
 /// Worlds whose entries end holds by small portions, and have more to end than a portion.
 extension World {
-    var isBurstBuilding: Bool { crowd.map { $0.missing > 0 && now < $0.endsAt } ?? false }
+    var isBurstBuilding: Bool { burst.map { $0.missing > 0 && now < $0.endsAt } ?? false }
 
     /// The operator asks until the level is committed.
     func raiseLevel() {
-        guard stage == .breaking, let every = plan.crowd?.raiseEvery, !checks.committed.pacesExpiry
+        guard stage == .breaking, let every = plan.burst?.raiseEvery, !checks.committed.pacesExpiry
         else { return }
         schedule(.levelWanted, after: faults.chance.span(about: every))
         let change = MembershipChange.raise(level: EntryLevel.pacedExpiry.rawValue)
@@ -29,19 +29,19 @@ extension World {
 
     /// The crowd's holds don't count among a run's operations.
     func burstIntent(of number: Int) -> ClientIntent? {
-        guard let planned = plan.crowd, desk.begun >= planned.after else { return nil }
-        if crowd == nil {
-            crowd = HoldBurst(missing: planned.holds, endsAt: after(HoldBurst.lasts))
+        guard let planned = plan.burst, clientPool.begun >= planned.after else { return nil }
+        if burst == nil {
+            burst = HoldBurst(missing: planned.holds, endsAt: after(HoldBurst.lasts))
             schedule(.burstExpires, after: HoldBurst.lasts)
         }
-        guard let gathering = crowd, isBurstBuilding else { return nil }
-        crowd?.missing -= 1
+        guard let gathering = burst, isBurstBuilding else { return nil }
+        burst?.missing -= 1
         let left = gathering.endsAt.nanoseconds - now.nanoseconds
-        let hold = desk.source.hold(
+        let hold = clientPool.source.hold(
             inBurst: gathering.missing,
             ttl: Milliseconds(left / Span.milliseconds(1) + 1),
             &clients[number],
-            &desk.chance
+            &clientPool.chance
         )
         return newIntent(hold, of: number)
     }
@@ -58,10 +58,10 @@ extension World {
 
     /// Clients come back as the holds run out, so that their requests fall among the ticks.
     func waitsForBurst(_ number: Int) -> Bool {
-        guard stage == .breaking, let crowd, crowd.missing == 0, now < crowd.endsAt
+        guard stage == .breaking, let burst, burst.missing == 0, now < burst.endsAt
         else { return false }
-        let left = crowd.endsAt.nanoseconds - now.nanoseconds
-        let late = desk.chance.span(in: 0...Span.milliseconds(20))
+        let left = burst.endsAt.nanoseconds - now.nanoseconds
+        let late = clientPool.chance.span(in: 0...Span.milliseconds(20))
         schedule(.nextOperation(client: number), after: left + late)
         return true
     }

@@ -14,38 +14,38 @@ extension World {
             return
         }
         guard !waitsForOpening(number), !waitsForBurst(number) else { return }
-        guard let wish = nextIntent(of: number) else {
-            if stage == .breaking, desk.begun >= options.operations { beginHealing() }
+        guard let intent = nextIntent(of: number) else {
+            if stage == .breaking, clientPool.begun >= options.operations { beginHealing() }
             moveOnWhenIdle()
             return
         }
-        trace.add(now, nil, .called(client: number, wish))
+        trace.add(now, nil, .called(client: number, intent))
         let call: CallID? =
-            switch wish.content {
+            switch intent.content {
             case .command(let request, _):
-                desk.history.invoke(client: number, .command(request), at: instant)
+                clientPool.history.invoke(client: number, .command(request), at: instant)
             case .read(let subject, let promise):
-                desk.history.invoke(client: number, .read(subject, promise), at: instant)
+                clientPool.history.invoke(client: number, .read(subject, promise), at: instant)
             case .boundary: nil
             }
         clients[number].operation = SimulatedClient.Operation(
-            wish: wish,
+            intent: intent,
             call: call,
             firstAttempt: clients[number].lastAttempt + 1,
-            isFickle: stage == .breaking && desk.chance.permille(plan.clients.abandonPermille),
-            isPersistent: stage != .breaking || desk.isOpening
+            isFickle: stage == .breaking && clientPool.chance.permille(plan.clients.abandonPermille),
+            isPersistent: stage != .breaking || clientPool.isOpening
         )
-        desk.busy += 1
+        clientPool.busy += 1
         attempt(by: number)
-        if stage == .breaking, desk.chance.permille(plan.clients.hedgePermille) {
+        if stage == .breaking, clientPool.chance.permille(plan.clients.hedgePermille) {
             attempt(by: number)
         }
     }
 
     private func waitsForOpening(_ number: Int) -> Bool {
-        guard stage == .breaking, desk.isOpening else { return false }
-        guard number == 0, desk.opening.isEmpty else { return number != 0 }
-        desk.isOpening = false
+        guard stage == .breaking, clientPool.isOpening else { return false }
+        guard number == 0, clientPool.opening.isEmpty else { return number != 0 }
+        clientPool.isOpening = false
         wakeClients()
         if !plan.faults.isEmpty {
             // Early, or quick clients would be done before it.
@@ -57,32 +57,32 @@ extension World {
     private func nextIntent(of number: Int) -> ClientIntent? {
         switch stage {
         case .breaking:
-            if let wish = burstIntent(of: number) { return wish }
-            guard desk.begun < options.operations else { return nil }
-            desk.begun += 1
+            if let intent = burstIntent(of: number) { return intent }
+            guard clientPool.begun < options.operations else { return nil }
+            clientPool.begun += 1
             return randomIntent(of: number)
-        case .asking, .reading: return desk.pendingIntents.popLast()
+        case .asking, .reading: return clientPool.pendingIntents.popLast()
         case .mending, .settling, .done: return nil
         }
     }
 
     private func randomIntent(of number: Int) -> ClientIntent {
-        if let command = desk.opening.popLast() { return newIntent(command, of: number) }
-        if desk.chance.permille(plan.clients.readPermille) {
-            let question = desk.source.question(clients[number], &desk.chance)
-            return ClientIntent(question, askedAt: now)
+        if let command = clientPool.opening.popLast() { return newIntent(command, of: number) }
+        if clientPool.chance.permille(plan.clients.readPermille) {
+            let question = clientPool.source.question(clients[number], &clientPool.chance)
+            return ClientIntent(question, requestedAt: now)
         }
-        if !clients[number].answered.isEmpty, desk.chance.permille(plan.clients.repeatPermille) {
-            return desk.chance.pick(clients[number].answered)
+        if !clients[number].answered.isEmpty, clientPool.chance.permille(plan.clients.repeatPermille) {
+            return clientPool.chance.pick(clients[number].answered)
         }
-        if desk.chance.once(in: 200) {
+        if clientPool.chance.once(in: 200) {
             var entry: [UInt8] = []
-            let content = LedgerEntry.Content.boundary(token: desk.chance.bits())
+            let content = LedgerEntry.Content.boundary(token: clientPool.chance.bits())
             LedgerEntry(stamp: LogTime(microseconds: 0), content: content).encode(into: &entry)
-            return ClientIntent(.boundary(entry: entry), askedAt: now)
+            return ClientIntent(.boundary(entry: entry), requestedAt: now)
         }
         clients[number].lastRequest += 1
-        return newIntent(desk.source.command(&clients[number], &desk.chance), of: number)
+        return newIntent(clientPool.source.command(&clients[number], &clientPool.chance), of: number)
     }
 
     func newIntent(_ command: Command, of number: Int) -> ClientIntent {
@@ -94,13 +94,13 @@ extension World {
         )
         // A log has both kinds, since nodes mark these only once they know the cluster's level.
         request.movesUnchangedLines = command.replacesHold && number.isMultiple(of: 2)
-        return ClientIntent(request, askedAt: now)
+        return ClientIntent(request, requestedAt: now)
     }
 
     // MARK: - Attempts
 
     private func attempt(by number: Int) {
-        guard let wish = clients[number].operation?.wish else { return }
+        guard let intent = clients[number].operation?.intent else { return }
         clients[number].lastAttempt += 1
         let attempt = Attempt(
             client: Int32(number),
@@ -109,27 +109,27 @@ extension World {
         )
         clients[number].operation?.outstanding.append(attempt.number)
         clients[number].operation?.attempts += 1
-        if desk.isCalm || !desk.chance.permille(plan.clients.lossPermille) {
-            schedule(.request(attempt, wish), after: desk.delay())
+        if clientPool.isCalm || !clientPool.chance.permille(plan.clients.lossPermille) {
+            schedule(.request(attempt, intent), after: clientPool.delay())
         }
-        schedule(.impatience(attempt), after: patience(of: number))
+        schedule(.clientTimeout(attempt), after: timeout(of: number))
     }
 
     /// Who has waited in vain waits longer the next time, so that a slow cluster isn't asked ever more.
-    private func patience(of number: Int) -> Nanoseconds {
-        plan.clients.patience << Nanoseconds(min(clients[number].operation?.attempts ?? 0, 6) / 2)
+    private func timeout(of number: Int) -> Nanoseconds {
+        plan.clients.timeout << Nanoseconds(min(clients[number].operation?.attempts ?? 0, 6) / 2)
     }
 
     private func chooseNode() -> Int {
         // Now and then somebody asks a machine that is no member any more, or not yet.
-        let known = desk.chance.once(in: 20) ? nodes : members
+        let known = clientPool.chance.once(in: 20) ? nodes : members
         let live = known.filter { $0.phase != .lost }
-        if let hint = desk.hint, desk.chance.permille(plan.clients.leaderFirstPermille),
+        if let hint = clientPool.hint, clientPool.chance.permille(plan.clients.leaderFirstPermille),
             live.contains(where: { $0.slot == hint })
         {
             return hint
         }
-        return live.isEmpty ? 0 : desk.chance.pick(live).slot
+        return live.isEmpty ? 0 : clientPool.chance.pick(live).slot
     }
 
     /// A node has answered, or a connection has broken.
@@ -141,9 +141,9 @@ extension World {
         trace.add(now, nil, .told(client: number, reply))
         switch reply {
         case .answered(let answer):
-            desk.hint = Int(attempt.slot)
+            clientPool.hint = Int(attempt.slot)
             clients[number].seen = max(clients[number].seen, answer.position)
-            clients[number].remember(operation.wish)
+            clients[number].remember(operation.intent)
             count(answer)
             finish(number, .answered(answer))
         case .boundary:
@@ -172,13 +172,13 @@ extension World {
         operation.mayBeWritten = operation.mayBeWritten || mayBeWritten
         clients[number].operation = operation
         guard operation.outstanding.isEmpty else { return }
-        let isTired = operation.isFickle || operation.attempts >= 8 || operation.wish.isRead
-        if isTired, !operation.isPersistent, stage == .breaking || operation.wish.isRead {
-            let isUnknown = operation.mayBeWritten && !operation.wish.isRead
+        let isTired = operation.isFickle || operation.attempts >= 8 || operation.intent.isRead
+        if isTired, !operation.isPersistent, stage == .breaking || operation.intent.isRead {
+            let isUnknown = operation.mayBeWritten && !operation.intent.isRead
             finish(number, isUnknown ? .unknown : .notApplied)
         } else {
             let pause = Span.milliseconds(20) << Nanoseconds(min(operation.attempts, 6))
-            schedule(.nextOperation(client: number), after: desk.chance.span(about: pause))
+            schedule(.nextOperation(client: number), after: clientPool.chance.span(about: pause))
         }
     }
 
@@ -187,24 +187,24 @@ extension World {
     private func finish(_ number: Int, _ outcome: CallOutcome?) {
         guard let operation = clients[number].operation else { return }
         clients[number].operation = nil
-        desk.busy -= 1
+        clientPool.busy -= 1
         if let call = operation.call, let outcome {
-            desk.history.complete(call, outcome, at: instant)
+            clientPool.history.complete(call, outcome, at: instant)
         }
         note(operation, outcome)
         let isAtEase = stage == .breaking && !isBurstBuilding
-        let pause = isAtEase ? desk.chance.span(about: plan.clients.pauseBetween) : 1
+        let pause = isAtEase ? clientPool.chance.span(about: plan.clients.pauseBetween) : 1
         schedule(.nextOperation(client: number), after: pause)
     }
 
     private func note(_ operation: SimulatedClient.Operation, _ outcome: CallOutcome?) {
-        switch (operation.wish.content, outcome) {
+        switch (operation.intent.content, outcome) {
         case (.command, .unknown):
             statistics.commandsUnknown += 1
-            desk.unknown.append(operation.wish)
+            clientPool.unknown.append(operation.intent)
         case (.command(let request, _), .notApplied):
             statistics.commandsNotApplied += 1
-            if !checks.answers.isKnown(request.id) { desk.notApplied.append(request.id) }
+            if !checks.answers.isKnown(request.id) { clientPool.notApplied.append(request.id) }
         case (.read, .notApplied): statistics.readsFailed += 1
         case (.read(_, .stale), _): statistics.staleReads += 1
         case (.read(_, .bounded), _): statistics.boundedReads += 1

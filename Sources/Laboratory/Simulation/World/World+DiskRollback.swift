@@ -63,7 +63,7 @@ extension World {
     }
 
     /// Saves the marks, and tells them to the members that can be reached and remember no more.
-    func keepMarks(_ node: SimulatedNode) {
+    func shareWatermarks(_ node: SimulatedNode) {
         guard plan.faults.contains(.rewind),
             now > node.marksSavedAt.advanced(by: DiskWatermarks.interval),
             let status = node.core?.raftStatus

@@ -10,8 +10,8 @@ import Replica
 /// The way from the last fault to the end: everything is answered, and all nodes agree.
 extension World {
     /// How long it may take after the faults, for as many things as are still to be asked.
-    private var patience: Nanoseconds {
-        Span.seconds(60) + Span.milliseconds(50) * Nanoseconds(desk.unknown.count)
+    private var timeout: Nanoseconds {
+        Span.seconds(60) + Span.milliseconds(50) * Nanoseconds(clientPool.unknown.count)
     }
 
     /// The faults end: from here on the cluster has no excuse.
@@ -21,7 +21,7 @@ extension World {
         healedAt = now
         faults.endAll(&network, nodes)
         network.heal()
-        desk.isCalm = true
+        clientPool.isCalm = true
         for node in nodes {
             node.disk.cancelFaults()
             node.disk.setCapacity(nil)
@@ -39,17 +39,17 @@ extension World {
 
     /// The next stage, as soon as no client waits for anything.
     func moveOnWhenIdle() {
-        guard desk.busy == 0 else { return }
+        guard clientPool.busy == 0 else { return }
         switch stage {
         case .mending:
             enter(.asking)
-            desk.pendingIntents = desk.unknown.reversed()
+            clientPool.pendingIntents = clientPool.unknown.reversed()
             wakeClients()
-        case .asking where desk.pendingIntents.isEmpty:
+        case .asking where clientPool.pendingIntents.isEmpty:
             enter(.reading)
-            desk.pendingIntents = finalReads().reversed()
+            clientPool.pendingIntents = finalReads().reversed()
             wakeClients()
-        case .reading where desk.pendingIntents.isEmpty:
+        case .reading where clientPool.pendingIntents.isEmpty:
             enter(.settling)
             schedule(.inspection, after: Span.milliseconds(20))
         default: break
@@ -63,11 +63,11 @@ extension World {
     /// All levels, and some reservations.
     private func finalReads() -> [ClientIntent] {
         var subjects: [ReadSubject] = []
-        for sku in desk.source.skus {
-            for place in desk.source.places { subjects.append(.level(sku, place)) }
+        for sku in clientPool.source.skus {
+            for place in clientPool.source.places { subjects.append(.level(sku, place)) }
         }
         for client in clients { subjects += client.reservations.map { .reservation($0) } }
-        return subjects.map { ClientIntent(.read($0, .linearizable), askedAt: now) }
+        return subjects.map { ClientIntent(.read($0, .linearizable), requestedAt: now) }
     }
 
     func checkSettlingTimeout() throws(Violation) {
@@ -75,7 +75,7 @@ extension World {
             if step >= options.steps { beginHealing() }
             return
         }
-        guard now > healedAt.advanced(by: patience) else { return }
+        guard now > healedAt.advanced(by: timeout) else { return }
         if isHopeless {
             statistics.hopelessClusters += 1
             enter(.done)
@@ -83,7 +83,7 @@ extension World {
         }
         throw Violation(
             .liveness,
-            "\(desk.busy) clients wait, stage \(stage), \(patience / 1_000_000_000) s after the last "
+            "\(clientPool.busy) clients wait, stage \(stage), \(timeout / 1_000_000_000) s after the last "
                 + "fault: " + nodes.map { standing(of: $0) }.joined(separator: "; ")
         )
     }
@@ -128,7 +128,7 @@ extension World {
             if let core = node.core { try checks.audit(core.machine.state, of: node) }
         }
         try checks.answers.check(leader.machine.state)
-        for id in desk.notApplied where leader.machine.state.rememberedAnswer(id) != nil {
+        for id in clientPool.notApplied where leader.machine.state.rememberedAnswer(id) != nil {
             throw Violation(.refusals, "\(id) was never applied, its client was told")
         }
         try checks.attempts.check(checks.committed.entries)
@@ -141,7 +141,7 @@ extension World {
         options.latestLogTime = state.header.logTime
         options.clockRateErrorPPM = UInt64(plan.clock.driftPPM)
         options.pacesExpiry = checks.committed.pacesExpiry
-        for fault in desk.history.check(options) {
+        for fault in clientPool.history.check(options) {
             // No order was found, and none was ruled out: nobody is accused for that.
             guard fault.kind != .undecided else {
                 statistics.undecidedHistories += 1

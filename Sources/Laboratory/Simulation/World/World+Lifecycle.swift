@@ -30,12 +30,12 @@ extension World {
         do {
             var log = try openLog(node)
             try checkRecovery(of: log, on: node)
-            if try completeExchange(node, log) {
+            if try completeInstall(node, log) {
                 try log.close()
                 log = try openLog(node)
                 try checkRecovery(of: log, on: node)
             }
-            try removeCopies(node)
+            try removeSnapshots(node)
             try openState(node)
             try begin(node, log)
         } catch let violation as Violation {
@@ -56,7 +56,7 @@ extension World {
         )
     }
 
-    private func removeCopies(_ node: SimulatedNode) throws(FileSystemError) {
+    private func removeSnapshots(_ node: SimulatedNode) throws(FileSystemError) {
         for name in try node.disk.list(node.directory.copies) {
             try node.disk.remove("\(node.directory.copies)/\(name)")
         }
@@ -212,7 +212,7 @@ extension World {
     /// A connection to a dead process is reset; one to a machine without power is just silent.
     private func reportCrash(_ attempt: Attempt, _ kind: CrashKind) {
         guard kind == .kill else { return }
-        desk.reply(.connectionLost, to: attempt, at: now, &queue)
+        clientPool.reply(.connectionLost, to: attempt, at: now, &queue)
     }
 
     private func breakConnections(of slot: Int) {

@@ -76,7 +76,7 @@ extension World {
             if case .persist(let batch) = node.commands[node.groupStart],
                 let install = batch.install
             {
-                try settleExchange(install, node)
+                try settleInstall(install, node)
             }
         } catch {
             try logBroke(node, error)
@@ -101,8 +101,8 @@ extension World {
 
     func logDurable(_ life: Life, _ ticket: Ticket) {
         guard let node = node(life) else { return }
-        if let exchange = node.exchange, ticket >= exchange.ticket {
-            node.exchange?.durableTicket = ticket
+        if let pendingInstall = node.pendingInstall, ticket >= pendingInstall.ticket {
+            node.pendingInstall?.durableTicket = ticket
             return
         }
         stepCore(node, .storageDone(ticket))

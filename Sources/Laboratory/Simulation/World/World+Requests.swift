@@ -9,30 +9,30 @@ import Replica
 /// A node's side of clients: what production's loop does with requests and reads.
 extension World {
     /// An attempt reaches its node, or finds nobody there.
-    func arrive(_ attempt: Attempt, _ wish: ClientIntent) throws(Violation) {
+    func arrive(_ attempt: Attempt, _ intent: ClientIntent) throws(Violation) {
         let node = nodes[Int(attempt.slot)]
         guard node.core != nil else {
             // A machine that is up refuses the connection, one without power is silent.
-            if node.chance.once(in: 2) { tell(.notApplied, attempt) }
+            if node.chance.once(in: 2) { sendReply(.notApplied, attempt) }
             return
         }
-        let call = ClientCall(attempt: attempt, wish: wish, arrivedAt: now)
-        switch wish.content {
+        let call = ClientCall(attempt: attempt, intent: intent, arrivedAt: now)
+        switch intent.content {
         case .command(_, let entry), .boundary(let entry): submit(call, entry, node)
         case .read(_, let promise): try read(call, promise, node)
         }
     }
 
-    private func tell(_ reply: ClientReply, _ attempt: Attempt) {
-        desk.reply(reply, to: attempt, at: now, &queue)
+    private func sendReply(_ reply: ClientReply, _ attempt: Attempt) {
+        clientPool.reply(reply, to: attempt, at: now, &queue)
     }
 
     private func submit(_ call: ClientCall, _ entry: [UInt8], _ node: SimulatedNode) {
         guard !node.isShortOfSpace else {
-            tell(.notApplied, call.attempt)
+            sendReply(.notApplied, call.attempt)
             return
         }
-        checks.attempts.handedIn(call.wish)
+        checks.attempts.handedIn(call.intent)
         node.writes.gather(call, entry)
         // The others wait for the next command or tick.
         if !isStrained(node) { submitGathered(node) }
@@ -56,7 +56,7 @@ extension World {
     }
 
     private func deadline(on node: SimulatedNode) -> NodeInstant {
-        node.clock.reading(at: now).advanced(byNanoseconds: 2 * plan.clients.patience)
+        node.clock.reading(at: now).advanced(byNanoseconds: 2 * plan.clients.timeout)
     }
 
     private func read(
@@ -71,7 +71,7 @@ extension World {
             if let age = age(of: node), age <= maxStaleness {
                 try answerRead(call, node)
             } else {
-                tell(.readRefused, call.attempt)
+                sendReply(.readRefused, call.attempt)
             }
         case .session(let position):
             let index = LogIndex(position.rawValue)
@@ -115,13 +115,13 @@ extension World {
             if case .answered = verdict.result {
                 try node.writes.checkOrder(ofApplied: command, leaderTerm: leaderTerm(of: node))
             }
-            tell(try reply(to: command.call, verdict.result), command.call.attempt)
+            sendReply(try reply(to: command.call, verdict.result), command.call.attempt)
         }
         for (ticket, verdict) in node.effects.reads {
             guard let call = node.readers.removeValue(forKey: ticket) else { continue }
             switch verdict {
             case .ready: try answerRead(call, node)
-            case .timedOut, .overloaded: tell(.readRefused, call.attempt)
+            case .timedOut, .overloaded: sendReply(.readRefused, call.attempt)
             }
         }
     }
@@ -132,14 +132,14 @@ extension World {
     ) throws(Violation) -> ClientReply {
         switch result {
         case .answered(let answer):
-            try checks.answered(call.wish, answer, at: now)
+            try checks.answered(call.intent, answer, at: now)
             return .answered(answer)
         case .applied(let index):
             let position = Position(index.rawValue)
-            try checks.reached(position, call.wish, at: now)
+            try checks.reached(position, call.intent, at: now)
             return .boundary(position)
         case .noLeader, .overloaded:
-            checks.attempts.refused(call.wish)
+            checks.attempts.refused(call.intent)
             return .notApplied
         case .unknown: return .unknown
         }
@@ -147,11 +147,11 @@ extension World {
 
     private func answerRead(_ call: ClientCall, _ node: SimulatedNode) throws(Violation) {
         // While the state is being exchanged there is none to be read.
-        guard node.exchange == nil else {
-            tell(.readRefused, call.attempt)
+        guard node.pendingInstall == nil else {
+            sendReply(.readRefused, call.attempt)
             return
         }
-        guard case .read(let subject, let promise) = call.wish.content, let core = node.core
+        guard case .read(let subject, let promise) = call.intent.content, let core = node.core
         else { return }
         let position = Position(core.appliedIndex.rawValue)
         // A node that decides alone is never older than itself.
@@ -169,7 +169,7 @@ extension World {
             position: position,
             claimedStaleness: age(of: node)
         )
-        tell(.read(report), call.attempt)
+        sendReply(.read(report), call.attempt)
     }
 }
 

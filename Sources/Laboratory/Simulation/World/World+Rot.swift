@@ -27,12 +27,12 @@ extension World {
     }
 
     /// Damage is found after a while, and again in each life.
-    func patrol(_ node: SimulatedNode) {
+    func scrub(_ node: SimulatedNode) {
         guard node.isStateDamaged, node.core?.damage == nil, node.core?.isInstalling == false,
             node.chance.once(in: 5)
         else { return }
         stepCore(node, .stateDamaged("a bit has turned over"))
-        remove(node.shelf.removeAll(), node)
+        remove(node.snapshotCache.removeAll(), node)
     }
 
     /// Flips a bit where something was written.

@@ -12,11 +12,11 @@ import SQLiteSupport
 /// start makes of one that a crash interrupted.
 extension World {
     /// The log's writer is about to exchange the files: what follows the old state is let go.
-    func beginExchange(_ batch: PersistBatch, _ node: SimulatedNode) {
+    func beginInstall(_ batch: PersistBatch, _ node: SimulatedNode) {
         guard let install = batch.install else { return }
-        node.exchange = PendingInstall(ticket: batch.ticket, last: install.last)
+        node.pendingInstall = PendingInstall(ticket: batch.ticket, last: install.last)
         node.unwritten = []
-        remove(node.shelf.removeAll(), node)
+        remove(node.snapshotCache.removeAll(), node)
     }
 
     /// What the log's writer does before it writes such a batch.
@@ -34,28 +34,28 @@ extension World {
     }
 
     /// What it does after the batch is durable.
-    func settleExchange(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
+    func settleInstall(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
         guard let files = node.installFiles else { return }
         try files.settle(install)
         guard let reopened = node.signals.take() else { return }
         statistics.snapshotsInstalled += 1
         let span = node.chance.span(in: 1...Span.milliseconds(2))
-        schedule(.stateExchanged(node.life, reopened.last), after: span)
+        schedule(.snapshotInstalled(node.life, reopened.last), after: span)
     }
 
     /// The loop gets the new state; writes that became durable meanwhile are told only now.
-    func stateExchanged(_ life: Life, _ last: LogPosition) throws(Violation) {
-        guard let node = node(life), let exchange = node.exchange, exchange.last == last else {
+    func snapshotInstalled(_ life: Life, _ last: LogPosition) throws(Violation) {
+        guard let node = node(life), let pendingInstall = node.pendingInstall, pendingInstall.last == last else {
             return
         }
-        node.exchange = nil
+        node.pendingInstall = nil
         if node.isStateDamaged { statistics.statesHealed += 1 }
         node.isStateDamaged = false
         let position = Position(last.index.rawValue)
         node.core?.finishInstall(
             LedgerMachine(try checks.milestones.state(at: position, checks.committed))
         )
-        if let ticket = exchange.durableTicket { stepCore(node, .storageDone(ticket)) }
+        if let ticket = pendingInstall.durableTicket { stepCore(node, .storageDone(ticket)) }
         scheduleTurn(node)
     }
 
@@ -64,7 +64,7 @@ extension World {
     /// Completes what a crash interrupted; the log must be opened again then.
     ///
     /// - Returns: Whether something was completed.
-    func completeExchange(_ node: SimulatedNode, _ log: LogStorage) throws -> Bool {
+    func completeInstall(_ node: SimulatedNode, _ log: LogStorage) throws -> Bool {
         let completion = try SnapshotInstaller.complete(node.directory, node.disk, log) {
             [disk = node.disk] path throws(DatabaseError) in try StateFile.verify(disk, path)
         }

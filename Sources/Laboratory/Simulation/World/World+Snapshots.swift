@@ -10,8 +10,8 @@ import Replica
 extension World {
     func moveStates(_ node: SimulatedNode) {
         for peer in node.effects.takeSnapshots { takeSnapshot(node, for: peer) }
-        for piece in node.effects.readChunks {
-            schedule(.chunkRead(node.life, piece), after: fileTime(node))
+        for chunk in node.effects.readChunks {
+            schedule(.chunkRead(node.life, chunk), after: fileTime(node))
         }
         if let fetch = node.effects.beginFetch {
             schedule(.fetchBegun(node.life, fetch), after: incomingTime(node))
@@ -36,38 +36,38 @@ extension World {
 
     /// A copy is offered that is young enough, or one is made.
     private func takeSnapshot(_ node: SimulatedNode, for peer: NodeID) {
-        guard let base = node.core?.oldestCopy(for: peer) else { return }
+        guard let base = node.core?.oldestUsefulSnapshot(for: peer) else { return }
         let reading = node.clock.reading(at: now)
-        if let snapshot = node.shelf.offer(after: base, now: reading, plan.snapshots.limits) {
+        if let snapshot = node.snapshotCache.offer(after: base, now: reading, plan.snapshots.limits) {
             stepCore(
                 node,
                 .snapshotTaken(peer: peer, snapshot.description.last, snapshot.configuration)
             )
             return
         }
-        guard !node.shelf.join(peer), node.shelf.mayBegin(now: reading, plan.snapshots.limits)
+        guard !node.snapshotCache.join(peer), node.snapshotCache.mayBegin(now: reading, plan.snapshots.limits)
         else { return }
         let floor = LogIndex(node.stored[node.stored.count - 1].position.rawValue)
-        let path = node.shelf.begin(for: peer, floor: floor, in: node.directory.copies)
+        let path = node.snapshotCache.begin(for: peer, floor: floor, in: node.directory.copies)
         let span = node.chance.span(in: Span.milliseconds(1)...Span.milliseconds(40))
-        schedule(.copyTaken(node.life, path: path), after: span)
+        schedule(.snapshotTaken(node.life, path: path), after: span)
     }
 
     /// The copy is of what is written by now.
-    func copyTaken(_ life: Life, at path: String) throws(Violation) {
-        guard let node = node(life), node.shelf.inProgress?.path == path else { return }
+    func snapshotTaken(_ life: Life, at path: String) throws(Violation) {
+        guard let node = node(life), node.snapshotCache.inProgress?.path == path else { return }
         let reading = node.clock.reading(at: now)
         let point = node.stored[node.stored.count - 1]
         guard point.position > Position(0), !node.isStateDamaged,
             let configuration = Membership.decode(point.membership),
             let description = try write(point, to: path, node)
         else {
-            _ = node.shelf.fail(now: reading)
+            _ = node.snapshotCache.fail(now: reading)
             return
         }
         statistics.snapshotsTaken += 1
-        let peers = node.shelf.end(
-            SnapshotCache.Copy(
+        let peers = node.snapshotCache.end(
+            SnapshotCache.Snapshot(
                 description: description,
                 configuration: configuration,
                 path: path,
@@ -108,29 +108,29 @@ extension World {
         }
     }
 
-    func chunkRead(_ life: Life, _ piece: PieceRead) {
+    func chunkRead(_ life: Life, _ read: ChunkRead) {
         guard let node = node(life) else { return }
         var chunk: SnapshotChunk?
-        if let snapshot = node.shelf.use(at: piece.position, now: node.clock.reading(at: now)),
+        if let snapshot = node.snapshotCache.use(at: read.position, now: node.clock.reading(at: now)),
             let file = try? node.disk.open(snapshot.path, create: false)
         {
             chunk = SnapshotChunk.read(
                 file,
                 of: snapshot.description,
-                from: piece.offset,
-                bytesMax: piece.bytesMax
+                from: read.offset,
+                bytesMax: read.bytesMax
             )
         }
-        stepCore(node, .chunkRead(peer: piece.peer, piece.position, chunk))
+        stepCore(node, .chunkRead(peer: read.peer, read.position, chunk))
     }
 
     /// Drops copies that nobody uses any more.
-    func tidyCopies(_ node: SimulatedNode) {
+    func tidySnapshots(_ node: SimulatedNode) {
         guard node.core != nil else { return }
         let reading = node.clock.reading(at: now)
-        remove(node.shelf.expire(now: reading, plan.snapshots.limits), node)
+        remove(node.snapshotCache.expire(now: reading, plan.snapshots.limits), node)
         guard plan.isLoaded else { return }
-        for peer in node.shelf.inProgress?.peers ?? [] {
+        for peer in node.snapshotCache.inProgress?.peers ?? [] {
             stepCore(node, .snapshotBeingTaken(peer: peer))
         }
     }

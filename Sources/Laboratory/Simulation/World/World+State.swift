@@ -9,7 +9,7 @@ import Replica
 /// they make needless.
 extension World {
     func sealIfDue(_ node: SimulatedNode) throws(Violation) {
-        guard let entries = node.core?.unsealedEntries, node.exchange == nil else { return }
+        guard let entries = node.core?.unsealedEntries, node.pendingInstall == nil else { return }
         let reading = node.clock.reading(at: now)
         let isDue =
             entries >= plan.state.sealEntries
@@ -79,16 +79,16 @@ extension World {
 
     /// Lets go of log that neither this node nor a live peer needs, and of more at the bound of bytes.
     private func compactLog(_ node: SimulatedNode) {
-        guard let compaction = plan.compaction, let log = node.log, node.exchange == nil,
+        guard let compaction = plan.compaction, let log = node.log, node.pendingInstall == nil,
             let checkpoint = node.stored.first, checkpoint.position > Position(0),
             let extents = try? log.reader.extents()
         else { return }
         let allowed = LogIndex(checkpoint.position.rawValue)
-        let needed = [allowed, node.core?.neededByPeers, node.shelf.floor].compactMap { $0 }
+        let needed = [allowed, node.core?.neededByPeers, node.snapshotCache.floor].compactMap { $0 }
         let wanted = LogCompaction(
             wanted: needed.min() ?? allowed,
             allowed: allowed,
-            keptBytes: compaction.keptBytes,
+            retainedBytes: compaction.retainedBytes,
             bytesMax: compaction.bytesMax
         )
         guard let index = wanted.index(for: extents) else { return }

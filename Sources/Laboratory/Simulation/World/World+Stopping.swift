@@ -16,7 +16,7 @@ extension World {
         fingerprint.add(node.slot)
         node.core?.seal()
         let sealed = node.core?.takeSealed() ?? []
-        guard node.exchange == nil, finishLog(node) else {
+        guard node.pendingInstall == nil, finishLog(node) else {
             crash(node, node.disk.hasLostPower ? .powerCut : .kill)
             return
         }

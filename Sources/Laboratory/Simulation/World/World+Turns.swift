@@ -28,9 +28,9 @@ extension World {
         submitGathered(node)
         watchState(node)
         settleLogIfIdle(node)
-        tidyCopies(node)
-        patrol(node)
-        keepMarks(node)
+        tidySnapshots(node)
+        scrub(node)
+        shareWatermarks(node)
         try turn(node)
         rollBackDiskIfDue(node)
     }
@@ -71,11 +71,11 @@ extension World {
             into: &node.effects
         )
         if plan.isLoaded { try writeAndSend(node) }
-        let (isResting, isCrowded) = (isStrained(node), isStrained(node))
+        let (isResting, isCongested) = (isStrained(node), isStrained(node))
         node.core?.conclude(
             now: reading,
             applying: !isResting,
-            isCrowded: { _ in isCrowded },
+            isCongested: { _ in isCongested },
             until: { isSlow },
             into: &node.effects
         )
@@ -100,7 +100,7 @@ extension World {
     private func writeAndSend(_ node: SimulatedNode) throws(Violation) {
         for batch in node.effects.persist {
             try checks.issued(batch, by: node)
-            beginExchange(batch, node)
+            beginInstall(batch, node)
             node.commands.append(.persist(batch))
         }
         writeLog(node)

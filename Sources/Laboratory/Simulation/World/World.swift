@@ -43,11 +43,11 @@ final class World {
     var slots: [NodeID: Int] = [:]
     var network: SimulatedNetwork
     var clients: [SimulatedClient] = []
-    var desk: ClientPool
+    var clientPool: ClientPool
     var faults: FaultSchedule
     var humans = Operator()
     /// Nil until its first hold.
-    var crowd: HoldBurst?
+    var burst: HoldBurst?
     /// By how much the wall clocks of all nodes were set, at once.
     var commonStepMicroseconds: Int64 = 0
 
@@ -82,7 +82,7 @@ final class World {
             driftPPM: plan.clock.driftPPM
         )
         network = SimulatedNetwork(plan: plan.network, nodes: plan.nodes, chance: chance.fork())
-        desk = ClientPool(plan: plan, chance: chance.fork())
+        clientPool = ClientPool(plan: plan, chance: chance.fork())
         faults = FaultSchedule(kinds: plan.faults, chance: chance.fork())
         trace = Trace(sink: options.trace)
         trace.names = ids
@@ -117,8 +117,8 @@ final class World {
         if let membership = plan.membership {
             queue.schedule(.operatorActs, at: after(chance.span(about: membership.every)))
         }
-        if let crowd = plan.crowd {
-            queue.schedule(.levelWanted, at: after(chance.span(about: crowd.raiseEvery)))
+        if let burst = plan.burst {
+            queue.schedule(.levelWanted, at: after(chance.span(about: burst.raiseEvery)))
         }
         if !plan.faults.isEmpty, !plan.opensWithoutFaults {
             queue.schedule(.fault, at: after(chance.span(about: plan.faultEvery)))
@@ -158,9 +158,9 @@ final class World {
         case .stateWrite(let life): stateWritten(life)
         case .checkpoint(let life): checkpointed(life)
         case .logCompacted(let life, let index): logCompacted(life, through: index)
-        case .stateExchanged(let life, let last): try stateExchanged(life, last)
-        case .copyTaken(let life, let path): try copyTaken(life, at: path)
-        case .chunkRead(let life, let piece): chunkRead(life, piece)
+        case .snapshotInstalled(let life, let last): try snapshotInstalled(life, last)
+        case .snapshotTaken(let life, let path): try snapshotTaken(life, at: path)
+        case .chunkRead(let life, let chunk): chunkRead(life, chunk)
         case .fetchBegun(let life, let fetch): fetchBegun(life, fetch)
         case .chunkWritten(let life, let position, let chunk):
             chunkWritten(life, position, chunk)
@@ -168,9 +168,9 @@ final class World {
         case .unreachable(let life, let peer): unreachable(life, peer)
         case .arriving(let life, let peer, let kind): arriving(life, peer, kind)
         case .interrupted(let life, let peer): interrupted(life, peer)
-        case .request(let attempt, let wish): try arrive(attempt, wish)
+        case .request(let attempt, let intent): try arrive(attempt, intent)
         case .reply(let attempt, let reply): try hear(reply, to: attempt)
-        case .impatience(let attempt): loseInterest(in: attempt)
+        case .clientTimeout(let attempt): loseInterest(in: attempt)
         case .nextOperation(let client): beginOperation(of: client)
         case .fault: try strike()
         case .faultEnds(let number): endFault(number)

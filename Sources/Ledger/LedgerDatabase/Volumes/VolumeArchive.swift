@@ -43,8 +43,8 @@ package struct VolumeArchive: Sendable {
     func opened(_ limits: DatabaseLimits) -> VolumeArchive {
         guard !isMade else { return self }
         var archive = self
-        archive.reading.worker = IOWorker(name: "shelf-reader", patience: limits.volumeReadTimeout)
-        archive.writing.worker = IOWorker(name: "shelf-writer", patience: limits.volumeWriteTimeout)
+        archive.reading.worker = IOWorker(name: "shelf-reader", timeout: limits.volumeReadTimeout)
+        archive.writing.worker = IOWorker(name: "shelf-writer", timeout: limits.volumeWriteTimeout)
         return archive
     }
 

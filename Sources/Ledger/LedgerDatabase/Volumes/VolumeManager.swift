@@ -60,7 +60,7 @@ package final class VolumeManager: Sendable {
 
         /// One volume is read whole in so many rounds, so that damage is found while other nodes have it.
         static let roundsPerCheck = 6
-        static let patience = Duration.seconds(5)
+        static let timeout = Duration.seconds(5)
 
         mutating func run(_ report: Report) {
             number += 1
@@ -131,7 +131,7 @@ package final class VolumeManager: Sendable {
             var node = 0
             while sleepAfterWork() {
                 let offset = draft?.byteCount ?? 0
-                switch try wait(Self.patience, { source(volume, node, offset, $0) }) ?? .lacking {
+                switch try wait(Self.timeout, { source(volume, node, offset, $0) }) ?? .lacking {
                 case .nobody: return false
                 case .bytes(let bytes) where !bytes.isEmpty:
                     if draft == nil { draft = try VolumeDraft(on: file.archive) }

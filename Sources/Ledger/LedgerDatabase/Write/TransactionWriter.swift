@@ -42,8 +42,8 @@ package final class TransactionWriter {
         (header, cluster) = try DatabaseHeader.readWithOwner(connection)
         connection.countWalPages()
         // Whoever writes tries again by itself, and looks meanwhile whether it is to end.
-        let patience = min(Int(limits.busyMilliseconds), limits.retryMilliseconds)
-        connection.setBusyTimeout(milliseconds: Int32(patience))
+        let timeout = min(Int(limits.busyMilliseconds), limits.retryMilliseconds)
+        connection.setBusyTimeout(milliseconds: Int32(timeout))
     }
 
     /// Pages in the write-ahead log after the last write batch.

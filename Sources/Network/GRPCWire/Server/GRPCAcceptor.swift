@@ -14,7 +14,7 @@ package struct GRPCAcceptor: Sendable {
         self.limits = limits
         limiter = ConnectionLimiter(
             countMax: limits.connectionsMax,
-            patience: limits.evictionIdleTime
+            timeout: limits.evictionIdleTime
         )
         buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
         connections = ServerConnections(

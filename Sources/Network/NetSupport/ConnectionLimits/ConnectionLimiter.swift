@@ -23,13 +23,13 @@ package final class ConnectionLimiter: Sendable {
     package static let defaultEvictionIdleTime = TimeAmount.seconds(1)
 
     private let countMax: Int
-    private let patience: TimeAmount
+    private let timeout: TimeAmount
     private let state = Mutex(State())
 
-    /// Who has been idle for less than `patience` stays.
-    package init(countMax: Int, patience: TimeAmount) {
+    /// Who has been idle for less than `timeout` stays.
+    package init(countMax: Int, timeout: TimeAmount) {
         self.countMax = countMax
-        self.patience = patience
+        self.timeout = timeout
     }
 
     /// How many are taken.
@@ -75,14 +75,14 @@ package final class ConnectionLimiter: Sendable {
     }
 
     private func takeLongestIdle(from state: inout State, now: NIODeadline) -> Slot? {
-        while let (since, key) = state.idle.last, now - since >= patience {
+        while let (since, key) = state.idle.last, now - since >= timeout {
             state.idle.removeLast()
             guard state.taken[key]?.idleSince.since == since else { continue }
             state.replaced += 1
             return state.taken.removeValue(forKey: key)
         }
         guard now >= state.nextScan else { return nil }
-        state.nextScan = now + max(patience, .nanoseconds(1))
+        state.nextScan = now + max(timeout, .nanoseconds(1))
         state.idle = state.taken.map { ($1.idleSince.since, $0) }.filter { $0.since <= now }
             .sorted { $0.since > $1.since }
         return takeLongestIdle(from: &state, now: now)

@@ -105,7 +105,7 @@ final class FeedSource {
             after: cursor,
             of: nil,
             limit: limits.rowsPerRead,
-            patience: .zero
+            timeout: .zero
         ) { [eventLoop] result in
             eventLoop.execute { bound.value.take(result) }
         }
@@ -154,7 +154,7 @@ final class FeedSource {
             after: .sequence(sequence),
             of: nil,
             limit: 1,
-            patience: limits.idle
+            timeout: limits.idle
         ) { [eventLoop] result in
             eventLoop.execute {
                 switch result {

@@ -37,7 +37,7 @@ extension HTTPListener {
         // The last one that is accepted finds no place, and so makes room for the next.
         let limiter = ConnectionLimiter(
             countMax: limits.connectionsMax - 1,
-            patience: limits.evictionIdleTime
+            timeout: limits.evictionIdleTime
         )
         let buffers = BufferBudget(bytesMax: BufferBudget.usualBytes)
         return HTTPListener(

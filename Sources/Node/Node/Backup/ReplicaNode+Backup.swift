@@ -8,9 +8,9 @@ extension ReplicaNode {
     package func backup(
         _ consistency: Consistency,
         deadline: NIODeadline,
-        tell: @escaping @Sendable (BackupEvent) -> Void
+        report: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun {
-        let run = BackupSender(tell)
+        let run = BackupSender(report)
         onLoop { loop in loop.snapshotSource.backUp(run, consistency, deadline: deadline) }
         return run
     }
@@ -23,8 +23,8 @@ extension ReplicaNode {
     ) {
         onReader(
             deadline,
-            then: { [shelf = store.shelf] _ in
-                let chunk = shelf.chunk(of: volume, at: offset, count: VolumeFrame.chunkBytes)
+            then: { [archive = database.volumeArchive] _ in
+                let chunk = archive.chunk(of: volume, at: offset, count: VolumeFrame.chunkBytes)
                 completion(.success(chunk))
             },
             orFail: { completion(.failure($0)) }
@@ -41,7 +41,7 @@ extension ReplicaNode {
                 let first = max(archived.next, loop.log.firstIndex)
                 // Beyond what is durable the files may still have what a leader has cut off.
                 let last = min(loop.core.raftStatus.commitIndex, loop.core.raftStatus.durableIndex)
-                guard !loop.isStopped, loop.snapshotReceiver.exchange == nil, first <= last else {
+                guard !loop.isStopped, loop.snapshotReceiver.pendingInstall == nil, first <= last else {
                     return continuation.resume(returning: [])
                 }
                 loop.log.read(

@@ -42,7 +42,7 @@ final class PeerConnections: PeerNetworkDelegate {
         case FrameKinds.contacts:
             node.heartbeats.receiveContacts(payload)
         case FrameKinds.marks:
-            node.rollback.receiveMarks(payload, from: peer)
+            node.rollback.receiveWatermarks(payload, from: peer)
         case FrameKinds.room:
             node.heartbeats.receiveConnectionCapacity(payload, from: peer)
         case FrameKinds.volumes:
@@ -101,9 +101,9 @@ final class PeerConnections: PeerNetworkDelegate {
                 node.step(.peerConnected(peer, version: version))
             }
         case .dialling, .greeting:
-            node.rollback.neighbours.untold.insert(peer)
+            node.rollback.records.awaitingWatermarks.insert(peer)
         case .removed:
-            node.rollback.neighbours.untold.remove(peer)
+            node.rollback.records.awaitingWatermarks.remove(peer)
         }
     }
 
@@ -200,9 +200,9 @@ final class PeerConnections: PeerNetworkDelegate {
     }
 
     /// What is committed here says what entries may hold, and that whoever can't read it stays out.
-    func noteEntryLevel() {
+    func noteFeatureVersion() {
         let level = node.core.appliedConfiguration.configuration.level
-        guard node.shared.entryLevel.exchange(level, ordering: .relaxed) != level else { return }
+        guard node.shared.featureVersion.exchange(level, ordering: .relaxed) != level else { return }
         node.network.demand(version: NodeLoop.Machine.peerVersion(of: level))
     }
 
@@ -212,7 +212,7 @@ final class PeerConnections: PeerNetworkDelegate {
         let identity = node.core.appliedConfiguration.configuration.ledger
         ledger = identity
         node.network.demand(ledger: identity)
-        node.store.shelf.assign(to: identity)
+        node.database.volumeArchive.assign(to: identity)
     }
 }
 

@@ -11,7 +11,7 @@ extension ReplicaNode {
         after cursor: ChangeCursor,
         of location: LocationID?,
         limit: Int,
-        patience: TimeAmount,
+        timeout: TimeAmount,
         completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
         guard (1...Self.changesMax).contains(limit) else {
@@ -24,7 +24,7 @@ extension ReplicaNode {
                 cursor: cursor,
                 location: location,
                 limit: limit,
-                deadline: .now() + patience,
+                deadline: .now() + timeout,
                 completion: completion
             )
         )

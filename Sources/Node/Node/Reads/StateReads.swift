@@ -18,7 +18,7 @@ final class StateReads {
     private lazy var dryRuns = node.makeGroup()
     private lazy var background = node.makeGroup()
     /// Of unanswered requests that only ask, as entries.
-    var trialBytes = 0
+    var dryRunBytes = 0
     private var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
     private var lastTicket: UInt64 = 0
     var waitingCount: Int { lookups.count + fetches.count + dryRuns.count }

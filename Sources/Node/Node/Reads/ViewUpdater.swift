@@ -13,7 +13,7 @@ import SQLiteSupport
 final class ViewUpdater {
     private unowned let node: NodeLoop
     /// Cached for the readers' view; an entry is dropped when its location or its agent's link changes.
-    var places: [LocationKey: LocationInfo] = [:]
+    var locations: [LocationKey: LocationInfo] = [:]
     /// What the applied entries came to, since the start.
     private(set) var tally = LedgerTally()
 
@@ -55,10 +55,10 @@ final class ViewUpdater {
     }
 
     private func place(_ key: LocationKey) throws(SQLiteLedgerState.Failure) -> LocationInfo? {
-        if let place = places[key] { return place }
+        if let place = locations[key] { return place }
         guard let location = try node.core.machine.state.location(key) else { return nil }
-        places[key] = LocationInfo(location, agent: try node.storeLinks.agent(of: key))
-        return places[key]
+        locations[key] = LocationInfo(location, agent: try node.storeLinks.agent(of: key))
+        return locations[key]
     }
 
     /// Brings what changed since the last time into the readers' view, and lets them know how
@@ -67,7 +67,7 @@ final class ViewUpdater {
         guard !node.isStateAway else { return }
         let position = Position(node.core.appliedIndex.rawValue)
         do throws(SQLiteLedgerState.Failure) {
-            try notePlaceChanges(at: position)
+            try noteLocationChanges(at: position)
             let changes = node.shared.view.count == 0 ? [] : try viewChanges()
             node.shared.view.advance(to: position, by: changes)
         } catch {
@@ -85,9 +85,9 @@ final class ViewUpdater {
         )
     }
 
-    private func notePlaceChanges(at position: Position) throws(SQLiteLedgerState.Failure) {
+    private func noteLocationChanges(at position: Position) throws(SQLiteLedgerState.Failure) {
         for key in node.core.machine.changes.locations + node.core.machine.changes.stores {
-            places[key] = nil
+            locations[key] = nil
         }
         for store in node.core.machine.changes.stores {
             // A new epoch freezes allotments without changing any level, so the items are read again.
@@ -120,9 +120,9 @@ final class ViewUpdater {
             // Of a new one no item has a level, or the level is below.
             if let place = try place(key), place.version > 1 { changes.append(.location(place)) }
         }
-        var told = Set<LevelKey>()
+        var reported = Set<LevelKey>()
         for key in node.core.machine.changes.levels {
-            guard let sku = skuInView(key), told.insert(key).inserted,
+            guard let sku = skuInView(key), reported.insert(key).inserted,
                 let level = try locate(node.core.machine.state.level(key), at: key)
             else { continue }
             changes.append(.level(sku, level))

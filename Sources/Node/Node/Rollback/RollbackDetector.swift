@@ -12,42 +12,42 @@ import Replica
 /// that has gone back in time halts before it exchanges a vote with anybody who knows (rule 27).
 final class RollbackDetector {
     private unowned let node: NodeLoop
-    var neighbours: Neighbours
+    var records: PeerRecords
 
-    init(_ node: NodeLoop, neighbours: Neighbours) {
+    init(_ node: NodeLoop, records: PeerRecords) {
         self.node = node
-        self.neighbours = neighbours
+        self.records = records
     }
 
     func remindNewPeers() {
-        for peer in neighbours.untold where node.network.version(of: peer) != nil {
-            neighbours.untold.remove(peer)
-            advanceMarks()
+        for peer in records.awaitingWatermarks where node.network.version(of: peer) != nil {
+            records.awaitingWatermarks.remove(peer)
+            advanceWatermarks()
             remind(peer)
         }
     }
 
     /// Tells and saves what has changed; an idle cluster does neither.
-    func keepMarks() {
+    func shareWatermarks() {
         let now = SystemClock.monotonic()
         guard !node.isStopped,
-            now.nanoseconds(since: neighbours.lookedAt) >= DiskWatermarks.interval
+            now.nanoseconds(since: records.checkedAt) >= DiskWatermarks.interval
         else { return }
-        neighbours.lookedAt = now
-        advanceMarks()
-        guard neighbours.marks != neighbours.kept else { return }
-        neighbours.kept = neighbours.marks
+        records.checkedAt = now
+        advanceWatermarks()
+        guard records.marks != records.saved else { return }
+        records.saved = records.marks
         for member in node.core.appliedConfiguration.configuration.members { remind(member) }
-        saveMarks()
+        saveWatermarks()
     }
 
-    func receiveMarks(_ payload: RawSpan, from peer: NodeID) {
+    func receiveWatermarks(_ payload: RawSpan, from peer: NodeID) {
         guard let frame = WatermarksFrame(decoding: payload) else {
             node.counters.malformedFrames += 1
             return
         }
         let last = node.core.raftStatus.last.index
-        guard !neighbours.marks.hasRolledBack(frame.yours, of: node.core.id, last: last) else {
+        guard !records.marks.hasRolledBack(frame.yours, of: node.core.id, last: last) else {
             let remembered = "start \(frame.yours.starts) and position \(frame.yours.settled)"
             return node.stopAfter(
                 .wentBackInTime(
@@ -57,12 +57,12 @@ final class RollbackDetector {
                 )
             )
         }
-        neighbours.versions[peer] = frame.version
-        neighbours.urls[peer] = frame.url
-        let hasStarted = frame.own.starts > neighbours.marks[peer].starts
-        neighbours.marks[peer].advance(to: frame.own)
-        if hasStarted { saveMarks() }
-        if neighbours.agreeing.insert(peer).inserted { remind(peer) }
+        records.versions[peer] = frame.version
+        records.urls[peer] = frame.url
+        let hasStarted = frame.own.starts > records.marks[peer].starts
+        records.marks[peer].advance(to: frame.own)
+        if hasStarted { saveWatermarks() }
+        if records.agreeing.insert(peer).inserted { remind(peer) }
     }
 
     /// Halts if a peer's refusal shows that this node's data directory has replaced an earlier one.
@@ -72,7 +72,7 @@ final class RollbackDetector {
     /// can't stop a cluster by taking a member's address.
     func haltIfWiped(refusedBy peer: NodeID, _ refusal: RaftTransport.Refusal) {
         guard refusal.reason == .wrongLedger || PeerDirectory.reportsWipe(refusal),
-            node.peers.isInSettings(peer), neighbours.marks[peer] == DiskWatermark()
+            node.peers.isInSettings(peer), records.marks[peer] == DiskWatermark()
         else { return }
         node.stopAfter(
             .wentBackInTime(
@@ -89,51 +89,51 @@ final class RollbackDetector {
 
     /// The programs of this node and of those that it is connected to, as far as they tell.
     var versions: [NodeID: String] {
-        neighbours.versions.filter { $0.key == node.core.id || takesMarks($0.key) }
+        records.versions.filter { $0.key == node.core.id || acceptsWatermarks($0.key) }
     }
 
-    private func takesMarks(_ peer: NodeID) -> Bool {
+    private func acceptsWatermarks(_ peer: NodeID) -> Bool {
         node.network.version(of: peer) ?? 0 >= FrameKinds.marksSince
     }
 
-    private func advanceMarks() {
-        neighbours.marks.advance(node.core.raftStatus, peers: node.core.peerStatuses)
+    private func advanceWatermarks() {
+        records.marks.advance(node.core.raftStatus, peers: node.core.peerStatuses)
     }
 
     private func remind(_ peer: NodeID) {
-        guard takesMarks(peer) else { return }
+        guard acceptsWatermarks(peer) else { return }
         let frame = WatermarksFrame(
-            own: neighbours.agreeing.contains(peer)
-                ? neighbours.marks[node.core.id] : DiskWatermark(),
-            yours: neighbours.marks[peer],
-            version: neighbours.versions[node.core.id] ?? "",
+            own: records.agreeing.contains(peer)
+                ? records.marks[node.core.id] : DiskWatermark(),
+            yours: records.marks[peer],
+            version: records.versions[node.core.id] ?? "",
             url: node.network.version(of: peer) ?? 0 >= FrameKinds.urlsSince
-                ? neighbours.urls[node.core.id] : nil
+                ? records.urls[node.core.id] : nil
         )
         node.network.sendEncoded(kind: FrameKinds.marks, to: peer, frame.encode)
         node.network.flush()
     }
 
     /// What a full disk doesn't take is in the next attempt.
-    func saveMarks() {
-        node.log.aside {
-            [marks = neighbours.marks, id = node.core.id, directory = node.peers.directory] in
+    func saveWatermarks() {
+        node.log.runOnReader {
+            [marks = records.marks, id = node.core.id, directory = node.peers.directory] in
             try? marks.save(of: id, in: directory)
         }
     }
 }
 
 /// What a node knows of its neighbours beside the log.
-struct Neighbours {
+struct PeerRecords {
     var marks: DiskWatermarks
     /// Of the programs, this node's among them.
     var versions: [NodeID: String]
     var urls: [NodeID: String]
     /// Being dialled: the marks are the first that they are sent.
-    var untold: Set<NodeID> = []
+    var awaitingWatermarks: Set<NodeID> = []
     /// Those whose reminder it has stood since it started: only they are told its mark, which replaces what they remember.
     var agreeing: Set<NodeID> = []
     /// As they were when they were last told and saved.
-    var kept: DiskWatermarks?
-    var lookedAt = NodeInstant(nanoseconds: 0)
+    var saved: DiskWatermarks?
+    var checkedAt = NodeInstant(nanoseconds: 0)
 }

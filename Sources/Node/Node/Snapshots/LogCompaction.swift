@@ -8,20 +8,20 @@ package struct LogCompaction: Equatable, Sendable {
     /// This node itself can do without what is at or below this.
     package var allowed: LogIndex
     /// So many bytes of log are kept for peers that come back.
-    package var keptBytes: Int
+    package var retainedBytes: Int
     /// From so many bytes on, peers get a copy of the state and not the log.
     package var bytesMax: Int
 
-    package init(wanted: LogIndex, allowed: LogIndex, keptBytes: Int, bytesMax: Int) {
+    package init(wanted: LogIndex, allowed: LogIndex, retainedBytes: Int, bytesMax: Int) {
         self.wanted = wanted
         self.allowed = allowed
-        self.keptBytes = keptBytes
+        self.retainedBytes = retainedBytes
         self.bytesMax = bytesMax
     }
 
     /// The index through which the log is to be compacted; nil if nothing is to go.
     package func index(for extents: [LogExtent]) -> LogIndex? {
-        let gentle = min(wanted, extents.end { retained, _ in retained >= keptBytes })
+        let gentle = min(wanted, extents.end { retained, _ in retained >= retainedBytes })
         let firm = min(allowed, extents.end { retained, next in retained + next > bytesMax })
         let index = max(gentle, firm)
         return index > 0 ? index : nil

@@ -102,7 +102,7 @@ final class NodeSnapshots: Sendable {
     }
 
     /// Lets a backup begin to read a copy.
-    func start(_ backup: BackupSender, _ copy: SnapshotCache.Copy) {
+    func start(_ backup: BackupSender, _ copy: SnapshotCache.Snapshot) {
         let file = DatabaseFile(
             path: copy.path,
             cluster: databaseFile.cluster,

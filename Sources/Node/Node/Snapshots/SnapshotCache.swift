@@ -6,7 +6,7 @@ package import Replica
 /// It does no I/O and is confined to the event loop. A snapshot is built when a peer needs one, is offered to other
 /// peers while it is recent, and expires when it has not been read for a while.
 package struct SnapshotCache {
-    package struct Copy {
+    package struct Snapshot {
         package var description: SnapshotDescription
         package var configuration: LoggedConfiguration
         package var path: String
@@ -38,7 +38,7 @@ package struct SnapshotCache {
         package var peers: [NodeID]
     }
 
-    private(set) var copies: [Copy] = []
+    private(set) var copies: [Snapshot] = []
     package private(set) var inProgress: PendingSnapshot?
     private var lastNumber = 0
     private var failedAt: NodeInstant?
@@ -55,7 +55,7 @@ package struct SnapshotCache {
         after base: LogIndex,
         now: NodeInstant,
         _ limits: SnapshotLimits
-    ) -> Copy? {
+    ) -> Snapshot? {
         let index = copies.lastIndex { snapshot in
             snapshot.description.last.index >= base
                 && now.nanoseconds(since: snapshot.takenAt) < limits.snapshotReuseMilliseconds
@@ -84,7 +84,7 @@ package struct SnapshotCache {
     }
 
     /// The copy in the making is there, or there is none (nil): who waits for it.
-    package mutating func end(_ snapshot: Copy?) -> [NodeID] {
+    package mutating func end(_ snapshot: Snapshot?) -> [NodeID] {
         let peers = inProgress?.peers ?? []
         inProgress = nil
         if let snapshot { copies.append(snapshot) }
@@ -105,7 +105,7 @@ package struct SnapshotCache {
     }
 
     /// The copy at a position, for somebody who reads it now.
-    package mutating func use(at position: LogPosition, now: NodeInstant) -> Copy? {
+    package mutating func use(at position: LogPosition, now: NodeInstant) -> Snapshot? {
         guard let index = copies.lastIndex(where: { $0.description.last == position }) else {
             return nil
         }

@@ -16,7 +16,7 @@ final class SnapshotReceiver {
     /// When something of an incoming state was last seen here; nil once nothing of one is left.
     private var incomingSeenAt: NodeInstant? = SystemClock.monotonic()
     /// The exchange of the state that is under way, and what waits for its end.
-    var exchange: Exchange?
+    var pendingInstall: PendingInstall?
 
     init(_ node: NodeLoop) { self.node = node }
 
@@ -29,7 +29,7 @@ final class SnapshotReceiver {
     /// Deletes a partial snapshot that nobody has continued for a while.
     func tick() {
         let now = SystemClock.monotonic()
-        if node.core.isFetching || exchange != nil {
+        if node.core.isFetching || pendingInstall != nil {
             incomingSeenAt = now
         } else if let seen = incomingSeenAt,
             now.nanoseconds(since: seen) >= node.limits.snapshots.incomingIdleMilliseconds
@@ -76,12 +76,12 @@ final class SnapshotReceiver {
     }
 
     /// The log's writer is about to exchange the files: the old state is let go before.
-    func beginExchangeIfDue() {
+    func beginInstallIfDue() {
         for batch in node.effects.persist {
             guard let install = batch.install else { continue }
-            exchange = Exchange(ticket: batch.ticket, last: install.last)
+            pendingInstall = PendingInstall(ticket: batch.ticket, last: install.last)
             node.health.isDamaged = false
-            node.writeBack.storeEpoch += 1
+            node.writeBack.databaseEpoch += 1
             releaseState()
         }
     }
@@ -93,19 +93,19 @@ final class SnapshotReceiver {
         } catch {
             return node.stopAfter(ReplicaHalt(error))
         }
-        node.writeBack.marks.reset()
+        node.writeBack.persistence.reset()
         node.shared.publish(storedCompleteAsOf: nil, isStored: false)
-        node.snapshots.remove(node.snapshotSource.shelf.removeAll())
+        node.snapshots.remove(node.snapshotSource.cache.removeAll())
         node.writeBack.digests.failAll()
         node.shared.view.removeAll(at: Position(node.core.appliedIndex.rawValue))
         node.reporter.publishStatus()
     }
 
     /// The files are exchanged, and this is the state in them.
-    func stateExchanged(_ installed: Handoff<SQLiteLedgerState>, _ last: LogPosition) {
-        guard !node.isStopped, let exchange, exchange.last == last, let state = installed.take()
+    func snapshotInstalled(_ installed: Handoff<SQLiteLedgerState>, _ last: LogPosition) {
+        guard !node.isStopped, let pendingInstall, pendingInstall.last == last, let state = installed.take()
         else { return }
-        self.exchange = nil
+        self.pendingInstall = nil
         node.core.finishInstall(LedgerMachine(state))
         // The file that was renamed had been made durable before.
         node.health.databaseMonitor.committed(at: SystemClock.monotonic())
@@ -113,7 +113,7 @@ final class SnapshotReceiver {
         node.writeBack.checkpointedPosition = node.writeBack.storedPosition
         node.counters.snapshotsInstalled += 1
         node.shared.view.removeAll(at: node.writeBack.storedPosition)
-        node.view.places = [:]
+        node.view.locations = [:]
         node.shared.changes.reset(to: node.core.machine.state.header)
         node.logger.notice(
             "installed a copy of the state",
@@ -122,13 +122,13 @@ final class SnapshotReceiver {
         node.view.loadAccess()
         node.storeLinks.loadStoreLinks()
         node.writeBack.reportBacklog()
-        if let ticket = exchange.durableTicket { node.step(.storageDone(ticket)) }
+        if let ticket = pendingInstall.durableTicket { node.step(.storageDone(ticket)) }
         node.scheduleTurn()
     }
 }
 
 /// The exchange of the state that is under way.
-struct Exchange {
+struct PendingInstall {
     /// The write that it is part of.
     var ticket: Ticket
     /// The position of the new state.

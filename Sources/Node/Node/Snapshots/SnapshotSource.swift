@@ -9,9 +9,9 @@ import Replica
 /// Takes snapshots of the database, and serves them to peers and to backups.
 final class SnapshotSource {
     private unowned let node: NodeLoop
-    var shelf = SnapshotCache()
+    var cache = SnapshotCache()
     /// What has been sent of copies, to peers that lately asked for a piece.
-    var statesOnTheirWay: [NodeID: SnapshotTransferProgress] = [:]
+    var transfers: [NodeID: SnapshotTransferProgress] = [:]
     /// A backup that waits for its copy of the state, and the last one as long as it lasts.
     private var backup: PendingBackup?
     private weak var lastBackup: BackupSender?
@@ -25,45 +25,45 @@ final class SnapshotSource {
     }
 
     func tick() {
-        node.snapshots.remove(shelf.expire(now: SystemClock.monotonic(), node.limits.snapshots))
+        node.snapshots.remove(cache.expire(now: SystemClock.monotonic(), node.limits.snapshots))
         // The core must not give up on a peer while its snapshot is being taken.
-        for peer in shelf.inProgress?.peers ?? [] { node.step(.snapshotBeingTaken(peer: peer)) }
+        for peer in cache.inProgress?.peers ?? [] { node.step(.snapshotBeingTaken(peer: peer)) }
     }
 
     private func takeSnapshot(for peer: NodeID) {
         let now = SystemClock.monotonic()
-        let base = node.core.oldestCopy(for: peer)
+        let base = node.core.oldestUsefulSnapshot(for: peer)
         guard node.writeBack.storedPosition.rawValue >= base.rawValue else { return }
-        if let copy = shelf.offer(after: base, now: now, node.limits.snapshots) {
-            offer(copy, to: [peer])
+        if let snapshot = cache.offer(after: base, now: now, node.limits.snapshots) {
+            offer(snapshot, to: [peer])
             return
         }
         // The core asks again; meanwhile the disk has a rest.
-        guard !shelf.join(peer), shelf.mayBegin(now: now, node.limits.snapshots) else { return }
-        _ = beginCopy(for: peer)
+        guard !cache.join(peer), cache.mayBegin(now: now, node.limits.snapshots) else { return }
+        _ = beginSnapshot(for: peer)
     }
 
     /// Begins a copy for a peer, or for a backup; false when there is nothing to be copied now.
-    private func beginCopy(for peer: NodeID?) -> Bool {
+    private func beginSnapshot(for peer: NodeID?) -> Bool {
         guard !node.health.isDamaged else { return false }
-        let path = shelf.begin(
+        let path = cache.begin(
             for: peer,
             floor: LogIndex(node.writeBack.storedPosition.rawValue),
             in: node.snapshots.copies
         )
         let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
-        let hasBegun = node.store.copy(to: path) {
+        let hasBegun = node.database.buildSnapshot(to: path) {
             [snapshots = node.snapshots, eventLoop = node.eventLoop] result in
             let described = Result {
                 try snapshots.describe(path, try result.get())
             }
-            eventLoop.execute { bound.value.snapshotSource.copyEnded(path, described) }
+            eventLoop.execute { bound.value.snapshotSource.snapshotEnded(path, described) }
         }
-        if !hasBegun { _ = shelf.fail(now: SystemClock.monotonic()) }
+        if !hasBegun { _ = cache.fail(now: SystemClock.monotonic()) }
         return hasBegun
     }
 
-    private func copyEnded(
+    private func snapshotEnded(
         _ path: String,
         _ result: Result<(SnapshotDescription, LoggedConfiguration), any Error>
     ) {
@@ -71,7 +71,7 @@ final class SnapshotSource {
         let now = SystemClock.monotonic()
         switch result {
         case .success(let (description, configuration)):
-            let copy = SnapshotCache.Copy(
+            let snapshot = SnapshotCache.Snapshot(
                 description: description,
                 configuration: configuration,
                 path: path,
@@ -87,42 +87,42 @@ final class SnapshotSource {
                     "snapshot.bytes": "\(description.byteCount)",
                 ]
             )
-            offer(copy, to: shelf.end(copy))
-            backupCopyEnded(.success(copy))
+            offer(snapshot, to: cache.end(snapshot))
+            backupSnapshotEnded(.success(snapshot))
         case .failure(let error):
             node.counters.snapshotsFailed += 1
             node.logger.warning(
                 "could not take a copy of the state",
                 metadata: ["error": "\(error)"]
             )
-            _ = shelf.fail(now: now)
-            backupCopyEnded(.failure(error))
+            _ = cache.fail(now: now)
+            backupSnapshotEnded(.failure(error))
         }
     }
 
-    private func offer(_ copy: SnapshotCache.Copy, to peers: [NodeID]) {
+    private func offer(_ snapshot: SnapshotCache.Snapshot, to peers: [NodeID]) {
         for peer in peers {
-            node.step(.snapshotTaken(peer: peer, copy.description.last, copy.configuration))
+            node.step(.snapshotTaken(peer: peer, snapshot.description.last, snapshot.configuration))
         }
     }
 
-    private func read(_ piece: PieceRead) {
-        let (peer, position) = (piece.peer, piece.position)
+    private func read(_ chunk: ChunkRead) {
+        let (peer, position) = (chunk.peer, chunk.position)
         let now = SystemClock.monotonic()
-        guard let copy = shelf.use(at: position, now: now) else {
+        guard let snapshot = cache.use(at: position, now: now) else {
             node.step(.chunkRead(peer: peer, position, nil))
             return
         }
-        statesOnTheirWay[peer] = SnapshotTransferProgress(
-            sentBytes: piece.offset,
-            bytes: copy.description.byteCount
+        transfers[peer] = SnapshotTransferProgress(
+            sentBytes: chunk.offset,
+            bytes: snapshot.description.byteCount
         )
         let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
         node.snapshots.read(
-            copy.path,
-            of: copy.description,
-            from: piece.offset,
-            bytesMax: piece.bytesMax
+            snapshot.path,
+            of: snapshot.description,
+            from: chunk.offset,
+            bytesMax: chunk.bytesMax
         ) { [eventLoop = node.eventLoop] chunk in
             eventLoop.execute {
                 let loop = bound.value
@@ -143,26 +143,26 @@ final class SnapshotSource {
             node.writeBack.whenStored(position, deadline: deadline) { [unowned self] isStored in
                 guard isStored else { return run.fail(.read(.sessionAhead(applied: position))) }
                 backup = PendingBackup(run: run)
-                copyForBackup()
+                snapshotForBackup()
             }
         }
     }
 
     /// Begins the copy that a backup waits for, unless another is still being made.
-    private func copyForBackup() {
-        guard let run = backup?.run, shelf.inProgress == nil else { return }
+    private func snapshotForBackup() {
+        guard let run = backup?.run, cache.inProgress == nil else { return }
         backup?.isBegun = true
-        guard !beginCopy(for: nil) else { return }
+        guard !beginSnapshot(for: nil) else { return }
         backup = nil
         run.fail(.read(.notReady))
     }
 
     /// A copy has been made, or not: the backup that it was for can begin.
-    private func backupCopyEnded(_ result: Result<SnapshotCache.Copy, any Error>) {
-        guard let backup, backup.isBegun else { return copyForBackup() }
+    private func backupSnapshotEnded(_ result: Result<SnapshotCache.Snapshot, any Error>) {
+        guard let backup, backup.isBegun else { return snapshotForBackup() }
         self.backup = nil
         switch result {
-        case .success(let copy): node.snapshots.start(backup.run, copy)
+        case .success(let snapshot): node.snapshots.start(backup.run, snapshot)
         case .failure(let error): backup.run.fail(.store("\(error)"))
         }
     }

@@ -45,10 +45,10 @@ package struct HaltNote: Sendable, CustomStringConvertible {
         guard halt.remedy == .admin else { return done() }
         let written = eventLoop.makePromise(of: Void.self)
         written.futureResult.whenComplete { _ in done() }
-        let patience = eventLoop.scheduleTask(in: .seconds(5)) { written.succeed() }
+        let timeout = eventLoop.scheduleTask(in: .seconds(5)) { written.succeed() }
         DispatchQueue.global().async {
             try? write(halt, directory)
-            patience.cancel()
+            timeout.cancel()
             written.succeed()
         }
     }

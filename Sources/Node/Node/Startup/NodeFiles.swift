@@ -12,7 +12,7 @@ import Threads
 struct NodeFiles: Sendable {
     let found: RecoveredFiles
     let log: NodeLog
-    let store: NodeDatabase
+    let database: NodeDatabase
     let snapshots: NodeSnapshots
     let reports: DiskReports
 
@@ -30,17 +30,17 @@ struct NodeFiles: Sendable {
         )
         var found = recovered
         let reports = DiskReports()
-        let store = try openDatabase(&found, settings.limits, reports)
+        let database = try openDatabase(&found, settings.limits, reports)
         let exchange = SnapshotInstaller(
             fileSystem: PosixFileSystem(),
             directory: found.directory,
-            close: { store.closeForInstall() },
-            reopen: { store.reopen(after: $0) }
+            close: { database.closeForInstall() },
+            reopen: { database.reopen(after: $0) }
         )
         return NodeFiles(
             found: found,
             log: NodeLog(logStorage, exchange: exchange, reports: reports),
-            store: store,
+            database: database,
             snapshots: NodeSnapshots(
                 fileSystem: PosixFileSystem(),
                 directory: found.directory,

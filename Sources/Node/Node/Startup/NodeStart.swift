@@ -71,7 +71,7 @@ extension ReplicaNode {
         let state = try openState(&found)
         var replica = ReplicaSettings(raft: raft)
         replica.writes = limits.writes
-        replica.backlogMax = limits.unstoredEntriesMax
+        replica.backlogMax = limits.backlogMax
         replica.tickNanoseconds = UInt64(limits.tickMilliseconds) * 1_000_000
         replica.snapshotChunkBytes = limits.snapshots.chunkBytes
         replica.snapshotBytesPerSecond = limits.snapshots.bytesPerSecond
@@ -121,7 +121,7 @@ extension ReplicaNode {
             ),
             limits: limits,
             changes: ChangePublisher(
-                files.store.followers,
+                files.database.followers,
                 bytesRetained: limits.changeBytesRetained,
                 waitersMax: limits.changeWaitersMax
             )
@@ -134,10 +134,10 @@ extension ReplicaNode {
             shared: shared,
             network: network,
             log: files.log,
-            store: files.store,
+            database: files.database,
             snapshots: files.snapshots,
             peers: peers,
-            neighbours: Neighbours(
+            records: PeerRecords(
                 marks: marks,
                 versions: [settings.id: settings.version],
                 urls: settings.url.map { [settings.id: $0] } ?? [:]
@@ -159,7 +159,7 @@ extension ReplicaNode {
             eventLoop: eventLoop,
             loop: loop,
             shared: shared,
-            store: files.store,
+            database: files.database,
             ports: settings.ports
         )
         return (bound, node)

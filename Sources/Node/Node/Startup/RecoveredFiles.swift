@@ -41,12 +41,12 @@ struct RecoveredFiles: Sendable {
             settings.clusterID
             ?? ClusterID(founding: settings.clusterName, members: settings.members)
         let directory = DataDirectory(path: settings.dataDirectory)
-        var shelf = settings.shelf
+        var shelf = settings.volumeArchive
         shelf.owner = "\(settings.id)"
         let databaseFile = DatabaseFile(
             path: directory.database,
             cluster: clusterID.description,
-            limits: settings.limits.store,
+            limits: settings.limits.database,
             checksumVFS: ChecksumVFS(),
             archive: shelf
         )

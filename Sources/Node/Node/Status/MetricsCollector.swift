@@ -132,7 +132,7 @@ final class MetricsCollector {
                 help: "Frames from peers that could not be understood."
             ),
         ]
-        samples += node.health.troubleSamples() + node.health.healingSamples()
+        samples += node.health.stallSamples() + node.health.healingSamples()
         samples += logSamples()
         samples += snapshotSamples() + node.volumeTransfer.volumes.samples
         samples += node.view.tally.samples + node.writes.samples
@@ -227,7 +227,7 @@ final class MetricsCollector {
             Sample(
                 "estoque_snapshots_kept",
                 .gauge,
-                Double(node.snapshotSource.shelf.copies.count),
+                Double(node.snapshotSource.cache.copies.count),
                 help: "Copies of the state kept for other nodes."
             ),
             Sample(

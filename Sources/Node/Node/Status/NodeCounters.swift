@@ -6,7 +6,7 @@ struct NodeCounters {
     var handovers: UInt64 = 0
     var damages: UInt64 = 0
     var itemsFetched: UInt64 = 0
-    var patrols: UInt64 = 0
+    var scrubs: UInt64 = 0
     var snapshotsTaken: UInt64 = 0
     var snapshotsFailed: UInt64 = 0
     var snapshotsInstalled: UInt64 = 0

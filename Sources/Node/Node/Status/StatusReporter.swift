@@ -85,10 +85,10 @@ final class StatusReporter {
 
     func publishStatus() {
         node.writeBack.digests.expire(now: .now())
-        node.writeBack.marks.expire(now: .now())
+        node.writeBack.persistence.expire(now: .now())
         let raft = node.withCore { $0.raftStatus }
         node.connections.dialPeersIfChanged(raft)
-        node.connections.noteEntryLevel()
+        node.connections.noteFeatureVersion()
         node.connections.noteLedger()
         var status = NodeStatus(
             id: raft.id,
@@ -108,7 +108,7 @@ final class StatusReporter {
         status.cluster = node.cluster
         status.ledger = node.connections.ledger
         status.versions = node.rollback.versions
-        status.urls = node.rollback.neighbours.urls
+        status.urls = node.rollback.records.urls
         status.clocks = clockStatus
         noteClocks(status.clocks)
         status.configurationIndex = Position(raft.configuration.index.rawValue)
@@ -186,9 +186,9 @@ final class StatusReporter {
         let configuration = raft.configuration.configuration
         let connections = node.network.status
         let progress = raft.role == .leader ? node.withCore { $0.peerStatuses } : []
-        if !node.snapshotSource.statesOnTheirWay.isEmpty {
+        if !node.snapshotSource.transfers.isEmpty {
             let busy = progress.filter { $0.mode == .snapshot }.map(\.id)
-            node.snapshotSource.statesOnTheirWay = node.snapshotSource.statesOnTheirWay.filter {
+            node.snapshotSource.transfers = node.snapshotSource.transfers.filter {
                 busy.contains($0.key)
             }
         }
@@ -211,7 +211,7 @@ final class StatusReporter {
                     .milliseconds(Int64($0.silentTicks) * node.limits.tickMilliseconds)
                 }
             )
-            member.state = node.snapshotSource.statesOnTheirWay[id]
+            member.state = node.snapshotSource.transfers[id]
             return member
         }
     }

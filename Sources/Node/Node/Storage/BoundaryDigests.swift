@@ -8,7 +8,7 @@ struct BoundaryDigests {
 
     private var known: [LedgerDigest] = []
     /// The boundaries that the database has been given, and has not reported on.
-    private(set) var underWay: [Position] = []
+    private(set) var inFlight: [Position] = []
     /// Up to here no further boundary comes.
     private var passed = Position(0)
     private var waiting: [(position: Position, deadline: NIODeadline, completion: Completion)] = []
@@ -30,7 +30,7 @@ struct BoundaryDigests {
         }
     }
 
-    mutating func begin(_ position: Position) { underWay.append(position) }
+    mutating func begin(_ position: Position) { inFlight.append(position) }
 
     /// Every boundary up to there has begun, or lies in a state that this node found or was sent.
     mutating func pass(_ position: Position) {
@@ -39,7 +39,7 @@ struct BoundaryDigests {
     }
 
     mutating func add(_ digest: LedgerDigest, keeping count: Int) {
-        underWay.removeAll { $0 == digest.position }
+        inFlight.removeAll { $0 == digest.position }
         known.append(digest)
         if known.count > count { known.removeFirst(known.count - count) }
         for waiter in waiting where waiter.position == digest.position {
@@ -50,7 +50,7 @@ struct BoundaryDigests {
 
     /// There will be none of that boundary.
     mutating func giveUp(_ position: Position) {
-        underWay.removeAll { $0 == position }
+        inFlight.removeAll { $0 == position }
         refuseWhatWontCome()
     }
 
@@ -68,12 +68,12 @@ struct BoundaryDigests {
         }
         waiting = []
         known = []
-        underWay = []
+        inFlight = []
         passed = Position(0)
     }
 
     private func mayCome(_ position: Position) -> Bool {
-        position > passed || underWay.contains(position)
+        position > passed || inFlight.contains(position)
     }
 
     private mutating func refuseWhatWontCome() {

@@ -27,8 +27,8 @@ struct DatabaseMonitor {
     private var nextHolderCheck = NodeInstant(nanoseconds: 0)
     private let timeoutNanoseconds: UInt64
 
-    init(patienceMilliseconds: UInt64) {
-        timeoutNanoseconds = patienceMilliseconds * 1_000_000
+    init(timeoutMilliseconds: UInt64) {
+        timeoutNanoseconds = timeoutMilliseconds * 1_000_000
     }
 
     mutating func failed(_ error: DatabaseError) { isFull = error.code == .full }
@@ -47,17 +47,17 @@ struct DatabaseMonitor {
     }
 
     /// Judges by how much is applied and not in the database, of how much may be.
-    mutating func look(unstored: Int, of unstoredMax: Int, at now: NodeInstant) {
-        if unstored == 0 {
+    mutating func check(backlog: Int, of backlogMax: Int, at now: NodeInstant) {
+        if backlog == 0 {
             waitingSince = nil
         } else if waitingSince == nil {
             waitingSince = now
         }
         let isAtWork = now.nanoseconds(since: workedAt) < timeoutNanoseconds
-        let patience = (isAtWork ? Self.timeoutFactorWhileActive : 1) * timeoutNanoseconds
-        let isOverdue = waited(at: now) >= patience
+        let timeout = (isAtWork ? Self.timeoutFactorWhileActive : 1) * timeoutNanoseconds
+        let isOverdue = waited(at: now) >= timeout
         // With room to spare nobody need care how long a transaction takes.
-        let isStuck = unstored >= unstoredMax / 2 && isOverdue
+        let isStuck = backlog >= backlogMax / 2 && isOverdue
         trouble = isFull ? .full : !isStuck ? nil : holders == nil ? .stalled : .held
         if trouble == nil { holders = nil }
     }

@@ -14,8 +14,8 @@ final class DatabaseWriteBack {
     var storedPosition: Position
     var checkpointedPosition = Position(0)
     /// Counts the files that were the database; reports of an earlier one count no more.
-    var storeEpoch: UInt64 = 1
-    var marks = PersistenceTracker()
+    var databaseEpoch: UInt64 = 1
+    var persistence = PersistenceTracker()
     var digests = BoundaryDigests()
     private var nextSeal = NodeInstant(nanoseconds: 0)
     private var reportedBacklog = 0
@@ -50,21 +50,21 @@ final class DatabaseWriteBack {
         for sealed in node.core.takeSealed() {
             let position = Position(sealed.index.rawValue)
             // A transaction is as fresh as the state only if it ends where the state does.
-            var completeAsOf = [marks.lastSealed, sealed.completeAsOf].compactMap { $0 }.max()
+            var completeAsOf = [persistence.lastSealed, sealed.completeAsOf].compactMap { $0 }.max()
             if sealed.index == node.core.appliedIndex {
                 completeAsOf =
                     node.core.isSoleAuthority ? SystemClock.monotonic() : node.core.completeAsOf
             }
-            marks.sealed(at: position, completeAsOf: completeAsOf)
+            persistence.sealed(at: position, completeAsOf: completeAsOf)
             if sealed.isBoundary { digests.begin(position) }
-            node.store.write(sealed.transaction, boundary: sealed.isBoundary ? position : nil)
+            node.database.write(sealed.transaction, boundary: sealed.isBoundary ? position : nil)
         }
         digests.pass(Position(node.withCore { $0.takenThrough }.rawValue))
     }
 
     /// Gives the core its one signal of backpressure.
     func reportBacklog() {
-        let backlog = unstoredWeight
+        let backlog = backlog
         guard backlog != reportedBacklog else { return }
         reportedBacklog = backlog
         node.core.step(.backlog(backlog), now: SystemClock.monotonic())
@@ -73,7 +73,7 @@ final class DatabaseWriteBack {
 
     /// SQLite has everything up to `position`, in one transaction with the position itself.
     func stored(_ generation: UInt64, through position: Position, epoch: UInt64) {
-        guard !node.isStopped, !node.health.isDamaged, epoch == storeEpoch else { return }
+        guard !node.isStopped, !node.health.isDamaged, epoch == databaseEpoch else { return }
         node.health.databaseMonitor.committed(at: SystemClock.monotonic())
         storedPosition = max(storedPosition, position)
         node.core.machine.state.committed(through: generation)
@@ -82,28 +82,28 @@ final class DatabaseWriteBack {
     }
 
     private func noteStored() {
-        marks.stored(through: storedPosition)
+        persistence.stored(through: storedPosition)
         node.shared.publish(
-            storedCompleteAsOf: marks.completeAsOf,
+            storedCompleteAsOf: persistence.completeAsOf,
             isStored: storedPosition.rawValue == node.core.appliedIndex.rawValue
         )
     }
 
-    func storeStalled(_ error: DatabaseError, epoch: UInt64) {
-        guard epoch == storeEpoch else { return }
+    func databaseStalled(_ error: DatabaseError, epoch: UInt64) {
+        guard epoch == databaseEpoch else { return }
         node.health.databaseMonitor.failed(error)
         node.logger.error("database can't be written now", metadata: ["store.error": "\(error)"])
     }
 
     /// Everything up to `position` survives a loss of power without the log.
     func checkpointed(through position: Position, epoch: UInt64) {
-        guard !node.isStopped, epoch == storeEpoch else { return }
+        guard !node.isStopped, epoch == databaseEpoch else { return }
         checkpointedPosition = max(checkpointedPosition, position)
         node.logDriver.compactLog()
     }
 
-    func storeFailed(_ error: DatabaseError, epoch: UInt64) {
-        guard epoch == storeEpoch else { return }
+    func databaseFailed(_ error: DatabaseError, epoch: UInt64) {
+        guard epoch == databaseEpoch else { return }
         node.health.stateFailed(error)
     }
 
@@ -123,18 +123,18 @@ final class DatabaseWriteBack {
         guard !node.isStopped, !node.isStateAway else { return done(false) }
         guard storedPosition < position else { return done(true) }
         let latest = NIODeadline.now() + .milliseconds(node.limits.storedWaitMilliseconds)
-        marks.wait(for: position, deadline: min(deadline, latest), done)
+        persistence.wait(for: position, deadline: min(deadline, latest), done)
     }
 
     /// Applied, and not in the database yet.
-    var unstoredEntries: Int {
+    var backlogEntries: Int {
         guard !node.health.isDamaged else { return 0 }
         let applied = node.core.appliedIndex.rawValue
         return Int(clamping: applied - min(storedPosition.rawValue, applied))
     }
 
-    var unstoredWeight: Int {
-        guard case let entries = unstoredEntries, entries > 0 else { return 0 }
+    var backlog: Int {
+        guard case let entries = backlogEntries, entries > 0 else { return 0 }
         let bytes = node.withCore {
             $0.machine.state.backlog.bytes + $0.machine.state.unsealedBytes
         }

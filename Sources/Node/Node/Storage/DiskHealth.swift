@@ -22,7 +22,7 @@ final class DiskHealth {
     init(_ node: NodeLoop) {
         self.node = node
         databaseMonitor = DatabaseMonitor(
-            patienceMilliseconds: node.limits.databaseStallMilliseconds
+            timeoutMilliseconds: node.limits.databaseStallMilliseconds
         )
     }
 
@@ -51,16 +51,16 @@ final class DiskHealth {
     }
 
     /// Looks how the database does, once a tick.
-    func watchStore() {
+    func checkDatabase() {
         let now = SystemClock.monotonic()
         let before = databaseMonitor.trouble
-        databaseMonitor.note(activityCount: node.store.activityCount, at: now)
+        databaseMonitor.note(activityCount: node.database.activityCount, at: now)
         // What waits for the log says nothing against the database.
-        let logged = max(0, node.writeBack.unstoredEntries - node.withCore { $0.entriesAheadOfLog })
-        let unstored =
-            node.writeBack.unstoredWeight * logged / max(node.writeBack.unstoredEntries, 1)
-        databaseMonitor.look(unstored: unstored, of: node.limits.unstoredEntriesMax, at: now)
-        if databaseMonitor.trouble != before { noteStoreTrouble() }
+        let logged = max(0, node.writeBack.backlogEntries - node.withCore { $0.entriesAheadOfLog })
+        let backlog =
+            node.writeBack.backlog * logged / max(node.writeBack.backlogEntries, 1)
+        databaseMonitor.check(backlog: backlog, of: node.limits.backlogMax, at: now)
+        if databaseMonitor.trouble != before { noteStall() }
         let isBlocked = isLogFull || databaseMonitor.trouble != nil
         if isBlocked != isDiskBlocked {
             isDiskBlocked = isBlocked
@@ -69,7 +69,7 @@ final class DiskHealth {
         if databaseMonitor.shouldFindHolders(at: now) { findHolders() }
     }
 
-    private func noteStoreTrouble() {
+    private func noteStall() {
         guard let trouble = databaseMonitor.trouble else {
             node.logger.notice("database takes changes again")
             return
@@ -98,7 +98,7 @@ final class DiskHealth {
     func stateFailed(_ error: DatabaseError) {
         guard !node.isStopped, !isDamaged else { return }
         guard error.isDamage else { return node.stopAfter(ReplicaHalt(error)) }
-        node.step(.stateDamaged((node.store.damage ?? error).message))
+        node.step(.stateDamaged((node.database.damage ?? error).message))
         // With nobody to ask it halts, and before anything more is read.
         if let halt = node.core.halted { return node.stopAfter(halt) }
         noteDamage()
@@ -111,13 +111,13 @@ final class DiskHealth {
         node.counters.damages += 1
         node.logger.error(
             "database is damaged; asking for a copy of a sound one",
-            metadata: ["store.error": "\(node.store.damage?.message ?? damage)"]
+            metadata: ["store.error": "\(node.database.damage?.message ?? damage)"]
         )
         node.snapshotReceiver.releaseState()
         node.reads.failReaders()
     }
 
-    func troubleSamples() -> [NodeMetrics.Sample] {
+    func stallSamples() -> [NodeMetrics.Sample] {
         let waited = Double(databaseMonitor.waited(at: SystemClock.monotonic())) / 1e9
         let database = DatabaseMonitor.StallReason.allCases.map { trouble in
             (disk: "database", cause: trouble.rawValue, isSo: databaseMonitor.trouble == trouble)
@@ -160,7 +160,7 @@ final class DiskHealth {
             NodeMetrics.Sample(
                 "estoque_store_patrols_total",
                 .counter,
-                Double(node.counters.patrols),
+                Double(node.counters.scrubs),
                 help: "Times all pages of the database were read and found sound."
             ),
         ]

@@ -21,8 +21,8 @@ final class LogDriver {
         guard !node.isStopped else { return }
         node.health.isLogFull = false
         // The core wants the new state before it hears that its installation is durable.
-        if let exchange = node.snapshotReceiver.exchange, ticket >= exchange.ticket {
-            node.snapshotReceiver.exchange?.durableTicket = ticket
+        if let pendingInstall = node.snapshotReceiver.pendingInstall, ticket >= pendingInstall.ticket {
+            node.snapshotReceiver.pendingInstall?.durableTicket = ticket
             return
         }
         node.step(.storageDone(ticket))
@@ -91,12 +91,12 @@ final class LogDriver {
         let allowed = LogIndex(node.writeBack.checkpointedPosition.rawValue)
         guard !node.isStopped, !node.isStateAway, !compaction.isRunning, allowed > 0 else { return }
         let needed = [
-            allowed, node.core.neededByPeers, node.snapshotSource.shelf.floor, archivedThrough,
+            allowed, node.core.neededByPeers, node.snapshotSource.cache.floor, archivedThrough,
         ].compactMap { $0 }
         let plan = LogCompaction(
             wanted: needed.min() ?? allowed,
             allowed: allowed,
-            keptBytes: node.limits.logBytesRetained,
+            retainedBytes: node.limits.logBytesRetained,
             bytesMax: node.limits.logBytesMax
         )
         guard plan != compaction.last else { return }

@@ -20,15 +20,15 @@ final class NodeDatabase: Sendable {
     private let reports: DiskReports
     let readers: NIOThreadPool
     /// The writer waits so long at most for a digest to begin.
-    private let patience: DispatchTimeInterval
+    private let timeout: DispatchTimeInterval
     private let state: Mutex<State>
     /// Threads with a reader each, for pages of the books.
-    let books: ReaderPool
+    let queryReaders: ReaderPool
     /// One more for those who follow the changes, whom nobody's long question may hold up.
     let followers: ReaderPool
     /// And one for the searches of a shop's visitors: they may be many, and its reader keeps an index of all items.
     let visitors: ReaderPool
-    private var pools: [ReaderPool] { [books, followers, visitors] }
+    private var pools: [ReaderPool] { [queryReaders, followers, visitors] }
 
     private struct State {
         /// Nil while the file is exchanged, and after the end.
@@ -48,7 +48,7 @@ final class NodeDatabase: Sendable {
     }
 
     var damage: DatabaseError? { file.damage }
-    var shelf: VolumeArchive { file.archive }
+    var volumeArchive: VolumeArchive { file.archive }
     /// Changes all the time while a transaction or a checkpoint gets on.
     var activityCount: Int {
         file.writes + state.withLock { $0.threads?.progress.writerWork.steps ?? 0 }
@@ -64,15 +64,15 @@ final class NodeDatabase: Sendable {
         self.file = file
         self.reports = reports
         readers = NIOThreadPool(numberOfThreads: 1)
-        patience = .milliseconds(Int(clamping: limits.databaseStallMilliseconds))
+        timeout = .milliseconds(Int(clamping: limits.databaseStallMilliseconds))
         let epoch = DatabaseEpoch(number: header == nil ? 2 : 1)
         var threads: Threads?
         if let header {
-            threads = try Self.threads(file, header, epoch, readers, patience, reports)
+            threads = try Self.threads(file, header, epoch, readers, timeout, reports)
         }
         readers.start()
         state = Mutex(State(threads: threads, epoch: epoch))
-        books = ReaderPool(file, threads: limits.queryThreads, jobsMax: limits.queuedQueriesMax)
+        queryReaders = ReaderPool(file, threads: limits.queryThreads, jobsMax: limits.queuedQueriesMax)
         followers = ReaderPool(file, threads: 1, jobsMax: 1)
         visitors = ReaderPool(file, threads: 1, jobsMax: limits.queuedQueriesMax)
         if header == nil { closeForInstall() }
@@ -83,7 +83,7 @@ final class NodeDatabase: Sendable {
         _ header: DatabaseHeader,
         _ epoch: DatabaseEpoch,
         _ readers: NIOThreadPool,
-        _ patience: DispatchTimeInterval,
+        _ timeout: DispatchTimeInterval,
         _ reports: DiskReports
     ) throws(DatabaseError) -> Threads {
         let progress = DatabaseProgress(header)
@@ -95,14 +95,14 @@ final class NodeDatabase: Sendable {
                     let isTooLong: @Sendable () -> Bool = {
                         progress.walPages >= file.limits.walPagesMax / 4 * 3
                     }
-                    let isBegun = digest(file, epoch, on: readers, patience, isTooLong) { result in
+                    let isBegun = digest(file, epoch, on: readers, timeout, isTooLong) { result in
                         reports.send { loop in
                             switch result {
                             case .success(let digest): loop.writeBack.digested(digest)
                             case .failure(let error) where error.code == .cancelled:
                                 loop.writeBack.digestGivenUp(position)
                             case .failure(let error):
-                                loop.writeBack.storeFailed(error, epoch: number)
+                                loop.writeBack.databaseFailed(error, epoch: number)
                             }
                         }
                     }
@@ -110,9 +110,9 @@ final class NodeDatabase: Sendable {
                 }
                 reports.send { $0.writeBack.stored(batch, through: position, epoch: number) }
             case .stalled(let error):
-                reports.send { $0.writeBack.storeStalled(error, epoch: number) }
+                reports.send { $0.writeBack.databaseStalled(error, epoch: number) }
             case .failed(let error):
-                reports.send { $0.writeBack.storeFailed(error, epoch: number) }
+                reports.send { $0.writeBack.databaseFailed(error, epoch: number) }
             }
         }
         do throws(DatabaseError) {
@@ -121,13 +121,13 @@ final class NodeDatabase: Sendable {
                 case .success(let position):
                     reports.send { $0.writeBack.checkpointed(through: position, epoch: number) }
                 case .failure(let error):
-                    reports.send { $0.writeBack.storeFailed(error, epoch: number) }
+                    reports.send { $0.writeBack.databaseFailed(error, epoch: number) }
                 }
             }
             let scrubber = PageScrubber(file) { damage in
                 reports.send { loop in
-                    if let damage { return loop.writeBack.storeFailed(damage, epoch: number) }
-                    loop.counters.patrols += 1
+                    if let damage { return loop.writeBack.databaseFailed(damage, epoch: number) }
+                    loop.counters.scrubs += 1
                 }
             }
             let volumeManager = VolumeManager(file, writer: writer) {
@@ -136,10 +136,10 @@ final class NodeDatabase: Sendable {
                 offset,
                 answer in
                 reports.send {
-                    $0.volumeTransfer.askForPiece(of: volume, at: offset, node: node, answer)
+                    $0.volumeTransfer.requestChunk(of: volume, at: offset, node: node, answer)
                 }
-            } report: { standing, failure in
-                reports.send { $0.volumeTransfer.volumesStand(standing, failure) }
+            } report: { retention, failure in
+                reports.send { $0.volumeTransfer.updateVolumes(retention, failure) }
             }
             return Threads(
                 writer: writer,
@@ -167,7 +167,7 @@ final class NodeDatabase: Sendable {
     /// Begins a copy of the database into a new file; false when there is none to be copied now.
     ///
     /// `report` is called on the copy's own thread, which it may keep busy.
-    func copy(
+    func buildSnapshot(
         to path: String,
         report: @escaping @Sendable (Result<DatabaseHeader, DatabaseError>) -> Void
     ) -> Bool {
@@ -241,7 +241,7 @@ final class NodeDatabase: Sendable {
                     header,
                     epoch,
                     readers,
-                    patience,
+                    timeout,
                     reports
                 )
                 let isWanted = state.withLock { state in
@@ -258,9 +258,9 @@ final class NodeDatabase: Sendable {
                 }
                 let installed = Handoff(try file.openState())
                 for pool in pools { pool.resume() }
-                reports.send { $0.snapshotReceiver.stateExchanged(installed, install.last) }
+                reports.send { $0.snapshotReceiver.snapshotInstalled(installed, install.last) }
             } catch {
-                reports.send { $0.writeBack.storeFailed(error, epoch: epoch.number) }
+                reports.send { $0.writeBack.databaseFailed(error, epoch: epoch.number) }
             }
         }
     }
@@ -308,7 +308,7 @@ final class NodeDatabase: Sendable {
         _ file: DatabaseFile,
         _ epoch: DatabaseEpoch,
         on readers: NIOThreadPool,
-        _ patience: DispatchTimeInterval,
+        _ timeout: DispatchTimeInterval,
         _ isTooLong: @escaping @Sendable () -> Bool,
         report: @escaping @Sendable (Result<LedgerDigest, DatabaseError>) -> Void
     ) -> Bool {
@@ -333,7 +333,7 @@ final class NodeDatabase: Sendable {
                 report(.failure(error))
             }
         }
-        if hasBegun.wait(timeout: .now() + patience) == .success { return true }
+        if hasBegun.wait(timeout: .now() + timeout) == .success { return true }
         isGivenUp.update { $0 = true }
         return false
     }

@@ -63,7 +63,7 @@ final class NodeLog: Sendable {
     }
 
     /// Does some small work with files on the readers' thread, before the log gives up its directory.
-    func aside(_ work: @escaping @Sendable () -> Void) {
+    func runOnReader(_ work: @escaping @Sendable () -> Void) {
         readers.submit { if case .active = $0 { work() } }
     }
 

@@ -12,7 +12,7 @@ final class RequestCoalescer<Answer> {
     private var deadline = NIODeadline.distantPast
     private var isPausing = false
 
-    typealias Exchange = (NIODeadline, @escaping (Answer) -> Void) -> Void
+    typealias PendingInstall = (NIODeadline, @escaping (Answer) -> Void) -> Void
 
     init(on eventLoop: any EventLoop, pause: TimeAmount = .milliseconds(100)) {
         self.eventLoop = eventLoop
@@ -20,9 +20,9 @@ final class RequestCoalescer<Answer> {
     }
 
     /// `exchange` is the same for all; it gets the latest of their deadlines.
-    func ask(
+    func request(
         until deadline: NIODeadline,
-        by exchange: @escaping Exchange,
+        by exchange: @escaping PendingInstall,
         _ done: @escaping (Answer) -> Void
     ) {
         waiting.append(done)
@@ -30,7 +30,7 @@ final class RequestCoalescer<Answer> {
         if !isPausing { begin(exchange) }
     }
 
-    private func begin(_ exchange: @escaping Exchange) {
+    private func begin(_ exchange: @escaping PendingInstall) {
         isPausing = !waiting.isEmpty
         guard isPausing else { return }
         let (batch, deadline) = (waiting, deadline)

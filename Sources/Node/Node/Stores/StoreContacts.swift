@@ -35,7 +35,7 @@ final class StoreContacts: Sendable {
     private let state = Mutex(State())
 
     /// An agent was heard at this node.
-    func hear(_ contact: Contact, from location: LocationID) {
+    func record(_ contact: Contact, from location: LocationID) {
         state.withLock { state in
             Self.note(contact, of: location, &state)
             state.unsent.insert(location)

@@ -13,7 +13,7 @@ import Replica
 final class StoreHeartbeats {
     private unowned let node: NodeLoop
     lazy var confirmations = RequestCoalescer<ReadFailure?>(on: node.eventLoop)
-    private var contactsToldAt = NodeInstant(nanoseconds: 0)
+    private var contactsSentAt = NodeInstant(nanoseconds: 0)
 
     init(_ node: NodeLoop) { self.node = node }
 
@@ -21,7 +21,7 @@ final class StoreHeartbeats {
     ///
     /// Nil when the log has to say it: it hasn't for a while, the heartbeat reconnects the store or follows a count,
     /// or the answer is a refusal, which may have an effect.
-    func hear(_ request: Request) -> Answer? {
+    func answer(_ request: Request) -> Answer? {
         let read: ReadResult<Answer?> = node.reads.stamped { () throws(SQLiteLedgerState.Failure) in
             guard case .submitFacts(let command) = request.command,
                 let key = try node.core.machine.state.locationKey(command.location),
@@ -45,7 +45,7 @@ final class StoreHeartbeats {
                 seen: now,
                 knownThrough: min(through ?? LogTime(microseconds: 0), now)
             )
-            node.shared.contacts.hear(contact, from: command.location)
+            node.shared.contacts.record(contact, from: command.location)
             return answer
         }
         guard case .success(let answer) = read else { return nil }
@@ -53,10 +53,10 @@ final class StoreHeartbeats {
     }
 
     /// Tells the other nodes once a second which agents were heard of here, and for how many more there is room.
-    func tellContacts() {
+    func sendContacts() {
         let now = SystemClock.monotonic()
-        guard now.nanoseconds(since: contactsToldAt) >= 1_000_000_000 else { return }
-        contactsToldAt = now
+        guard now.nanoseconds(since: contactsSentAt) >= 1_000_000_000 else { return }
+        contactsSentAt = now
         let members = node.core.raftStatus.configuration.configuration.members
         sendConnectionCapacity(to: members)
         let contacts = node.shared.contacts.takeUnsent()
@@ -82,10 +82,10 @@ final class StoreHeartbeats {
     }
 
     private func sendConnectionCapacity(to members: some Sequence<NodeID>) {
-        guard let places = node.shared.connectionCapacities.own else { return }
+        guard let freeSlots = node.shared.connectionCapacities.own else { return }
         for peer in members where node.network.version(of: peer) ?? 0 >= FrameKinds.roomSince {
             node.network.sendEncoded(kind: FrameKinds.room, to: peer) {
-                $0.appendNumber(UInt64(places))
+                $0.appendNumber(UInt64(freeSlots))
             }
         }
         node.network.flush()
@@ -93,11 +93,11 @@ final class StoreHeartbeats {
 
     func receiveConnectionCapacity(_ payload: RawSpan, from peer: NodeID) {
         var reader = ByteReader(payload)
-        guard let places = reader.number(), reader.isAtEnd else {
+        guard let freeSlots = reader.number(), reader.isAtEnd else {
             node.counters.malformedFrames += 1
             return
         }
-        node.shared.connectionCapacities.record(places, of: peer)
+        node.shared.connectionCapacities.record(freeSlots, of: peer)
     }
 }
 

@@ -13,7 +13,7 @@ extension ReplicaNode {
     /// Goes on, on the loop, with the requests and the copies that their returns need.
     ///
     /// Requests that need none keep their place among all others; only a search in old rows takes time.
-    func addCopies(
+    func attachDocuments(
         to requests: [Request],
         deadline: NIODeadline,
         _ then: @escaping @Sendable (NodeLoop, Result<[Request], ReadFailure>) -> Void
@@ -21,7 +21,7 @@ extension ReplicaNode {
         onLoop(inOrder: true) { [self] loop in
             var requests = requests
             let found = loop.reads.stamped { () throws(DatabaseError) in
-                try loop.addCopiesAtHand(to: &requests)
+                try loop.attachCachedDocuments(to: &requests)
             }
             guard case .success(let read) = found else { return then(loop, .failure(.notReady)) }
             guard !read.value.isEmpty else { return then(loop, .success(requests)) }
@@ -87,7 +87,7 @@ extension ReplicaNode {
 
 extension NodeLoop {
     /// Gives what has to be searched for.
-    fileprivate func addCopiesAtHand(
+    fileprivate func attachCachedDocuments(
         to requests: inout [Request]
     ) throws(DatabaseError) -> [(request: Int, name: Document.Name)] {
         var wanted: [(request: Int, name: Document.Name)] = []

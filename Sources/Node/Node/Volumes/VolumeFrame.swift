@@ -4,9 +4,9 @@ import LedgerDatabase
 /// A question for a piece of a volume, or the answer: a byte for which, the volume, the offset, and the piece.
 struct VolumeFrame: Equatable, Sendable {
     enum Kind: UInt8 {
-        case question = 1
+        case request = 1
         /// Without bytes at the file's end.
-        case piece = 2
+        case chunk = 2
         case lacking = 3
     }
 
@@ -15,7 +15,7 @@ struct VolumeFrame: Equatable, Sendable {
     var kind: Kind
     var volume: Volume
     var offset: Int
-    var piece: [UInt8] = []
+    var chunk: [UInt8] = []
 
     func encode(into bytes: inout [UInt8]) {
         bytes.append(kind.rawValue)
@@ -23,7 +23,7 @@ struct VolumeFrame: Equatable, Sendable {
         for number in [rows.lowerBound, rows.upperBound, UInt64(volume.checksum), UInt64(offset)] {
             bytes.appendNumber(number)
         }
-        bytes += piece
+        bytes += chunk
     }
 }
 
@@ -34,9 +34,9 @@ extension VolumeFrame {
             let last = reader.number(), first <= last,
             let checksum = reader.number().flatMap(UInt32.init(exactly:)),
             let offset = reader.number().flatMap(Int.init(exactly:)),
-            reader.remaining <= (kind == .piece ? Self.chunkBytes : 0)
+            reader.remaining <= (kind == .chunk ? Self.chunkBytes : 0)
         else { return nil }
         let volume = Volume(rows: first...last, checksum: checksum)
-        self.init(kind: kind, volume: volume, offset: offset, piece: reader.rest())
+        self.init(kind: kind, volume: volume, offset: offset, chunk: reader.rest())
     }
 }

@@ -16,23 +16,23 @@ final class VolumeTransfer {
 
     init(_ node: NodeLoop) { self.node = node }
 
-    func volumesStand(_ standing: RetentionReport?, _ failure: DatabaseError?) {
+    func updateVolumes(_ report: RetentionReport?, _ failure: DatabaseError?) {
         if let failure, failure != volumes.failure {
             node.logger.error("volumes can't be kept", metadata: ["store.error": "\(failure)"])
         }
         volumes.failure = failure
-        guard let standing else { return }
-        if let newest = standing.missing.first, volumes.standing.missing.isEmpty {
+        guard let report else { return }
+        if let newest = report.missing.first, volumes.report.missing.isEmpty {
             node.logger.warning(
                 "volumes are missing, and fetched from other nodes",
-                metadata: ["count": "\(standing.missing.count)", "newest": "\(newest.name)"]
+                metadata: ["count": "\(report.missing.count)", "newest": "\(newest.name)"]
             )
         }
-        volumes.standing = standing
+        volumes.report = report
     }
 
     /// The leader is asked last: it has the most to do.
-    func askForPiece(
+    func requestChunk(
         of volume: Volume,
         at offset: Int,
         node attempt: Int,
@@ -42,9 +42,9 @@ final class VolumeTransfer {
         let others = raft.configuration.configuration.members.filter { $0 != raft.id }.sorted()
         let peers = others.filter { $0 != raft.leader } + others.filter { $0 == raft.leader }
         guard !node.isStopped, attempt < peers.count else { return answer(.nobody) }
-        let question = VolumeFrame(kind: .question, volume: volume, offset: offset)
-        guard send(question, to: peers[attempt]) else { return answer(.lacking) }
-        volumes.asked = (question, peers[attempt], answer)
+        let request = VolumeFrame(kind: .request, volume: volume, offset: offset)
+        guard send(request, to: peers[attempt]) else { return answer(.lacking) }
+        volumes.requested = (request, peers[attempt], answer)
     }
 
     func receiveVolumeFrame(_ payload: RawSpan, from peer: NodeID) {
@@ -52,28 +52,28 @@ final class VolumeTransfer {
             node.counters.malformedFrames += 1
             return
         }
-        guard frame.kind != .question else { return answer(frame, of: peer) }
-        guard let asked = volumes.asked, asked.peer == peer, asked.question.volume == frame.volume,
-            asked.question.offset == frame.offset
+        guard frame.kind != .request else { return answer(frame, of: peer) }
+        guard let requested = volumes.requested, requested.peer == peer, requested.request.volume == frame.volume,
+            requested.request.offset == frame.offset
         else { return }
-        volumes.asked = nil
-        asked.answer(frame.kind == .piece ? .bytes(frame.piece) : .lacking)
+        volumes.requested = nil
+        requested.answer(frame.kind == .chunk ? .bytes(frame.chunk) : .lacking)
     }
 
     /// Who gets no answer, since the readers have their hands full, asks another.
-    private func answer(_ question: VolumeFrame, of peer: NodeID) {
+    private func answer(_ request: VolumeFrame, of peer: NodeID) {
         let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
-        _ = node.store.books.run { [shelf = node.store.shelf, eventLoop = node.eventLoop] _ in
-            let piece = shelf.chunk(
-                of: question.volume,
-                at: question.offset,
+        _ = node.database.queryReaders.run { [archive = node.database.volumeArchive, eventLoop = node.eventLoop] _ in
+            let chunk = archive.chunk(
+                of: request.volume,
+                at: request.offset,
                 count: VolumeFrame.chunkBytes
             )
             let answer = VolumeFrame(
-                kind: piece == nil ? .lacking : .piece,
-                volume: question.volume,
-                offset: question.offset,
-                piece: piece ?? []
+                kind: chunk == nil ? .lacking : .chunk,
+                volume: request.volume,
+                offset: request.offset,
+                chunk: chunk ?? []
             )
             eventLoop.execute { _ = bound.value.volumeTransfer.send(answer, to: peer) }
         }
@@ -91,25 +91,25 @@ final class VolumeTransfer {
 
 /// What the loop knows of the keeper of volumes.
 struct VolumeWatch {
-    var standing = RetentionReport()
+    var report = RetentionReport()
     var failure: DatabaseError?
     /// The keeper asks for one piece at a time.
-    var asked:
-        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Chunk) -> Void)?
+    var requested:
+        (request: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Chunk) -> Void)?
 
     var samples: [NodeMetrics.Sample] {
         [
             (
-                "estoque_retention_seconds", Double(standing.retention.days) * 86_400,
+                "estoque_retention_seconds", Double(report.retention.days) * 86_400,
                 "How long what is over stays in the database; 0: for good."
             ),
             (
-                "estoque_journal_rows_in_database", Double(standing.rowsLive),
+                "estoque_journal_rows_in_database", Double(report.rowsLive),
                 "Rows of the journal that haven't moved into volumes."
             ),
-            ("estoque_volumes", Double(standing.volumes), "Volumes that this node has."),
+            ("estoque_volumes", Double(report.volumes), "Volumes that this node has."),
             (
-                "estoque_volumes_missing", Double(standing.missing.count),
+                "estoque_volumes_missing", Double(report.missing.count),
                 "Volumes that it should have and hasn't."
             ),
             (

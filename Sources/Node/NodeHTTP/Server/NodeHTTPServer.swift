@@ -39,7 +39,7 @@ package struct NodeHTTPServer: Service {
         let buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
         let limiter = ConnectionLimiter(
             countMax: limits.connectionsMax,
-            patience: limits.evictionIdleTime
+            timeout: limits.evictionIdleTime
         )
         let samples = { @Sendable in
             samples() + limiter.samples(of: "http") + buffers.samples(of: "http")

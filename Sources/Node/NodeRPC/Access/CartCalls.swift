@@ -28,7 +28,7 @@ extension LedgerServices {
         let isVisitor = grant?.name ?? .anonymous == .anonymous
         let cart = Cart(owner: token.owner, isVisitor: isVisitor, address: origin.address)
         // Visitors' limits count a hold until this deadline and its lifetime have passed.
-        let deadline = min(deadline, .now() + limits.patience)
+        let deadline = min(deadline, .now() + limits.timeout)
         Task {
             // One after the other, since a command may change the hold that an earlier one takes.
             for (index, one) in incoming.enumerated() {

@@ -58,7 +58,7 @@ extension LedgerServices {
     /// nothing: nothing would mean that its change may have been made.
     func earlyDeadline(of call: GRPCServerCall) -> NIODeadline {
         let now = NIODeadline.now()
-        let left = min(deadline(of: call) - now, limits.patience)
+        let left = min(deadline(of: call) - now, limits.timeout)
         return now + .nanoseconds(max(left.nanoseconds, 0) / 4 * 3)
     }
 }

@@ -47,7 +47,7 @@ private final class WatchCall {
     /// position of the last page.
     private static let idleAtLocation = TimeAmount.seconds(10)
 
-    private var patience: TimeAmount {
+    private var timeout: TimeAmount {
         location == nil ? Self.idle : min(max(Self.idle, .now() - begun), Self.idleAtLocation)
     }
 
@@ -88,7 +88,7 @@ private final class WatchCall {
             after: cursor,
             of: location,
             limit: Self.rowsPerMessage,
-            patience: patience
+            timeout: timeout
         ) { [handle, services] result in
             // Encoded here, on the reader's thread.
             let message = result.mapError(services.problem).map {

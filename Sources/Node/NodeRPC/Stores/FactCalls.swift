@@ -16,7 +16,7 @@ extension LedgerServices {
         router.unary(CommandMethod.submitFacts.path) { bytes, call in
             do throws(Problem) {
                 let incoming = try CommandMethod.submitFacts.request(from: bytes.readableBytesSpan)
-                if incoming.onlySaysHowThingsStand, maySendHeartbeat(incoming, from: call) {
+                if incoming.isHeartbeat, maySendHeartbeat(incoming, from: call) {
                     answerHeartbeat(incoming, for: call)
                 } else {
                     submitFacts(incoming, for: call)
@@ -32,7 +32,7 @@ extension LedgerServices {
         let handle = call.handle
         // The rest of the call's time is for the log, if it comes to that.
         let deadline = min(deadline(of: call), .now() + Self.factTimeout)
-        node.hear(incoming.request, deadline: deadline) { [self] answer in
+        node.answerHeartbeat(incoming.request, deadline: deadline) { [self] answer in
             handle.run { call in
                 if let answer {
                     end(call, withCredit: .answered(answer))
@@ -78,7 +78,7 @@ extension Outcome {
 
 extension IncomingRequest {
     /// Whether it is an agent's word that it lives, and has nothing to tell.
-    fileprivate var onlySaysHowThingsStand: Bool {
+    fileprivate var isHeartbeat: Bool {
         guard !validateOnly, case .submitFacts(let command) = request.command else { return false }
         return command.facts.isEmpty && !command.isSalvage
     }

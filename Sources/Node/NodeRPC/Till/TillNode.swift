@@ -113,7 +113,7 @@ package final class TillNode: LedgerNode, Service {
     package var isStoreAgent: Bool { true }
 
     /// Why the cluster isn't asked.
-    package var absence: String? {
+    package var noLeaderReason: String? {
         "the cluster can't be reached from this store now, and only it can answer that"
     }
 

@@ -67,7 +67,7 @@ struct ImportJob {
     ) async throws {
         let read = try await options.connection.withClient(
             actor: options.author.resolved,
-            timeout: options.limits.patience,
+            timeout: options.limits.timeout,
             attemptTimeout: .seconds(5),
             isHurried: options.hurry
         ) { client in

@@ -178,7 +178,7 @@ struct ImportOptions: ParsableArguments {
 
     var limits: ImportLimits {
         var limits = ImportLimits()
-        if let timeout = connection.chosenTimeout { limits.patience = timeout }
+        if let timeout = connection.chosenTimeout { limits.timeout = timeout }
         return limits
     }
 }

@@ -89,7 +89,7 @@ struct WatchCommand: AsyncParsableCommand {
                     try? await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
                 return status.map { Position($0.appliedPosition) }
             }
-            try await follower.follow(nodes, patience: connection.timeout) { node, position, take in
+            try await follower.follow(nodes, timeout: connection.timeout) { node, position, take in
                 try await client.follow(after: position, at: node, onChanges: take)
             }
         }

@@ -53,10 +53,10 @@ struct WatchFollower: Sendable {
         self.notes = notes
     }
 
-    /// Goes on until it has enough, or each node has failed and none has given anything for as long as `patience`.
+    /// Goes on until it has enough, or each node has failed and none has given anything for as long as `timeout`.
     func follow(
         _ nodes: [NodeAddress],
-        patience: Duration,
+        timeout: Duration,
         _ stream: @escaping Stream
     ) async throws {
         var turn = 0
@@ -72,7 +72,7 @@ struct WatchFollower: Sendable {
                 // Without a quorum, one that is merely old may be the only one left.
                 if error?.reason != .stale { progress.failures += 1 }
                 return progress.failures >= nodes.count
-                    && .now - progress.lastSeenAt > max(patience, idleTimeout)
+                    && .now - progress.lastSeenAt > max(timeout, idleTimeout)
             }
             if let failure, isHopeless { throw failure }
             if let failure { notes("\(node): \(failure); going on elsewhere") }

@@ -48,7 +48,7 @@ package struct ImportLimits: Sendable {
     /// Batches that are on their way at once.
     var batchesInFlightMax = 4
     /// How long to go on without any answer.
-    package var patience = Duration.seconds(30)
+    package var timeout = Duration.seconds(30)
     /// Attempts at a line that earlier runs were refused.
     var attemptsMax = 100
     /// The pause before asking again when nothing was answered; doubles to the other.

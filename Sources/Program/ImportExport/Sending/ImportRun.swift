@@ -49,7 +49,7 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 AdaptiveBatchSize(
                     initial...max(initial, limits.entriesPerBatchMax),
                     in: .seconds(1),
-                    timeout: limits.patience
+                    timeout: limits.timeout
                 )
             )
         }
@@ -152,7 +152,7 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                     return await comparison.explained(batch, open.outcomes)
                 }
                 let sentAt = ContinuousClock.now
-                let results = try await sender.batch(requests, timeout: limits.patience)
+                let results = try await sender.batch(requests, timeout: limits.timeout)
                 callSize.note(requests, took: .now - sentAt)
                 problem = open.take(results)
             } catch let error as EstoqueError {
@@ -164,7 +164,7 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 (lastProgressAt, pause) = (.now, limits.pauseMin)
                 continue
             }
-            guard problem.isUnavailable, ContinuousClock.now - lastProgressAt < limits.patience
+            guard problem.isUnavailable, ContinuousClock.now - lastProgressAt < limits.timeout
             else {
                 return batch.abandoned(delivery, "\(problem.reason): \(problem.explanation)")
             }

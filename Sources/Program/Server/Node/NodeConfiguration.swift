@@ -151,11 +151,11 @@ package struct NodeConfiguration {
             volumes = try VolumesDirectory(
                 directory,
                 of: DataDirectory(path: node.dataDirectory),
-                patience: node.limits.store.volumeReadTimeout
+                timeout: node.limits.database.volumeReadTimeout
             )
-            node.shelf = VolumeArchive(directory: directory)
+            node.volumeArchive = VolumeArchive(directory: directory)
         }
-        node.shelf.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")
+        node.volumeArchive.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")
             .map(UInt32.init)
         node.version = ProgramVersion.text
         wire = try Self.wire(settings)
@@ -220,7 +220,7 @@ package struct NodeConfiguration {
         proxies       \(trustedProxies)
         storefront    \(storefront.name)
         archive       \(archive?.description ?? "none")
-        volumes       in \(node.shelf.directory), \(node.shelf.days.map { "dropped after \($0) days" } ?? "for good")
+        volumes       in \(node.volumeArchive.directory), \(node.volumeArchive.days.map { "dropped after \($0) days" } ?? "for good")
         certificates  \(certificateSummary)
         """
     }

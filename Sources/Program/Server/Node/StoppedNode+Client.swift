@@ -65,8 +65,8 @@ extension StoppedNode {
             clusterName: "copy"
         )
         settings.clusterID = cluster.id
-        settings.shelf = VolumeArchive(beside: DataDirectory(path: data).database)
-        settings.shelf.isReadOnly = true
+        settings.volumeArchive = VolumeArchive(beside: DataDirectory(path: data).database)
+        settings.volumeArchive.isReadOnly = true
         // It never leads, so nothing is written and no hold expires.
         settings.limits.electionTicks = 1 << 30
         return try await ReplicaNode.start(settings, on: loop, logger: Self.logger) { _ in }

@@ -15,9 +15,9 @@ struct VolumesDirectory {
     /// Nil: it doesn't answer.
     private let isWritable: Bool?
 
-    init(_ path: String, of data: DataDirectory, patience: Duration) throws {
+    init(_ path: String, of data: DataDirectory, timeout: Duration) throws {
         (self.path, self.data) = (path, data)
-        isWritable = IOWorker(name: "shelf-check", patience: patience)
+        isWritable = IOWorker(name: "shelf-check", timeout: timeout)
             .call { FileManager.default.isWritableFile(atPath: path + "/.") }
         guard isWritable != false || wasUsed else {
             throw ValidationError(

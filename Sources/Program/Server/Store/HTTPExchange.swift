@@ -25,7 +25,7 @@ package struct HTTPExchange: Sendable {
     /// By which the server knows who asks.
     var token: BearerToken?
     /// Whatever is there and doesn't answer is left then.
-    package var patience = TimeAmount.seconds(5)
+    package var timeout = TimeAmount.seconds(5)
 
     package init(address: NodeAddress, token: BearerToken? = nil) {
         (self.address, self.token) = (address, token)
@@ -49,14 +49,14 @@ package struct HTTPExchange: Sendable {
 
     private func send(_ head: HTTPRequestHead, _ body: ByteBuffer?) async throws -> Answer {
         let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .connectTimeout(patience)
+            .connectTimeout(timeout)
             .connect(host: address.host, port: address.port) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHTTPClientHandlers()
                     return try HTTPChannel(wrappingChannelSynchronously: channel)
                 }
             }
-        let closing = channel.channel.eventLoop.scheduleTask(in: patience) {
+        let closing = channel.channel.eventLoop.scheduleTask(in: timeout) {
             channel.channel.close(promise: nil)
         }
         defer { closing.cancel() }

@@ -149,9 +149,9 @@ extension RaftCore {
         guard let current = catchUp, let slot = slot(of: current.node) else { return }
         let lastSeenAt = max(peers[slot].lastSeenAt, current.lastProgressAt)
         let isSilent = lastSeenAt.distance(to: now) >= 10 * settings.electionTicks
-        let patience = peers[slot].mode == .snapshot ? 1_000 : 100
+        let timeout = peers[slot].mode == .snapshot ? 1_000 : 100
         let isStuck =
-            current.lastProgressAt.distance(to: now) >= patience * settings.electionTicks
+            current.lastProgressAt.distance(to: now) >= timeout * settings.electionTicks
         guard isSilent || isStuck else { return }
         catchUp?.isLost = true
         mustRecount = true

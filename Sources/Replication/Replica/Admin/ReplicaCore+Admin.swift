@@ -18,7 +18,7 @@ struct AdminRequests {
     var forwarded: [UInt64: Forwarded] = [:]
     var lastID: UInt64 = 0
     /// The request that the core is being asked for in this very step.
-    var asking: Origin?
+    var requesting: Origin?
     var results: [(token: AdminToken, result: AdminResult)] = []
 
     var count: Int { waiting.count + forwarded.count }
@@ -38,12 +38,12 @@ extension ReplicaCore {
     }
 
     /// Asks the core on a leader, forwards on a follower, and otherwise goes on waiting.
-    mutating func settleAdmin(asking leader: NodeID?, now: NodeInstant) {
+    mutating func settleAdmin(requesting leader: NodeID?, now: NodeInstant) {
         guard admin.count > 0 else { return }
         if isLeader {
             let waiting = admin.waiting
             admin.waiting = []
-            for entry in waiting { ask(entry.request, for: .local(entry.token)) }
+            for entry in waiting { decide(entry.request, for: .local(entry.token)) }
         } else if let leader {
             for entry in admin.waiting {
                 if case .change(.raise(let level), _) = entry.request,
@@ -72,7 +72,7 @@ extension ReplicaCore {
             peerMessages.append((peer, .adminReply(id: id, .noLeader)))
             return
         }
-        ask(request, for: .peer(peer, id: id))
+        decide(request, for: .peer(peer, id: id))
     }
 
     mutating func receive(_ result: AdminResult, id: UInt64, from sender: NodeID) {
@@ -82,8 +82,8 @@ extension ReplicaCore {
     }
 
     /// The core answers in the step that asks it.
-    private mutating func ask(_ request: AdminRequest, for origin: AdminRequests.Origin) {
-        admin.asking = origin
+    private mutating func decide(_ request: AdminRequest, for origin: AdminRequests.Origin) {
+        admin.requesting = origin
         if case .change(.raise(let level), _) = request, let result = answer(toRaising: level) {
             answerAdmin(result)
             return
@@ -129,8 +129,8 @@ extension ReplicaCore {
     }
 
     private mutating func answerAdmin(_ result: AdminResult) {
-        guard let origin = admin.asking else { return }
-        admin.asking = nil
+        guard let origin = admin.requesting else { return }
+        admin.requesting = nil
         switch origin {
         case .local(let token): admin.results.append((token, result))
         case .peer(let peer, let id): peerMessages.append((peer, .adminReply(id: id, result)))

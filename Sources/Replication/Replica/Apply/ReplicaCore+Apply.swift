@@ -9,7 +9,7 @@ extension ReplicaCore {
     /// and a node is taken for dead while it does nothing else.
     mutating func applyCommitted(
         now: NodeInstant,
-        isCrowded: (NodeID) -> Bool,
+        isCongested: (NodeID) -> Bool,
         until isTimeUp: () -> Bool
     ) {
         guard hasMoreToApply, now >= backpressure.resumesAt else { return }
@@ -26,7 +26,7 @@ extension ReplicaCore {
             let done = first <= applied ? first.distance(to: applied.next) : 0
             for offset in min(done, entries.count)..<entries.count {
                 if applied > before, isTimeUp() { break turn }
-                apply(entries, at: offset, isCrowded: isCrowded)
+                apply(entries, at: offset, isCongested: isCongested)
                 guard halted == nil, damage == nil else { return }
             }
             toApply.removeFirst()
@@ -50,9 +50,9 @@ extension ReplicaCore {
     /// Tells consensus when what is committed isn't applied, or soon won't be: others should lead then.
     mutating func watchApply() {
         applyWatch.tick(applied: applied, hasMore: !toApply.isEmpty)
-        let isBlocked = applyWatch.isBlocked(patienceTicks: 2 * settings.raft.electionTicks)
-        guard isBlocked != applyWatch.isToldBlocked else { return }
-        applyWatch.isToldBlocked = isBlocked
+        let isBlocked = applyWatch.isBlocked(timeoutTicks: 2 * settings.raft.electionTicks)
+        guard isBlocked != applyWatch.isReportedBlocked else { return }
+        applyWatch.isReportedBlocked = isBlocked
         stepRaft(.applyBlocked(isBlocked))
     }
 
@@ -63,7 +63,7 @@ extension ReplicaCore {
         if ticks >= settings.raft.electionTicks / 2 { stepRaft(.othersBusy(ticks: ticks)) }
     }
 
-    private mutating func apply(_ entries: [Entry], at offset: Int, isCrowded: (NodeID) -> Bool) {
+    private mutating func apply(_ entries: [Entry], at offset: Int, isCongested: (NodeID) -> Bool) {
         let entry = entries[offset]
         precondition(entry.index == applied.next, "entries are applied in order, without a gap")
         let result: ApplyResult<Machine.Output>
@@ -78,7 +78,7 @@ extension ReplicaCore {
         applied = entry.index
         appliedTerm = entry.term
         if result.isBoundary { seal(isBoundary: true) }
-        answerPending(at: entry, result.output, isCrowded: isCrowded)
+        answerPending(at: entry, result.output, isCongested: isCongested)
     }
 
     /// Answers the request whose entry this is; one that lost its place is unknown no more: it is
@@ -86,7 +86,7 @@ extension ReplicaCore {
     private mutating func answerPending(
         at entry: Entry,
         _ answer: Machine.Output?,
-        isCrowded: (NodeID) -> Bool
+        isCongested: (NodeID) -> Bool
     ) {
         while let first = pending.first, first.position.index <= entry.index {
             pending.removeFirst()
@@ -95,7 +95,7 @@ extension ReplicaCore {
                 continue
             }
             if let answer, case .peer(let peer, let id) = first.origin {
-                reply(answer, of: entry, to: peer, id: id, isCrowded: isCrowded)
+                reply(answer, of: entry, to: peer, id: id, isCongested: isCongested)
             } else if let answer {
                 finish(first.origin, .answered(answer), at: entry.index)
             } else {
@@ -139,7 +139,7 @@ extension ReplicaCore {
 struct ApplyWatch {
     /// What the driver says of the disks.
     var isDiskBlocked = false
-    var isToldBlocked = false
+    var isReportedBlocked = false
     private var applied: LogIndex = 0
     private var idleTicks = 0
 
@@ -149,5 +149,5 @@ struct ApplyWatch {
         self.applied = applied
     }
 
-    func isBlocked(patienceTicks: Int) -> Bool { isDiskBlocked || idleTicks >= patienceTicks }
+    func isBlocked(timeoutTicks: Int) -> Bool { isDiskBlocked || idleTicks >= timeoutTicks }
 }

@@ -12,14 +12,14 @@ package typealias ClockOffset = Int64
 /// A time counts while more than half of the voters that tell theirs show it, within ``tolerance``. The middle one
 /// of all clocks is then a right one, however wrong the others are. Peers that tell nothing, since
 /// they are of an earlier version, have no say. With nobody to compare itself with, a node goes by its
-/// own clock, but a step that it makes must last for ``stepPatience``.
+/// own clock, but a step that it makes must last for ``stepTimeout``.
 package struct ClockComparison {
     /// Clocks that differ by no more agree.
     package static let tolerance: ClockOffset = 1_000_000
     /// For so long a lone clock must show its new time, until that is believed.
-    static let stepPatience: UInt64 = 60_000_000_000
+    static let stepTimeout: UInt64 = 60_000_000_000
     /// A leader hears of a majority; whoever hasn't told its time by then never will.
-    static let silencePatience: UInt64 = 5_000_000_000
+    static let silenceTimeout: UInt64 = 5_000_000_000
     /// Monotonic clocks drift apart, so that an answer grows too old to say much.
     static let answerAgeMax: UInt64 = 600_000_000_000
 
@@ -37,18 +37,18 @@ package struct ClockComparison {
         var latest: ClockOffset?
     }
 
-    private struct Told {
+    private struct Reading {
         var node: NodeID
-        var askedAt: NodeInstant
+        var requestedAt: NodeInstant
         var offset: ClosedRange<ClockOffset>
     }
 
     private let id: NodeID
     private var members: [NodeID] = []
     private var voters: [NodeID] = []
-    private var told: [Told] = []
+    private var readings: [Reading] = []
     private var bornAt: NodeInstant?
-    private var askedAt: NodeInstant?
+    private var requestedAt: NodeInstant?
     /// The term in which this node leads, and since when; nil while it doesn't.
     private var lead: (term: Term, since: NodeInstant)?
 
@@ -56,7 +56,7 @@ package struct ClockComparison {
     private var arePeersSilent = false
 
     private var wrongSince: NodeInstant?
-    private var heirNamedAt: NodeInstant?
+    private var successorChosenAt: NodeInstant?
 
     private var own: ClockOffset = 0
     /// When the own clock was last set; those of the others may have been set with it.
@@ -77,42 +77,42 @@ package struct ClockComparison {
     /// clock was set, and at once when that has happened or this node has begun to lead.
     func isDue(leadingIn term: Term?, now: NodeInstant) -> Bool {
         if let term, term != lead?.term { return true }
-        guard let askedAt, askedAt >= setAt else { return true }
-        let pause: UInt64 = isQuorum { $0.askedAt >= setAt } ? 1_000_000_000 : 100_000_000
-        return now.nanoseconds(since: askedAt) >= pause
+        guard let requestedAt, requestedAt >= setAt else { return true }
+        let pause: UInt64 = isQuorum { $0.requestedAt >= setAt } ? 1_000_000_000 : 100_000_000
+        return now.nanoseconds(since: requestedAt) >= pause
     }
 
     /// The peers to be asked now.
-    mutating func ask(
+    mutating func request(
         _ configuration: Configuration,
         leadingIn term: Term?,
         now: NodeInstant
     ) -> [NodeID] {
-        askedAt = now
+        requestedAt = now
         if term != lead?.term { lead = term.map { ($0, now) } }
         members = configuration.members
         voters = members.filter(configuration.isVoter)
-        told.removeAll {
-            !members.contains($0.node) || now.nanoseconds(since: $0.askedAt) > Self.answerAgeMax
+        readings.removeAll {
+            !members.contains($0.node) || now.nanoseconds(since: $0.requestedAt) > Self.answerAgeMax
         }
         judged = nil
         return members.filter { $0 != id }
     }
 
     /// A peer's clock showed `wall` at some moment since it was asked.
-    mutating func hear(from peer: NodeID, wall: UInt64, askedAt: NodeInstant, now: NodeInstant) {
+    mutating func record(from peer: NodeID, wall: UInt64, requestedAt: NodeInstant, now: NodeInstant) {
         // An answer that an earlier life of this node asked for says nothing to this one.
-        guard let bornAt, askedAt >= bornAt, askedAt <= now, members.contains(peer) else { return }
-        let answer = Told(
+        guard let bornAt, requestedAt >= bornAt, requestedAt <= now, members.contains(peer) else { return }
+        let answer = Reading(
             node: peer,
-            askedAt: askedAt,
-            offset: Self.offset(wall, now)...Self.offset(wall, askedAt)
+            requestedAt: requestedAt,
+            offset: Self.offset(wall, now)...Self.offset(wall, requestedAt)
         )
-        if let place = told.firstIndex(where: { $0.node == peer }) {
-            guard told[place].askedAt < askedAt else { return }
-            told[place] = answer
+        if let slot = readings.firstIndex(where: { $0.node == peer }) {
+            guard readings[slot].requestedAt < requestedAt else { return }
+            readings[slot] = answer
         } else {
-            told.append(answer)
+            readings.append(answer)
         }
         judged = nil
     }
@@ -121,19 +121,19 @@ package struct ClockComparison {
     ///
     /// Nobody at once: when all clocks are set together, each node sees its own move first. And nobody
     /// twice in a minute, for writes wait while leadership is on its way.
-    mutating func heir(now: NodeInstant) -> NodeID? {
+    mutating func successor(now: NodeInstant) -> NodeID? {
         let isWrong = !verdict.isDisputed && verdict.wrong.contains { $0.node == id }
         wrongSince = isWrong ? wrongSince ?? now : nil
         guard let wrongSince, now.nanoseconds(since: wrongSince) >= 3_000_000_000,
-            heirNamedAt.map({ now.nanoseconds(since: $0) >= 60_000_000_000 }) ?? true
+            successorChosenAt.map({ now.nanoseconds(since: $0) >= 60_000_000_000 }) ?? true
         else { return nil }
-        let heir = told.first { peer in
+        let successor = readings.first { peer in
             peer.node != id && voters.contains(peer.node)
-                && now.nanoseconds(since: peer.askedAt) < 2_000_000_000
+                && now.nanoseconds(since: peer.requestedAt) < 2_000_000_000
                 && !verdict.wrong.contains { $0.node == peer.node }
         }
-        if heir != nil { heirNamedAt = now }
-        return heir?.node
+        if successor != nil { successorChosenAt = now }
+        return successor?.node
     }
 
     // MARK: - Judging
@@ -170,8 +170,8 @@ package struct ClockComparison {
 
     private var hasQuorum: Bool { isQuorum { _ in true } }
 
-    private func isQuorum(_ isMeant: (Told) -> Bool) -> Bool {
-        let known = told.count { voters.contains($0.node) && isMeant($0) } + 1
+    private func isQuorum(_ isMeant: (Reading) -> Bool) -> Bool {
+        let known = readings.count { voters.contains($0.node) && isMeant($0) } + 1
         return !voters.isEmpty && 2 * known > voters.count
     }
 
@@ -184,18 +184,18 @@ package struct ClockComparison {
     mutating func isConfirmed(now: NodeInstant) -> Bool {
         guard let lead else { return false }
         if confirmedTerm == lead.term { return true }
-        let patience = !told.isEmpty ? Self.silencePatience : arePeersSilent ? 0 : 1_000_000_000
-        let hasQuorum = isQuorum { $0.askedAt >= lead.since }
-        guard hasQuorum || now.nanoseconds(since: lead.since) >= patience else { return false }
-        arePeersSilent = told.isEmpty
+        let timeout = !readings.isEmpty ? Self.silenceTimeout : arePeersSilent ? 0 : 1_000_000_000
+        let hasQuorum = isQuorum { $0.requestedAt >= lead.since }
+        guard hasQuorum || now.nanoseconds(since: lead.since) >= timeout else { return false }
+        arePeersSilent = readings.isEmpty
         confirmedTerm = lead.term
         return true
     }
 
     private func judge(_ now: NodeInstant) -> Verdict {
         let silence = lead.map { now.nanoseconds(since: $0.since) } ?? 0
-        guard hasQuorum || silence >= Self.silencePatience else { return Verdict() }
-        let peers = told.filter { voters.contains($0.node) }.map(\.offset)
+        guard hasQuorum || silence >= Self.silenceTimeout else { return Verdict() }
+        let peers = readings.filter { voters.contains($0.node) }.map(\.offset)
         guard !peers.isEmpty else { return judgeAlone() }
         let clocks = peers + [own...own]
         // Of two in the middle the earlier one: time can be caught up with, and never taken back.
@@ -216,7 +216,7 @@ package struct ClockComparison {
         } else {
             verdict.shared = min(max(own, low), high)
         }
-        var members = told.map { peer in
+        var members = readings.map { peer in
             WrongClock(node: peer.node, microsecondsAhead: difference(peer.offset))
         }
         members.append(WrongClock(node: id, microsecondsAhead: difference(own...own)))
@@ -246,7 +246,7 @@ package struct ClockComparison {
             self.step = (own, now)
             return
         }
-        guard now.nanoseconds(since: step.since) >= Self.stepPatience else { return }
+        guard now.nanoseconds(since: step.since) >= Self.stepTimeout else { return }
         self.steady = own
         self.step = nil
         judged = nil

@@ -10,7 +10,7 @@ extension ReplicaCore {
         clockQueries.removeAll(keepingCapacity: true)
         let status = raft.status
         let term = status.role == .leader ? status.term : nil
-        if clocks.isDue(leadingIn: term, now: now) { askForTime(status, now) }
+        if clocks.isDue(leadingIn: term, now: now) { queryClocks(status, now) }
         let shared = clocks.time(wall: wallMicroseconds, now: now)
         logTimeLead = shared.map { logClock.lead(over: $0, now: now) } ?? 0
         let isConfirmed = clocks.isConfirmed(now: now)
@@ -26,8 +26,8 @@ extension ReplicaCore {
         if settings.raft.has(.stampsOwnClock) { stamp = wallMicroseconds }
     }
 
-    private mutating func askForTime(_ status: Status, _ now: NodeInstant) {
-        let peers = clocks.ask(
+    private mutating func queryClocks(_ status: Status, _ now: NodeInstant) {
+        let peers = clocks.request(
             status.configuration.configuration,
             leadingIn: status.role == .leader ? status.term : nil,
             now: now
@@ -36,8 +36,8 @@ extension ReplicaCore {
             // The answer brings back when it was asked for.
             peerMessages.append((peer, .clockQuery(id: now.nanoseconds)))
         }
-        if status.role == .leader, let heir = clocks.heir(now: now) {
-            stepRaft(.transferLeadership(to: heir))
+        if status.role == .leader, let successor = clocks.successor(now: now) {
+            stepRaft(.transferLeadership(to: successor))
             // No admin waits for the outcome.
             raftEffects.transferOutcomes.removeAll(keepingCapacity: true)
         }

@@ -16,7 +16,7 @@ struct ReadRounds {
     }
 
     struct Round {
-        var askedAt: NodeInstant
+        var requestedAt: NodeInstant
         /// The peer that was asked; nil for a leader's own round.
         var leader: NodeID?
         var reads: [Waiting]
@@ -100,25 +100,25 @@ struct ReadRounds {
 
 extension ReplicaCore {
     /// Begins a round for what has gathered, or for freshness alone when none began lately.
-    mutating func beginReadRounds(asking leader: NodeID?, now: NodeInstant) {
+    mutating func beginReadRounds(requesting leader: NodeID?, now: NodeInstant) {
         let freshnessIsDue =
             reads.lastBegunAt.map { now.nanoseconds(since: $0) >= settings.freshnessNanoseconds }
             ?? true
-        let isAsked = !reads.gathered.isEmpty || (isLeader && !reads.queries.isEmpty)
+        let isRequested = !reads.gathered.isEmpty || (isLeader && !reads.queries.isEmpty)
         if !isLeader, !reads.queries.isEmpty {
             for query in reads.queries {
                 peerMessages.append((query.peer, .readIndexReply(id: query.id, index: nil)))
             }
             reads.queries.removeAll(keepingCapacity: true)
         }
-        guard isAsked || freshnessIsDue, reads.rounds.count < settings.readRoundsMax,
+        guard isRequested || freshnessIsDue, reads.rounds.count < settings.readRoundsMax,
             isLeader || leader != nil
         else { return }
 
         reads.lastRound &+= 1
         reads.lastBegunAt = now
         let round = ReadRounds.Round(
-            askedAt: now,
+            requestedAt: now,
             leader: leader,
             reads: reads.gathered,
             queries: reads.queries
@@ -157,15 +157,15 @@ extension ReplicaCore {
             reads.gathered.append(contentsOf: round.reads)
             return
         }
-        freshness.confirm(index: index, askedAt: round.askedAt, applied: applied)
+        freshness.confirm(index: index, requestedAt: round.requestedAt, applied: applied)
         for read in round.reads {
             reads.wait(read, for: index, applied: applied)
         }
     }
 
     mutating func expireReads(now: NodeInstant) {
-        let patience = settings.readRoundNanoseconds
-        abandonRounds { now.nanoseconds(since: $0.askedAt) >= patience }
+        let timeout = settings.readRoundNanoseconds
+        abandonRounds { now.nanoseconds(since: $0.requestedAt) >= timeout }
         reads.expire(now: now)
     }
 

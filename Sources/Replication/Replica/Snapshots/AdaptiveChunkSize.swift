@@ -4,7 +4,7 @@
 /// round trip. With low bandwidth, heartbeats would wait behind large chunks until the peer times out.
 struct AdaptiveChunkSize {
     private(set) var bytes: UInt64
-    private let usual: UInt64
+    private let standard: UInt64
     private let bytesPerSecond: UInt64
     private var sent: (offset: UInt64, at: NodeInstant)?
     /// The least that a piece has taken, in nanoseconds; the first is short, so this is about a round trip.
@@ -16,15 +16,15 @@ struct AdaptiveChunkSize {
     /// The longest, in usual ones.
     private static let stretchMax: UInt64 = 16
 
-    init(usual: UInt64, bytesPerSecond: UInt64) {
-        self.usual = usual
+    init(standard: UInt64, bytesPerSecond: UInt64) {
+        self.standard = standard
         self.bytesPerSecond = bytesPerSecond
-        bytes = min(usual, Self.first)
+        bytes = min(standard, Self.first)
     }
 
     mutating func send(from offset: UInt64, now: NodeInstant) { sent = (offset, now) }
 
-    mutating func asked(for offset: UInt64, now: NodeInstant) {
+    mutating func requested(for offset: UInt64, now: NodeInstant) {
         guard let sent else { return }
         self.sent = nil
         let took = max(1, now.nanoseconds(since: sent.at))
@@ -35,8 +35,8 @@ struct AdaptiveChunkSize {
         // By halves at most, since a busy peer is late now and then whatever it is sent.
         let factor = max(0.5, min(hasArrived ? 2 : 1, (distance + Self.linkTime) / Double(took)))
         // Usual ones are gentler on the peer's disk, and are enough where they reach the rate.
-        let filling = max(Double(usual), Double(bytesPerSecond) * distance / 1e9)
-        let longest = min(Double(bytes) * factor, filling, Double(usual * Self.stretchMax))
-        bytes = max(UInt64(longest), min(usual, Self.first))
+        let filling = max(Double(standard), Double(bytesPerSecond) * distance / 1e9)
+        let longest = min(Double(bytes) * factor, filling, Double(standard * Self.stretchMax))
+        bytes = max(UInt64(longest), min(standard, Self.first))
     }
 }

@@ -5,18 +5,18 @@ package import Raft
 struct Healing {
     /// What is wrong with its own, until a copy takes its place.
     var damage: String?
-    var askedAt: NodeInstant?
+    var requestedAt: NodeInstant?
     /// Since when there has been no leader with a sound state.
-    var helplessSince: NodeInstant?
+    var unrecoverableSince: NodeInstant?
     /// What peers last asked for.
-    var wishes: [NodeID: (atLeast: LogIndex, heardAt: NodeInstant)] = [:]
+    var requests: [NodeID: (atLeast: LogIndex, receivedAt: NodeInstant)] = [:]
 
-    static let askEvery: UInt64 = 250_000_000
+    static let requestInterval: UInt64 = 250_000_000
     /// So long a damaged majority waits for a sound node to lead.
-    static let patience: UInt64 = 10_000_000_000
+    static let timeout: UInt64 = 10_000_000_000
 
-    func hasAsked(_ peer: NodeID, within span: UInt64, of now: NodeInstant) -> Bool {
-        wishes[peer].map { now.nanoseconds(since: $0.heardAt) < span } ?? false
+    func hasRequested(_ peer: NodeID, within span: UInt64, of now: NodeInstant) -> Bool {
+        requests[peer].map { now.nanoseconds(since: $0.receivedAt) < span } ?? false
     }
 }
 
@@ -28,8 +28,8 @@ extension ReplicaCore {
     package var damage: String? { healing.damage }
 
     /// A copy is of use to a peer from this position on.
-    package func oldestCopy(for peer: NodeID) -> LogIndex {
-        max(raft.status.snapshot.index, healing.wishes[peer]?.atLeast ?? 0)
+    package func oldestUsefulSnapshot(for peer: NodeID) -> LogIndex {
+        max(raft.status.snapshot.index, healing.requests[peer]?.atLeast ?? 0)
     }
 
     /// Gives up a damaged state where somebody else may have a sound one; else the node halts.
@@ -41,7 +41,7 @@ extension ReplicaCore {
             return
         }
         guard damage == nil else { return }
-        healing = Healing(damage: reason, wishes: healing.wishes)
+        healing = Healing(damage: reason, requests: healing.requests)
         stepRaft(.applied(through: applied))
         stepRaft(.stateLost)
         toApply.removeAll()
@@ -50,44 +50,44 @@ extension ReplicaCore {
         abandonPending()
     }
 
-    mutating func receiveWish(atLeast index: LogIndex, from peer: NodeID, now: NodeInstant) {
-        healing.wishes[peer] = (index, now)
+    mutating func receiveSnapshotRequest(atLeast index: LogIndex, from peer: NodeID, now: NodeInstant) {
+        healing.requests[peer] = (index, now)
         stepRaft(.snapshotWanted(peer: peer))
     }
 
     /// The leader answers; the others count who is damaged.
-    mutating func askForState(now: NodeInstant) {
+    mutating func requestSnapshot(now: NodeInstant) {
         guard let damage else { return }
         guard !isFetching else {
-            healing.helplessSince = nil
+            healing.unrecoverableSince = nil
             return
         }
-        if let asked = healing.askedAt, now.nanoseconds(since: asked) < Healing.askEvery { return }
-        healing.askedAt = now
+        if let requested = healing.requestedAt, now.nanoseconds(since: requested) < Healing.requestInterval { return }
+        healing.requestedAt = now
         let status = raft.status
-        var asked = status.configuration.configuration.members
-        if let leader = status.leader, !asked.contains(leader) { asked.append(leader) }
-        for peer in asked where peer != id {
+        var requested = status.configuration.configuration.members
+        if let leader = status.leader, !requested.contains(leader) { requested.append(leader) }
+        for peer in requested where peer != id {
             peerMessages.append((peer, .snapshotWanted(atLeast: applied)))
         }
-        haltIfHelpless(damage, status, now: now)
+        haltIfUnrecoverable(damage, status, now: now)
     }
 
-    private mutating func haltIfHelpless(_ damage: String, _ status: Status, now: NodeInstant) {
+    private mutating func haltIfUnrecoverable(_ damage: String, _ status: Status, now: NodeInstant) {
         if let leader = status.leader, leader != id,
-            !healing.hasAsked(leader, within: 8 * Healing.askEvery, of: now)
+            !healing.hasRequested(leader, within: 8 * Healing.requestInterval, of: now)
         {
-            healing.helplessSince = nil
+            healing.unrecoverableSince = nil
             return
         }
-        let since = healing.helplessSince ?? now
-        healing.helplessSince = since
+        let since = healing.unrecoverableSince ?? now
+        healing.unrecoverableSince = since
         let voters = status.configuration.configuration.voters
         // Those that have just halted count, too.
         let damaged = voters.filter {
-            $0 == id || healing.hasAsked($0, within: 2 * Healing.patience, of: now)
+            $0 == id || healing.hasRequested($0, within: 2 * Healing.timeout, of: now)
         }
-        guard now.nanoseconds(since: since) >= Healing.patience, damaged.count > voters.count / 2
+        guard now.nanoseconds(since: since) >= Healing.timeout, damaged.count > voters.count / 2
         else { return }
         let names = damaged.map { $0.name }.joined(separator: ", ")
         halted = .damage("\(damage); the databases of a majority are damaged (\(names))")

@@ -18,13 +18,13 @@ struct SnapshotTraffic {
         var offset: UInt64?
         /// A piece is at the disk, or the whole is being verified: nothing is asked for meanwhile.
         var isAtDisk = true
-        var askedAt = NodeInstant(nanoseconds: 0)
+        var requestedAt = NodeInstant(nanoseconds: 0)
         var retries = 0
     }
 
     var fetch: Fetch?
     /// Pieces that were asked of this node, waiting for their turn.
-    var requests = Deque<PieceRead>()
+    var requests = Deque<ChunkRead>()
     /// For each peer that is amid a state.
     var lengths: [NodeID: AdaptiveChunkSize] = [:]
     /// Bytes that may be sent now, and when that was counted.
@@ -32,7 +32,7 @@ struct SnapshotTraffic {
     var countedAt: NodeInstant?
     /// Copies that are wanted, pieces to be read and written: for the driver.
     var takes: [NodeID] = []
-    var reads: [PieceRead] = []
+    var reads: [ChunkRead] = []
     var begin: SnapshotFetch?
     var writes: [(position: LogPosition, chunk: SnapshotChunk)] = []
 
@@ -80,14 +80,14 @@ extension ReplicaCore {
         snapshots.fetch?.offset = offset
         snapshots.fetch?.isAtDisk = false
         snapshots.fetch?.retries = 0
-        requestPiece(now: now)
+        requestChunk(now: now)
     }
 
-    private mutating func requestPiece(now: NodeInstant) {
+    private mutating func requestChunk(now: NodeInstant) {
         guard let fetch = snapshots.fetch, let offset = fetch.offset, !fetch.isAtDisk else {
             return
         }
-        snapshots.fetch?.askedAt = now
+        snapshots.fetch?.requestedAt = now
         peerMessages.append(
             (fetch.request.leader, .snapshotRequest(fetch.request.last, offset: offset))
         )
@@ -118,14 +118,14 @@ extension ReplicaCore {
     /// the leader offers again.
     mutating func watchFetch(now: NodeInstant) {
         guard let fetch = snapshots.fetch, !fetch.isAtDisk,
-            now.nanoseconds(since: fetch.askedAt) >= settings.snapshotPatienceNanoseconds
+            now.nanoseconds(since: fetch.requestedAt) >= settings.snapshotTimeoutNanoseconds
         else { return }
         guard fetch.retries < settings.snapshotRetriesMax else {
             endFetch(of: fetch.request.last, succeeded: false)
             return
         }
         snapshots.fetch?.retries += 1
-        requestPiece(now: now)
+        requestChunk(now: now)
     }
 
     // MARK: - Sending one
@@ -143,13 +143,13 @@ extension ReplicaCore {
         var length =
             snapshots.lengths[peer]
             ?? AdaptiveChunkSize(
-                usual: settings.snapshotChunkBytes,
+                standard: settings.snapshotChunkBytes,
                 bytesPerSecond: settings.snapshotBytesPerSecond
             )
-        length.asked(for: offset, now: now)
+        length.requested(for: offset, now: now)
         snapshots.lengths[peer] = length
         snapshots.requests.append(
-            PieceRead(peer: peer, position: position, offset: offset, bytesMax: length.bytes)
+            ChunkRead(peer: peer, position: position, offset: offset, bytesMax: length.bytes)
         )
     }
 

@@ -7,7 +7,7 @@ package import Raft
 /// says that it hasn't taken goes to the next one. Nothing else goes anywhere meanwhile, so that requests keep their order.
 struct FormerLeader<Request> {
     /// Who could be asked in the last turn.
-    fileprivate var lastAsked: NodeID?
+    fileprivate var lastContacted: NodeID?
     /// Who is waited for, the term that it led, and until when.
     fileprivate var awaited: (id: NodeID, term: Term, until: NodeInstant)?
     /// What it hasn't taken, by the keys that these had among the forwarded.
@@ -22,18 +22,18 @@ extension ReplicaCore {
 
     /// Keeps a forwarded request of which the leader says that it is in no log.
     mutating func takeBack(_ request: ForwardedRequest, id: UInt64, now: NodeInstant) {
-        hearOut(request.leader, of: request.term, now: now)
+        awaitFormerLeader(request.leader, of: request.term, now: now)
         formerLeader.takenBack[id] = request.queued
     }
 
     /// Begins and ends the wait, once in each turn; `leader` is who can be asked in this one.
-    mutating func settleFormerLeader(asking leader: NodeID?, now: NodeInstant) {
-        if let asked = formerLeader.lastAsked, asked != raft.leader,
+    mutating func settleFormerLeader(requesting leader: NodeID?, now: NodeInstant) {
+        if let requested = formerLeader.lastContacted, requested != raft.leader,
             let term = forwarded.values.map({ $0.term }).max()
         {
-            hearOut(asked, of: term, now: now)
+            awaitFormerLeader(requested, of: term, now: now)
         }
-        formerLeader.lastAsked = leader
+        formerLeader.lastContacted = leader
         guard let (_, term, until) = formerLeader.awaited else { return }
         // In its own term it would only be asked again.
         let hasSuccessor = raft.status.term > term
@@ -47,10 +47,10 @@ extension ReplicaCore {
         formerLeader.takenBack = [:]
     }
 
-    private mutating func hearOut(_ leader: NodeID, of term: Term, now: NodeInstant) {
+    private mutating func awaitFormerLeader(_ leader: NodeID, of term: Term, now: NodeInstant) {
         guard !formerLeader.isAwaited else { return }
-        let patience = UInt64(settings.raft.electionTicks) * settings.tickNanoseconds
-        formerLeader.awaited = (leader, term, now.advanced(byNanoseconds: patience))
+        let timeout = UInt64(settings.raft.electionTicks) * settings.tickNanoseconds
+        formerLeader.awaited = (leader, term, now.advanced(byNanoseconds: timeout))
     }
 
     /// Only the last that were forwarded, without a gap: an earlier one would be done after a later one.

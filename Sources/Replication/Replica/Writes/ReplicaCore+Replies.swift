@@ -22,12 +22,12 @@ extension ReplicaCore {
         of entry: Entry,
         to peer: NodeID,
         id: UInt64,
-        isCrowded: (NodeID) -> Bool
+        isCongested: (NodeID) -> Bool
     ) {
         let bytes = Machine.encode(answer)
         var reply = PeerMessage.forwardReply(id: id, .answered(bytes))
         if bytes.count > settings.shortAnswerBytes,
-            bytes.count > Self.sentAnswerBytesMax || isCrowded(peer),
+            bytes.count > Self.sentAnswerBytesMax || isCongested(peer),
             let key = Machine.lookupKey(for: answer, of: entry.payload)
         {
             let short = PeerMessage.forwardReply(id: id, .remembered(key: key, at: entry.index))
@@ -42,8 +42,8 @@ extension ReplicaCore {
         from sender: NodeID,
         now: NodeInstant
     ) {
-        guard let asked = forwarded[id], asked.leader == sender else { return }
-        let origin = asked.queued.origin
+        guard let requested = forwarded[id], requested.leader == sender else { return }
+        let origin = requested.queued.origin
         switch result {
         case .answered(let bytes):
             if let answer = Machine.decode(bytes) {
@@ -55,7 +55,7 @@ extension ReplicaCore {
         case .remembered(let key, let index):
             return awaitedAnswers.append(AwaitedAnswer(id: id, key: key, index: index))
         case .applied(let index): finish(origin, .applied(index), at: index)
-        case .noLeader: takeBack(asked, id: id, now: now)
+        case .noLeader: takeBack(requested, id: id, now: now)
         case .overloaded: finish(origin, .overloaded)
         case .unknown: finish(origin, .unknown)
         }
@@ -65,14 +65,14 @@ extension ReplicaCore {
     /// Tells of those whose entries are applied here, one at least.
     mutating func recallAnswers(until isTimeUp: () -> Bool) {
         while let awaited = awaitedAnswers.first, halted == nil {
-            guard let asked = forwarded[awaited.id] else {
+            guard let requested = forwarded[awaited.id] else {
                 awaitedAnswers.removeFirst()
                 continue
             }
             guard awaited.index <= applied, damage == nil, !isInstalling else { return }
             awaitedAnswers.removeFirst()
             forwarded[awaited.id] = nil
-            finish(asked.queued.origin, lookUp(awaited), at: awaited.index)
+            finish(requested.queued.origin, lookUp(awaited), at: awaited.index)
             if isTimeUp() { return }
         }
     }

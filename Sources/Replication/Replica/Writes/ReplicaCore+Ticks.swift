@@ -12,7 +12,7 @@ extension ReplicaCore {
                 featureVersion: featureVersion,
                 isIdle: isIdle
             ),
-            hasRoomForTick(now)
+            mayProposeTick(now)
         else { return }
         lastTickAt = now
         lastProposal += 1
@@ -24,16 +24,16 @@ extension ReplicaCore {
     }
 
     /// Proposed and not applied.
-    var ticksUnderWay: Int { pending.count { if case .none = $0.origin { true } else { false } } }
+    var ticksInFlight: Int { pending.count { if case .none = $0.origin { true } else { false } } }
 
     /// A request waits for all that are before it.
-    private static var ticksUnderWayMax: Int { 4 }
+    private static var ticksInFlightMax: Int { 4 }
 
     /// One at a time, unless they take long: distant nodes would be idle for most of a round trip.
-    private func hasRoomForTick(_ now: NodeInstant) -> Bool {
-        let underWay = ticksUnderWay
-        return underWay == 0
-            || (underWay < Self.ticksUnderWayMax
+    private func mayProposeTick(_ now: NodeInstant) -> Bool {
+        let inFlight = ticksInFlight
+        return inFlight == 0
+            || (inFlight < Self.ticksInFlightMax
                 && now.nanoseconds(since: lastTickAt) >= settings.tickNanoseconds)
     }
 }

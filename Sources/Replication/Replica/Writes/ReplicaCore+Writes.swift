@@ -75,7 +75,7 @@ extension ReplicaCore {
     }
 
     /// Everything that waits becomes one proposal on a leader, or is forwarded by a follower.
-    mutating func proposeQueued(atLeast fewest: Int, orAsk leader: NodeID?) {
+    mutating func proposeQueued(atLeast fewest: Int, orForwardTo leader: NodeID?) {
         guard !queue.isEmpty else { return }
         let status = raft.status
         if status.role == .leader, isApplyPaused, applyWatch.isDiskBlocked {
@@ -96,8 +96,8 @@ extension ReplicaCore {
     }
 
     private mutating func proposeAsLeader() {
-        let room = settings.unappliedMax - pending.count
-        let count = min(room, queue.count)
+        let capacity = settings.unappliedMax - pending.count
+        let count = min(capacity, queue.count)
         guard count > 0 else { return }
         var payloads: [[UInt8]] = []
         payloads.reserveCapacity(count)
@@ -240,15 +240,15 @@ extension ReplicaCore {
         scheduler.window.finish(in: chunk, isAnswered: false, at: nil)
     }
 
-    /// What was proposed behind `kept` won't be answered here, and may commit under another leader.
-    mutating func abandonPending(after kept: LogIndex = 0) {
-        guard let first = pending.firstIndex(where: { $0.position.index > kept }) else { return }
-        for place in first..<pending.count { finish(pending[place].origin, .unknown) }
+    /// What was proposed behind `lastRetained` won't be answered here, and may commit under another leader.
+    mutating func abandonPending(after lastRetained: LogIndex = 0) {
+        guard let first = pending.firstIndex(where: { $0.position.index > lastRetained }) else { return }
+        for slot in first..<pending.count { finish(pending[slot].origin, .unknown) }
         pending.removeLast(pending.count - first)
     }
 
     /// A question or its answer may be lost: reads are asked again here, the rest by callers, with the ids they had.
-    mutating func abandonQuestions(to peer: NodeID) {
+    mutating func abandonRequests(to peer: NodeID) {
         abandonForwarded(to: peer)
         abandonAdmin(to: peer)
         abandonRounds { $0.leader == peer }
@@ -270,13 +270,13 @@ extension ReplicaCore {
         switch message {
         case .forward(let id, let entry):
             // Its deadline is kept by the node that has the client.
-            let patience = now.advanced(byNanoseconds: settings.leaderWaitNanoseconds)
+            let timeout = now.advanced(byNanoseconds: settings.leaderWaitNanoseconds)
             enqueue(
                 QueuedRequest(
                     origin: .peer(sender, id: id),
                     entry: entry,
-                    deadline: patience,
-                    waitsUntil: patience
+                    deadline: timeout,
+                    waitsUntil: timeout
                 )
             )
         case .forwardReply(let id, let result):
@@ -285,7 +285,7 @@ extension ReplicaCore {
             reads.addQuery(from: sender, id: id, limit: settings.readsWaitingMax)
         case .readIndexReply(let id, let index):
             if let round = reads.rounds[id], round.leader == sender {
-                leaderWatch.answered(askedAt: round.askedAt, last: raft.status.last.index)
+                leaderWatch.answered(requestedAt: round.requestedAt, last: raft.status.last.index)
             }
             finishRound(id, from: sender, index: index)
         case .admin(let id, let request):
@@ -295,14 +295,14 @@ extension ReplicaCore {
         case .clockQuery(let id):
             receiveClockQuery(id, from: sender)
         case .clockReply(let id, let wall):
-            let askedAt = NodeInstant(nanoseconds: id)
-            clocks.hear(from: sender, wall: wall, askedAt: askedAt, now: now)
+            let requestedAt = NodeInstant(nanoseconds: id)
+            clocks.record(from: sender, wall: wall, requestedAt: requestedAt, now: now)
         case .snapshotRequest(let position, let offset):
             receiveRequest(for: position, offset: offset, from: sender, now: now)
         case .snapshotChunk(let position, let chunk):
             receive(chunk, of: position, from: sender)
         case .snapshotWanted(let index):
-            receiveWish(atLeast: index, from: sender, now: now)
+            receiveSnapshotRequest(atLeast: index, from: sender, now: now)
         case .snapshotGone(let position):
             receiveGone(position, from: sender)
         }

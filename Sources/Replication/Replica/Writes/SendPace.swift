@@ -46,12 +46,12 @@ package struct SendPace {
             envelope.term >= term
         else { return }
         if envelope.term > term { (term, ranking) = (envelope.term, []) }
-        if let place = ranking.firstIndex(where: { $0.peer == envelope.from }) {
-            guard match > ranking[place].match else { return }
-            ranking.remove(at: place)
+        if let slot = ranking.firstIndex(where: { $0.peer == envelope.from }) {
+            guard match > ranking[slot].match else { return }
+            ranking.remove(at: slot)
         }
-        let place = ranking.firstIndex { $0.match < match } ?? ranking.endIndex
-        ranking.insert((envelope.from, match), at: place)
+        let slot = ranking.firstIndex { $0.match < match } ?? ranking.endIndex
+        ranking.insert((envelope.from, match), at: slot)
     }
 
     package mutating func note(sent message: PeerMessage, to peer: NodeID) {

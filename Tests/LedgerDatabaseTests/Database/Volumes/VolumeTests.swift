@@ -21,8 +21,8 @@ struct VolumeTests {
         var day: UInt32 = 0
         private var requests = 0
 
-        /// With `patience` its shelf is a directory that somebody has named.
-        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, patience: Duration? = nil) throws
+        /// With `timeout` its shelf is a directory that somebody has named.
+        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, timeout: Duration? = nil) throws
         {
             var limits = DatabaseLimits()
             limits.indexSegmentRows = 256
@@ -31,8 +31,8 @@ struct VolumeTests {
             limits.volumeRoundMilliseconds = 5
             directory = try TemporaryDirectory()
             var archive = VolumeArchive(beside: directory.path("ledger.db"))
-            if let patience {
-                (limits.volumeReadTimeout, limits.volumeWriteTimeout) = (patience, patience)
+            if let timeout {
+                (limits.volumeReadTimeout, limits.volumeWriteTimeout) = (timeout, timeout)
                 try archive.prepare()
                 archive = VolumeArchive(directory: archive.directory)
             }
@@ -292,9 +292,9 @@ struct VolumeTests {
     @Test(arguments: [0, 3] as [UInt32], [nil, Duration.seconds(60)])
     func `the manager seals, cuts, and drops what is older than it is told`(
         days: UInt32,
-        patience: Duration?
+        timeout: Duration?
     ) async throws {
-        var shop = try Shop(volumeDays: days, patience: patience)
+        var shop = try Shop(volumeDays: days, timeout: timeout)
         try shop.pass(days: 14)
         try shop.pass(days: 6, keeping: false)
         try await Self.keeping(shop.twin.file) { _, _, _, answer in
@@ -360,7 +360,7 @@ struct VolumeTests {
             file: any KeyPath<VolumeArchive, String> & Sendable
         ) async throws
     {
-        var shop = try Shop(patience: .seconds(1))
+        var shop = try Shop(timeout: .seconds(1))
         try shop.pass(days: 12, keeping: false)
         let nobody: VolumeManager.Source = { _, _, _, answer in answer(.nobody) }
         let isRetained = {

@@ -21,7 +21,7 @@ final class DemoStore: Sendable {
     private static let stopTimeout = Duration.seconds(5)
     private static let startTimeout = Duration.seconds(30)
     /// So soon does an agent notice that nobody answers; a person watches.
-    private static let patience = "2s"
+    private static let timeout = "2s"
 
     private init(
         at location: LocationID,
@@ -51,7 +51,7 @@ final class DemoStore: Sendable {
                 "--node", relay.addresses.map { "\($0)" }.joined(separator: ","),
                 "--rpc-address", "\(addresses[0])",
                 "--http-address", "\(addresses[1])",
-                "--patience", patience,
+                "--patience", timeout,
             ] + (cluster.clientFolder.map { ["--certificates", $0] } ?? []),
             output: log
         )

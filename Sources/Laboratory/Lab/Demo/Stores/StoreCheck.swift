@@ -11,7 +11,7 @@ struct StoreCheck: Sendable {
 
     private static let limit = Duration.seconds(60)
     /// How long a sale is asked for again before there is no answer.
-    private static let patience = Duration.seconds(10)
+    private static let timeout = Duration.seconds(10)
 
     /// Waits until everything is told, and compares.
     func run() async -> [DemoCheck.Finding] {
@@ -49,7 +49,7 @@ struct StoreCheck: Sendable {
 
     private func resend(_ sold: StoreSalesLog.Sold, _ store: DemoStore) async -> String? {
         let exchange = HTTPExchange(address: store.http)
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         while true {
             do {
                 let again = try await exchange.post("/v1/sales", json: sold.request, key: sold.key)

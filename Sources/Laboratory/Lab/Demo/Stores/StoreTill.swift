@@ -16,7 +16,7 @@ struct StoreTill: Sendable {
     let pauseMax: Duration
 
     /// How long the till asks for an answer before it writes down that there is none.
-    private static let patience = Duration.seconds(30)
+    private static let timeout = Duration.seconds(30)
     /// So many pieces somebody buys for a party: more than an agent usually has rights to.
     private static let party: Quantity = 80
 
@@ -43,7 +43,7 @@ struct StoreTill: Sendable {
         let key = RequestID.mint().text
         let request = Self.request(lines)
         let isCutOff = scoreboard.current.stores[index].cutOffSince != nil
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         var reason = ""
         while ContinuousClock.now < deadline {
             do {

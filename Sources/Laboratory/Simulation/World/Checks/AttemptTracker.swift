@@ -7,11 +7,11 @@ import Raft
 struct AttemptTracker: Sendable {
     private var allowed: [RequestID: Int] = [:]
 
-    mutating func handedIn(_ wish: ClientIntent) { count(wish, 1) }
-    mutating func refused(_ wish: ClientIntent) { count(wish, -1) }
+    mutating func handedIn(_ intent: ClientIntent) { count(intent, 1) }
+    mutating func refused(_ intent: ClientIntent) { count(intent, -1) }
 
-    private mutating func count(_ wish: ClientIntent, _ change: Int) {
-        if let id = wish.request?.id { allowed[id, default: 0] += change }
+    private mutating func count(_ intent: ClientIntent, _ change: Int) {
+        if let id = intent.request?.id { allowed[id, default: 0] += change }
     }
 
     func check(_ committed: [Entry]) throws(Violation) {

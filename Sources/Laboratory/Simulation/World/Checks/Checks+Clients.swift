@@ -6,27 +6,27 @@ import Raft
 extension Checks {
     /// A client gets an answer: the same as ever, and after all that was known before it asked.
     mutating func answered(
-        _ wish: ClientIntent,
+        _ intent: ClientIntent,
         _ answer: Answer,
         at now: WorldTime
     ) throws(Violation) {
-        guard let request = wish.request else { return }
+        guard let request = intent.request else { return }
         try times.note(answer.logTime, at: now)
         try answers.note(request.id, answer)
-        try holds.answered(wish, answer, at: now)
-        try reached(answer.position, wish, at: now)
+        try holds.answered(intent, answer, at: now)
+        try reached(answer.position, intent, at: now)
     }
 
     mutating func reached(
         _ position: Position,
-        _ wish: ClientIntent,
+        _ intent: ClientIntent,
         at now: WorldTime
     ) throws(Violation) {
-        let earlier = acknowledged.highest(before: wish.askedAt)
+        let earlier = acknowledged.highest(before: intent.requestedAt)
         guard position > earlier else {
             throw Violation(
                 .realTime,
-                "\(wish) took effect at \(position.rawValue), but \(earlier.rawValue) had been "
+                "\(intent) took effect at \(position.rawValue), but \(earlier.rawValue) had been "
                     + "acknowledged before it was asked"
             )
         }

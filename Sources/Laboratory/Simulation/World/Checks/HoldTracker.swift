@@ -9,7 +9,7 @@ struct HoldTracker: Sendable {
     }
 
     private struct Promise {
-        var askedAt: WorldTime
+        var requestedAt: WorldTime
         var answeredAt: WorldTime
         var lasts: Nanoseconds
     }
@@ -30,7 +30,7 @@ struct HoldTracker: Sendable {
 
     /// A client was told of a hold.
     mutating func answered(
-        _ wish: ClientIntent,
+        _ intent: ClientIntent,
         _ answer: Answer,
         at now: WorldTime
     ) throws(Violation) {
@@ -38,7 +38,7 @@ struct HoldTracker: Sendable {
         let key = Key(id: hold.id, version: hold.version)
         guard promises[key] == nil, hold.expireTime > answer.logTime else { return }
         let lasts = (hold.expireTime.microseconds - answer.logTime.microseconds) * 1_000
-        promises[key] = Promise(askedAt: wish.askedAt, answeredAt: now, lasts: lasts)
+        promises[key] = Promise(requestedAt: intent.requestedAt, answeredAt: now, lasts: lasts)
         if lasts <= Self.shortMax { short.append(key) }
         if let end = ended[key] { try check(key, endedAt: end) }
     }
@@ -53,7 +53,7 @@ struct HoldTracker: Sendable {
 
     private func check(_ key: Key, endedAt end: WorldTime) throws(Violation) {
         guard let promise = promises[key] else { return }
-        let lasted = end.nanoseconds - promise.askedAt.nanoseconds
+        let lasted = end.nanoseconds - promise.requestedAt.nanoseconds
         // Peers that can't be reached are judged by what they told when they could.
         let drift = 2 * end.nanoseconds / 1_000_000 * driftPPM
         guard lasted + Self.slack + drift >= promise.lasts else {

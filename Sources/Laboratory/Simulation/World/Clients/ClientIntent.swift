@@ -12,17 +12,17 @@ final class ClientIntent: Sendable, CustomStringConvertible {
 
     let content: Content
     /// When it was asked for the first time, by whomever.
-    let askedAt: WorldTime
+    let requestedAt: WorldTime
 
-    init(_ content: Content, askedAt: WorldTime) {
+    init(_ content: Content, requestedAt: WorldTime) {
         self.content = content
-        self.askedAt = askedAt
+        self.requestedAt = requestedAt
     }
 
-    convenience init(_ request: Request, askedAt: WorldTime) {
+    convenience init(_ request: Request, requestedAt: WorldTime) {
         var entry: [UInt8] = []
         LedgerEntry.encode(request, into: &entry)
-        self.init(.command(request, entry: entry), askedAt: askedAt)
+        self.init(.command(request, entry: entry), requestedAt: requestedAt)
     }
 
     /// The identity under which it is done at most once; nil for what changes nothing.

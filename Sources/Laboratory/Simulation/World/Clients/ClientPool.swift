@@ -30,7 +30,7 @@ struct ClientPool: Sendable {
         self.plan = plan.clients
         self.chance = chance
         source = CommandSource(plan.clients)
-        opening = source.opening(crowd: plan.crowd?.holds ?? 0).reversed()
+        opening = source.opening(burst: plan.burst?.holds ?? 0).reversed()
         isOpening = plan.opensWithoutFaults
     }
 

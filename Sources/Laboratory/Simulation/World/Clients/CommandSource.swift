@@ -17,8 +17,8 @@ struct CommandSource: Sendable {
     }
 
     /// The catalogue, some stock to begin with, and about what a crowd of so many holds takes.
-    func opening(crowd: Int) -> [Command] {
-        let units = Quantity(20 + 4 * crowd / (skus.count * places.count))
+    func opening(burst: Int) -> [Command] {
+        let units = Quantity(20 + 4 * burst / (skus.count * places.count))
         return skus.map { .upsertItem(UpsertItem(sku: $0, title: $0.text)) }
             + places.map { .upsertLocation(UpsertLocation(id: $0, name: $0.text)) }
             + skus.map { sku in

@@ -4,7 +4,7 @@ import Ledger
 /// Somebody who asks for one thing after another, and goes to the next node when one fails.
 struct SimulatedClient: Sendable {
     struct Operation: Sendable {
-        let wish: ClientIntent
+        let intent: ClientIntent
         /// Its place in the history; none for what is no part of it.
         let call: CallID?
         /// Attempts from here on are its own.
@@ -38,8 +38,8 @@ struct SimulatedClient: Sendable {
         if reservations.count > 6 { reservations.removeFirst() }
     }
 
-    mutating func remember(_ wish: ClientIntent) {
-        answered.append(wish)
+    mutating func remember(_ intent: ClientIntent) {
+        answered.append(intent)
         if answered.count > 20 { answered.removeFirst() }
     }
 }

@@ -54,11 +54,11 @@ enum WorldEvent: Sendable {
     // Its state machine's disk.
     case stateWrite(Life)
     case checkpoint(Life)
-    case stateExchanged(Life, LogPosition)
+    case snapshotInstalled(Life, LogPosition)
 
     // Copies of states on their way.
-    case copyTaken(Life, path: String)
-    case chunkRead(Life, PieceRead)
+    case snapshotTaken(Life, path: String)
+    case chunkRead(Life, ChunkRead)
     case fetchBegun(Life, SnapshotFetch)
     case chunkWritten(Life, LogPosition, SnapshotChunk)
 
@@ -71,7 +71,7 @@ enum WorldEvent: Sendable {
     // Clients.
     case request(Attempt, ClientIntent)
     case reply(Attempt, ClientReply)
-    case impatience(Attempt)
+    case clientTimeout(Attempt)
     case nextOperation(client: Int)
 
     // What breaks, and mends.
@@ -106,7 +106,7 @@ extension WorldEvent {
             case .unreachable(let life, let peer): (14, life.code << 8 | peer)
             case .request(let attempt, _): (15, attempt.code)
             case .reply(let attempt, _): (16, attempt.code)
-            case .impatience(let attempt): (17, attempt.code)
+            case .clientTimeout(let attempt): (17, attempt.code)
             case .nextOperation(let client): (18, client)
             case .fault: (19, 0)
             case .faultEnds(let number): (20, number)
@@ -118,8 +118,8 @@ extension WorldEvent {
             case .arriving(let life, let peer, _): (32, life.code << 8 | peer)
             case .interrupted(let life, let peer): (33, life.code << 8 | peer)
             case .logCompacted(let life, _): (22, life.code)
-            case .stateExchanged(let life, _): (23, life.code)
-            case .copyTaken(let life, _): (24, life.code)
+            case .snapshotInstalled(let life, _): (23, life.code)
+            case .snapshotTaken(let life, _): (24, life.code)
             case .chunkRead(let life, _): (25, life.code)
             case .fetchBegun(let life, _): (26, life.code)
             case .chunkWritten(let life, _, _): (27, life.code)
@@ -143,14 +143,14 @@ extension WorldEvent {
         case .tick(let life), .turn(let life), .logWrite(let life), .logSync(let life),
             .logDurable(let life, _), .logFailed(let life, _), .logRead(let life, _),
             .logReadToApply(let life, _), .logCompacted(let life, _), .stateWrite(let life),
-            .checkpoint(let life), .stateExchanged(let life, _), .copyTaken(let life, _),
+            .checkpoint(let life), .snapshotInstalled(let life, _), .snapshotTaken(let life, _),
             .chunkRead(let life, _), .fetchBegun(let life, _),
             .chunkWritten(let life, _, _), .unreachable(let life, _), .arriving(let life, _, _),
             .interrupted(let life, _):
             Int(life.slot)
         case .parcel(let parcel): Int(parcel.to)
         case .request(let attempt, _): Int(attempt.slot)
-        case .start, .resume, .reply, .impatience, .nextOperation, .fault, .faultEnds,
+        case .start, .resume, .reply, .clientTimeout, .nextOperation, .fault, .faultEnds,
             .inspection, .operatorActs, .levelWanted, .burstExpires, .faultDuringBurst:
             nil
         }

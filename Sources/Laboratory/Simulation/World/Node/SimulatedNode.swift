@@ -63,14 +63,14 @@ final class SimulatedNode {
 
     // States on their way.
     let directory: DataDirectory
-    var shelf = SnapshotCache()
+    var snapshotCache = SnapshotCache()
     var incoming: IncomingSnapshot?
     /// When the last of what is to be done to the incoming state will have been done.
     var incomingUntil = WorldTime.zero
     var installFiles: SnapshotInstaller?
     let signals = InstallSignals()
     /// The exchange that is under way, as the loop knows it.
-    var exchange: PendingInstall?
+    var pendingInstall: PendingInstall?
     /// The position that the database began with: zero, or that of a state brought here.
     var base = Position(0)
 
@@ -134,11 +134,11 @@ final class SimulatedNode {
         groupStart = 0
         isWriting = false
         isShortOfSpace = false
-        shelf = SnapshotCache()
+        snapshotCache = SnapshotCache()
         incoming = nil
         incomingUntil = .zero
         installFiles = nil
-        exchange = nil
+        pendingInstall = nil
         unwritten = []
         isStateWriting = false
         isReportedStuck = false
@@ -150,6 +150,6 @@ final class SimulatedNode {
 /// An attempt that has reached a node.
 struct ClientCall: Sendable {
     let attempt: Attempt
-    let wish: ClientIntent
+    let intent: ClientIntent
     let arrivedAt: WorldTime
 }

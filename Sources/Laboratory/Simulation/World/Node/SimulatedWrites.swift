@@ -60,7 +60,7 @@ struct SimulatedWrites {
         if let last = lastApplied.updateValue(command.number, forKey: command.stream),
             last > command.number
         {
-            throw Violation(.scheduling, "\(command.call.wish) was overtaken within its stream")
+            throw Violation(.scheduling, "\(command.call.intent) was overtaken within its stream")
         }
     }
 }

@@ -26,7 +26,7 @@ extension SwarmPlan {
             bytes: chance.pick([10, 2_000, 20_000]),
             chunkBytes: chance.pick([64, 700, 4_096]),
             bytesPerSecond: chance.pick([200_000, 1 << 20, 64 << 20]),
-            patience: Span.milliseconds(chance.pick([100, 500])),
+            timeout: Span.milliseconds(chance.pick([100, 500])),
             retriesMax: chance.pick([3, 10]),
             limits: Self.snapshotLimits(&chance)
         )
@@ -34,7 +34,7 @@ extension SwarmPlan {
             chance.once(in: 3)
             ? nil
             : CompactionPlan(
-                keptBytes: chance.pick([0, 4_000, 30_000]),
+                retainedBytes: chance.pick([0, 4_000, 30_000]),
                 bytesMax: chance.pick([2_000, 9_000, 100_000])
             )
         membership =
@@ -70,7 +70,7 @@ extension SwarmPlan {
         guard opensWithoutFaults else { return }
         isLoaded = chance.once(in: 2)
         guard chance.once(in: 2) else { return }
-        crowd = BurstPlan(
+        burst = BurstPlan(
             raiseEvery: Span.milliseconds(chance.pick([20, 100, 2_000])),
             after: chance.number(in: 15...60),
             holds: chance.pick([30, 100, 250])
@@ -136,7 +136,7 @@ extension SwarmPlan {
             sealEntries: chance.pick([1, 16, 16_384]),
             write: Span.milliseconds(write)...Span.milliseconds(write * 3),
             checkpointEvery: Span.milliseconds(chance.pick([20, 200, 2_000])),
-            unstoredEntriesMax: chance.pick([8, 500, 65_536])
+            backlogMax: chance.pick([8, 500, 65_536])
         )
     }
 
@@ -144,7 +144,7 @@ extension SwarmPlan {
         ClientPlan(
             count: chance.number(in: 2...24),
             pauseBetween: Span.milliseconds(chance.pick([1, 10, 40])),
-            patience: Span.milliseconds(chance.pick([300, 1_000, 5_000])),
+            timeout: Span.milliseconds(chance.pick([300, 1_000, 5_000])),
             readPermille: chance.pick([100, 300, 600]),
             skus: chance.number(in: 1...6),
             locations: chance.number(in: 1...3),

@@ -37,7 +37,7 @@ struct SwarmPlan: Sendable {
         /// How long until what is written survives a loss of power.
         var checkpointEvery: Nanoseconds
         /// Entries that may be applied and not yet written; then apply waits.
-        var unstoredEntriesMax: Int
+        var backlogMax: Int
     }
 
     struct ClockPlan: Sendable {
@@ -51,7 +51,7 @@ struct SwarmPlan: Sendable {
     struct ClientPlan: Sendable {
         var count: Int
         var pauseBetween: Nanoseconds
-        var patience: Nanoseconds
+        var timeout: Nanoseconds
         var readPermille: Int
         var skus: Int
         var locations: Int
@@ -82,14 +82,14 @@ struct SwarmPlan: Sendable {
         var bytes: Int
         var chunkBytes: Int
         var bytesPerSecond: UInt64
-        var patience: Nanoseconds
+        var timeout: Nanoseconds
         var retriesMax: Int
         var limits: SnapshotLimits
     }
 
     struct CompactionPlan: Sendable {
         /// Bytes of log that are kept for slow peers.
-        var keptBytes: Int
+        var retainedBytes: Int
         /// Bytes beyond which the log goes even if a peer needs it.
         var bytesMax: Int
     }
@@ -134,7 +134,7 @@ struct SwarmPlan: Sendable {
     /// Whether loops and lines behave as under load.
     var isLoaded = false
     /// Nil where entries stay at the first level.
-    var crowd: BurstPlan?
+    var burst: BurstPlan?
     /// How far clocks may be off for reads by lease; nil where there are none.
     var lease: Lease?
     private(set) var knownBug: KnownBug?
@@ -177,7 +177,7 @@ extension SwarmPlan {
         if isLoaded { (settings.writes.quantumBytes, settings.writes.windowBytesMax) = (96, 192) }
         settings.writes.waitingBytesMax =
             replica.queuedRequestsMax * max(settings.writes.quantumBytes, 512)
-        settings.backlogMax = state.unstoredEntriesMax
+        settings.backlogMax = state.backlogMax
         settings.unappliedMax = replica.unappliedMax
         settings.forwardedMax = replica.forwardedMax
         if isLoaded { settings.shortAnswerBytes = 0 }
@@ -187,7 +187,7 @@ extension SwarmPlan {
         settings.loadToApplyEntriesMax = replica.loadToApplyEntriesMax
         settings.snapshotChunkBytes = UInt64(snapshots.chunkBytes)
         settings.snapshotBytesPerSecond = snapshots.bytesPerSecond
-        settings.snapshotPatienceNanoseconds = snapshots.patience
+        settings.snapshotTimeoutNanoseconds = snapshots.timeout
         settings.snapshotRetriesMax = snapshots.retriesMax
         return settings
     }

@@ -31,7 +31,7 @@ enum TraceText {
         case .fetchFailed(let reason): "gives up a state: \(reason)"
         case .change(let change): "OPERATOR asks \(change)"
         case .administered(let result): "tells the operator \(result)"
-        case .called(let client, let wish): "client \(client) asks \(wish)"
+        case .called(let client, let intent): "client \(client) asks \(intent)"
         case .told(let client, let reply): "client \(client) is told \(reply)"
         }
     }

@@ -66,7 +66,7 @@ struct ClientClusterAdmin: ClusterAdmin {
     let client: EstoqueClient
     let addresses: [NodeAddress]
     /// How long one node may take to tell how it stands.
-    let patience: Duration
+    let timeout: Duration
 
     /// How long a leader may take to tell how it stands, through another node; then the nodes themselves are
     /// asked, who know nearly as much.
@@ -84,7 +84,7 @@ struct ClientClusterAdmin: ClusterAdmin {
     }
 
     func leaderReport() async -> NodeReport? {
-        let status = try? await client.leaderStatus(timeout: min(patience, Self.leaderTimeout))
+        let status = try? await client.leaderStatus(timeout: min(timeout, Self.leaderTimeout))
         return status.map(NodeReport.init)
     }
 
@@ -109,7 +109,7 @@ struct ClientClusterAdmin: ClusterAdmin {
                 ServicePath.getStatus,
                 ProtoGetStatusRequest(),
                 of: address,
-                timeout: patience
+                timeout: timeout
             )
             return QueriedNode(address: address, report: NodeReport(answer))
         } catch {

@@ -86,18 +86,18 @@ package final class ClusterProbe: Sendable {
 
     /// Does something long at a node, for as long as the node can go on with it.
     ///
-    /// It is given up when the node has told nothing of itself for `patience`; or, if the work `needsLeader`,
+    /// It is given up when the node has told nothing of itself for `timeout`; or, if the work `needsLeader`,
     /// has known none for so long.
     func attend<Value: Sendable>(
         _ index: Int,
-        patience: Duration,
+        timeout: Duration,
         needsLeader: Bool = false,
         _ work: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
         try await withThrowingTaskGroup(of: Value?.self) { group in
             group.addTask { try await work() }
             group.addTask { [self] in
-                try await watch(index, patience: patience, needsLeader: needsLeader)
+                try await watch(index, timeout: timeout, needsLeader: needsLeader)
                 return nil
             }
             defer { group.cancelAll() }
@@ -109,20 +109,20 @@ package final class ClusterProbe: Sendable {
     }
 
     /// Ends with the reason when the node can't go on.
-    private func watch(_ index: Int, patience: Duration, needsLeader: Bool) async throws {
+    private func watch(_ index: Int, timeout: Duration, needsLeader: Bool) async throws {
         var lastLed = ContinuousClock.now
         while true {
             let status: ProtoGetStatusResponse = try await client.ask(
                 ServicePath.getStatus,
                 ProtoGetStatusRequest(),
                 of: addresses[index],
-                timeout: patience
+                timeout: timeout
             )
             if status.hasLeaderID || !needsLeader { lastLed = .now }
-            guard lastLed.duration(to: .now) < patience else {
+            guard lastLed.duration(to: .now) < timeout else {
                 throw CommandFailure("it knows no leader", isUnavailable: true)
             }
-            try await Task.sleep(for: min(patience / 4, .seconds(1)))
+            try await Task.sleep(for: min(timeout / 4, .seconds(1)))
         }
     }
 

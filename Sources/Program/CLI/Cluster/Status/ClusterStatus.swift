@@ -41,10 +41,10 @@ extension ConnectionOptions {
     ) async throws -> Value {
         let addresses = try nodes()
         // Who looks at a cluster in trouble wants to see soon what is left of it.
-        let patience = min(timeout, .seconds(2))
+        let timeout = min(timeout, .seconds(2))
         return try await withClient { client in
             try await body(
-                ClientClusterAdmin(client: client, addresses: addresses, patience: patience)
+                ClientClusterAdmin(client: client, addresses: addresses, timeout: timeout)
             )
         }
     }

@@ -11,7 +11,7 @@ struct ClusterCheck {
     let certificates: ClientCertificates?
     let token: BearerToken?
     /// How long a node may be silent before it is left out; what it does may take as long as it takes.
-    let patience: Duration
+    let timeout: Duration
 
     /// Runs on one node after the other, so that the others go on serving at full speed.
     func run(
@@ -29,7 +29,7 @@ struct ClusterCheck {
         )
         for (index, node) in nodes.enumerated() {
             do {
-                result.reports[index] = try await probe.attend(index, patience: patience) {
+                result.reports[index] = try await probe.attend(index, timeout: timeout) {
                     try await client.verify(at: node) { onProgress(node, $0) }
                 }
             } catch {
@@ -56,7 +56,7 @@ struct ClusterCheck {
                 startingWith: first,
                 among: answering,
                 within: ClusterProbe.digestTimeout,
-                patience: patience
+                timeout: timeout
             )
             result.digestPosition = comparison.position
             result.digests = comparison.digests

@@ -32,7 +32,7 @@ struct ClusterVerify: AsyncParsableCommand {
             nodes: nodes,
             certificates: try connection.certificates.read(),
             token: try connection.token.read(),
-            patience: connection.timeout
+            timeout: connection.timeout
         )
         let result = await check.run { node, progress in
             guard Terminal.errIsTerminal else { return }

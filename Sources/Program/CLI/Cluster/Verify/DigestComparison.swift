@@ -26,14 +26,14 @@ package struct DigestComparison: Sendable {
 
     /// Asks the node `first` for a digest at a new position, then the others for theirs at that one.
     ///
-    /// The others are everybody, unless they are named. A node that is silent for `patience` isn't waited for
+    /// The others are everybody, unless they are named. A node that is silent for `timeout` isn't waited for
     /// any more. One that has no digest of the position names the next, since it does so only when it is free.
     package static func take(
         _ probe: ClusterProbe,
         startingWith first: Int,
         among others: [Int]? = nil,
         within limit: Duration,
-        patience: Duration = .seconds(10)
+        timeout: Duration = .seconds(10)
     ) async throws -> DigestComparison {
         func compare(startingWith first: Int) async throws -> DigestComparison {
             try await DigestComparison(
@@ -41,7 +41,7 @@ package struct DigestComparison: Sendable {
                 first: first,
                 others: others ?? Array(probe.addresses.indices)
             ) { index, position in
-                try await probe.attend(index, patience: patience, needsLeader: true) {
+                try await probe.attend(index, timeout: timeout, needsLeader: true) {
                     try await probe.digest(index, at: position, within: limit)
                 }
             }

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Node
 
-@Suite struct AnswerSliceTests {
+@Suite struct RunQueueBudgetTests {
     @Test func `the loop polls its sockets while it has many answers to send, and sends each once`()
         async throws
     {

@@ -6,7 +6,7 @@ import Testing
 @testable import Replica
 
 /// Messages that take their lines much longer than an election timeout.
-struct ThinLineTests {
+struct SlowLinkTests {
     /// 3 Mbit/s.
     private static let thin: UInt64 = 375_000
 

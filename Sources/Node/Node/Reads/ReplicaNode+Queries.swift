@@ -49,7 +49,7 @@ extension ReplicaNode: LedgerQueryService {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<ItemPage>, QueryFailure>) -> Void
     ) {
-        let pool = query.needsIndex ? store.visitors : nil
+        let pool = query.needsIndex ? database.visitors : nil
         read(minPosition, deadline, completion, on: pool) { (reader) throws(LedgerQueryError) in
             let answer = try ItemSearcher(reader).search(query)
             return (answer.page, answer.position)
@@ -136,7 +136,7 @@ extension ReplicaNode: LedgerQueryService {
         progress: @escaping @Sendable (VerifyProgress) -> Void,
         completion: @escaping @Sendable (Result<VerifyReport, QueryFailure>) -> Void
     ) -> VerifyRun? {
-        store.verify(told: progress) { result in
+        database.verify(told: progress) { result in
             completion(
                 result.mapError { error in
                     error.code == .cancelled ? .cancelled : .store(error.description)
@@ -205,7 +205,7 @@ extension ReplicaNode: LedgerQueryService {
         orFail failed: @escaping @Sendable (QueryFailure) -> Void
     ) {
         guard shared.status().isReady else { return failed(.read(.notReady)) }
-        let isQueued = (pool ?? store.books).run { result in
+        let isQueued = (pool ?? database.queryReaders).run { result in
             switch result {
             case .success where deadline < .now(): failed(.read(.overloaded))
             case .success(let reader): body(reader)

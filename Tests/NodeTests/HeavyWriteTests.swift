@@ -8,7 +8,7 @@ import Testing
 @testable import Node
 
 /// Many callers at once, each with more work than it looks.
-@Suite(.timeLimit(.minutes(5))) struct HeavyCrowdTests {
+@Suite(.timeLimit(.minutes(5))) struct HeavyWriteTests {
     private static let skus = (0..<300).map { SKU(unchecked: "item-\($0)") }
     private static let shop = LocationID(unchecked: "s1")
     private static let lines = skus.map { StockLine(sku: $0, location: shop, quantity: 100) }

@@ -60,7 +60,7 @@ extension ReplicaNode {
     /// Holds never take a ledger off the first level, which would end the way back to the first release. A store's
     /// agent does, because its allotments can't be reserved below ``EntryLevel/storeLinks``.
     /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.
-    func wishLevel(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
+    func requestFeatureVersion(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
         guard level < EntryLevel.storeLinks.rawValue else { return }
         let wanted: UInt8
         if requests.contains(where: { [.registerStore, .submitFacts].contains($0.command.kind) }) {

@@ -73,7 +73,7 @@ import Testing
         }
         cluster.run(ticks: 10)
         #expect(cluster.nodes[leader]?.hasMoreToApply == true)
-        #expect(cluster.nodes[leader]?.ticksUnderWay == 4)
+        #expect(cluster.nodes[leader]?.ticksInFlight == 4)
     }
 
     @Test func `brings no more than four ticks into a log that commits nothing`() throws {
@@ -81,6 +81,6 @@ import Testing
         for _ in 0..<30 where portions(cluster, leader).isEmpty { cluster.run(ticks: 1) }
         cluster.busy = Set(cluster.followers)
         cluster.run(ticks: 15)
-        #expect(cluster.nodes[leader]?.ticksUnderWay == 4)
+        #expect(cluster.nodes[leader]?.ticksInFlight == 4)
     }
 }

@@ -7,7 +7,7 @@ import Testing
 @testable import Node
 
 /// Readers who come in thousands wait for each other, and nobody else waits for them.
-@Suite(.timeLimit(.minutes(5))) struct LookupTurnTests {
+@Suite(.timeLimit(.minutes(5))) struct ReadFairnessTests {
     private static let tea = SKU(unchecked: "tea")
 
     @Test(arguments: [Consistency.stale, .linearizable], [false, true])
