@@ -8,7 +8,7 @@ package struct InMemoryCluster: Sendable {
     private var time: UInt64 = 1_000_000_000
     private let codec = EntryFactCodec()
     private var requests = 0
-    /// Whether requests follow the rules of `EntryLevel.storeLinks`, as they do once all nodes are upgraded.
+    /// Whether requests follow the rules of `FeatureVersion.storeLinks`, as they do once all nodes are upgraded.
     package var usesStoreLinks = false
 
     /// An empty ledger.

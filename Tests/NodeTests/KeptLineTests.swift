@@ -42,7 +42,7 @@ struct KeptLineTests {
                 try await cluster.commit(command, at: id)
             }
             for number in 1...3 { #expect(try await movements(of: Self.cart(number)) == 0) }
-            #expect(level() == EntryLevel.first.rawValue)
+            #expect(level() == FeatureVersion.first.rawValue)
 
             #expect(try await movements(of: .item("green tea")) == 0)
             var number = 4
@@ -51,7 +51,7 @@ struct KeptLineTests {
                 try #require(number < 100)
                 try await Task.sleep(for: .milliseconds(100))
             }
-            #expect(level() == EntryLevel.pacedExpiry.rawValue)
+            #expect(level() == FeatureVersion.pacedExpiry.rawValue)
             try await cluster.expectEqualDigests()
         }
     }

@@ -16,7 +16,7 @@ import Testing
         for peer in cluster.followers {
             cluster.step(leader, .peerConnected(peer, version: PeerMessage.versions.upperBound))
         }
-        let level: EntryLevel = paced ? .pacedExpiry : .keptLines
+        let level: FeatureVersion = paced ? .pacedExpiry : .keptLines
         _ = cluster.administer(.change(.raise(level: level.rawValue), expecting: nil), at: leader)
         let stock: [Command] = [.item("tea"), .place("s1"), .receive(10_000, "tea", at: "s1")]
         let holds = (0..<Self.holds).map { Command.reserve("r\($0)", 1, "tea", at: "s1", ttl: 200) }

@@ -18,7 +18,7 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
 
     package init(_ state: State) { self.state = state }
 
-    package static var peerVersions: [UInt16] { EntryLevel.peerVersions }
+    package static var peerVersions: [UInt16] { FeatureVersion.peerVersions }
 
     // MARK: - Applying
 
@@ -94,15 +94,15 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
         LedgerEntry.restamp(
             &command,
             with: LogTime(microseconds: time),
-            pacingExpiry: featureVersion >= EntryLevel.pacedExpiry.rawValue,
-            usingStoreLinks: featureVersion >= EntryLevel.storeLinks.rawValue
+            pacingExpiry: featureVersion >= FeatureVersion.pacedExpiry.rawValue,
+            usingStoreLinks: featureVersion >= FeatureVersion.storeLinks.rawValue
         )
     }
 
     /// A tick ends holds that are due when no request comes, or when the requests have left some over.
     package func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? {
         guard let due = state.earliestExpiry else { return nil }
-        let pacesExpiry = featureVersion >= EntryLevel.pacedExpiry.rawValue
+        let pacesExpiry = featureVersion >= FeatureVersion.pacedExpiry.rawValue
         guard (isIdle && due.microseconds <= time) || (pacesExpiry && due <= state.header.logTime)
         else { return nil }
         var tick: [UInt8] = []
@@ -147,7 +147,7 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
     }
 }
 
-extension EntryLevel {
+extension FeatureVersion {
     fileprivate static let peerVersions: [UInt16] = allCases.map { $0.peerVersion }
 
     /// The first peer protocol version of the programs that can apply such entries.

@@ -50,12 +50,12 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let level = shared.featureVersion.load(ordering: .relaxed)
-        guard level < EntryLevel.storeLinks.rawValue,
+        guard level < FeatureVersion.storeLinks.rawValue,
             requests.contains(where: { $0.command.kind == .setAccess })
         else { return submit(requests, options, at: level, deadline: deadline, completion) }
         // From this version on the journal shows what was granted. A member that is behind must not block a revocation.
         raise(
-            to: EntryLevel.storeLinks.rawValue,
+            to: FeatureVersion.storeLinks.rawValue,
             for: requests,
             options,
             deadline: deadline,
@@ -74,11 +74,11 @@ package final class ReplicaNode: LedgerNode {
     ) {
         requestFeatureVersion(for: requests, at: level, deadline: deadline)
         let requests = movingKeptLines(requests, at: level)
-        if level < EntryLevel.newest.rawValue,
+        if level < FeatureVersion.newest.rawValue,
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
         {
             raise(to: needed, for: requests, options, deadline: deadline, completion)
-        } else if level >= EntryLevel.retention.rawValue,
+        } else if level >= FeatureVersion.retention.rawValue,
             requests.contains(where: { !$0.command.returnedTo.isEmpty })
         {
             attachDocuments(to: requests, deadline: deadline) { [self] _, result in

@@ -8,7 +8,7 @@ struct Scene {
     var clock: UInt64 = 1_000_000_000
     /// What the last entry changed.
     var changes = LedgerChanges()
-    /// Whether requests follow the rules of `EntryLevel.storeLinks`.
+    /// Whether requests follow the rules of `FeatureVersion.storeLinks`.
     var usesStoreLinks = false
     private var lastRequest = 0
 

@@ -121,7 +121,7 @@ import Testing
     }
 
     @Test func `no entry is paced below its level, which never falls`() throws {
-        let level = EntryLevel.pacedExpiry.rawValue
+        let level = FeatureVersion.pacedExpiry.rawValue
         let raised = try #require(Configuration(voters: members.voters, level: level))
         #expect(throws: Violation.self) { try follow([raised, members]) }
         var tick: [UInt8] = []

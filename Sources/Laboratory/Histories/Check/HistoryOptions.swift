@@ -13,7 +13,7 @@ package struct HistoryOptions: Sendable {
     ///
     /// Claimed ages are stretched by it.
     package var clockRateErrorPPM: UInt64 = 0
-    /// Whether the ledger has reached `EntryLevel.pacedExpiry`, at any time in the history.
+    /// Whether the ledger has reached `FeatureVersion.pacedExpiry`, at any time in the history.
     package var pacesExpiry = false
     /// The faults that are listed at most.
     package var faultsMax = 20

@@ -22,7 +22,7 @@ extension World {
         guard stage == .breaking, let every = plan.burst?.raiseEvery, !checks.committed.pacesExpiry
         else { return }
         schedule(.levelWanted, after: faults.chance.span(about: every))
-        let change = MembershipChange.raise(level: EntryLevel.pacedExpiry.rawValue)
+        let change = MembershipChange.raise(level: FeatureVersion.pacedExpiry.rawValue)
         trace.add(now, nil, .change(change))
         ask(.change(change, expecting: nil))
     }

@@ -42,7 +42,7 @@ extension EntityEdit {
     }
 
     /// The feature version that introduced the newest field that the edit uses.
-    var fieldsVersion: EntryLevel {
+    var fieldsVersion: FeatureVersion {
         Values.fields.last { names($0) || $0.isPresent(in: values) }?.level ?? .first
     }
 }

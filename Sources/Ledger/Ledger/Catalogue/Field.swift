@@ -41,7 +41,7 @@ package final class Field<Owner: FieldOwner>: Sendable {
     package let label: String
     package let shape: Shape
     package let about: String
-    package let level: EntryLevel
+    package let level: FeatureVersion
     let bit: UInt8
 
     init(
@@ -49,7 +49,7 @@ package final class Field<Owner: FieldOwner>: Sendable {
         _ mask: Owner.Mask,
         _ shape: Shape,
         _ about: String,
-        since level: EntryLevel = .first,
+        since level: FeatureVersion = .first,
         column: String? = nil,
         label: String? = nil
     ) {

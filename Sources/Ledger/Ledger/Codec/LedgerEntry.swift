@@ -16,9 +16,9 @@ public struct LedgerEntry: Equatable, Sendable {
     /// The leader's clock when it proposed the entry; apply derives the log time from it.
     public var stamp: LogTime
     public var content: Content
-    /// It ends few of the holds that are due; the leader says so from ``EntryLevel/pacedExpiry`` on.
+    /// It ends few of the holds that are due; the leader says so from ``FeatureVersion/pacedExpiry`` on.
     public var pacesExpiry: Bool
-    /// The rules of ``EntryLevel/storeLinks`` apply to it; the leader says so from that level on.
+    /// The rules of ``FeatureVersion/storeLinks`` apply to it; the leader says so from that level on.
     public var usesStoreLinks: Bool
 
     /// An entry of known content; `request(_:stamp:)` finds a request's digest.

@@ -13,7 +13,7 @@ extension Batch: LedgerCommand {
     static var journalKind: JournalRow.Kind { .batch }
     static var scope: CommandScope { .batchable }
     package var command: Command { .batch(self) }
-    var featureVersion: EntryLevel { commands.map(\.featureVersion).max() ?? .first }
+    var featureVersion: FeatureVersion { commands.map(\.featureVersion).max() ?? .first }
     var reach: Set<CommandReach>? {
         var reach: Set<CommandReach> = []
         for command in commands {

@@ -34,9 +34,9 @@ extension Command {
         return query(Query())
     }
 
-    var featureVersion: EntryLevel {
+    var featureVersion: FeatureVersion {
         struct Query: CommandVisitor {
-            func visit(_ command: some LedgerCommand) -> EntryLevel { command.featureVersion }
+            func visit(_ command: some LedgerCommand) -> FeatureVersion { command.featureVersion }
         }
         return query(Query())
     }

@@ -14,7 +14,7 @@ protocol LedgerCommand: CommandPayload {
     static var journalKind: JournalRow.Kind { get }
     static var scope: CommandScope { get }
     /// The oldest feature version whose nodes can read and apply it.
-    var featureVersion: EntryLevel { get }
+    var featureVersion: FeatureVersion { get }
     /// What a store must own to be allowed to send it, or nil if only an admin may.
     var reach: Set<CommandReach>? { get }
     /// The existing documents whose lines it works on.

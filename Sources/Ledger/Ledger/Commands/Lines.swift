@@ -48,7 +48,7 @@ extension ArrivalLine: LineWithSKU {}
 
 extension Array where Element: LineWithSKU {
     /// The feature version that a node needs to read the SKUs of these lines.
-    var featureVersion: EntryLevel {
+    var featureVersion: FeatureVersion {
         allSatisfy { $0.sku.featureVersion == .first } ? .first : .articleNames
     }
 }

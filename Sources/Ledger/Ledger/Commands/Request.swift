@@ -30,7 +30,7 @@ public struct Request: Equatable, Sendable {
 
 extension Request {
     /// What a node must understand to read it.
-    public var level: EntryLevel {
+    public var level: FeatureVersion {
         if skipsRecall { return .storeLinks }
         if movesUnchangedLines { return .keptLines }
         return copies.isEmpty ? command.featureVersion : .retention

@@ -1,7 +1,7 @@
 /// The maximum number of overdue holds that one entry ends before its own command runs.
 ///
 /// When many holds expire at once, the leader's ticks end most of them, and requests proceed between the ticks.
-/// All nodes must agree on these numbers, so changing them needs a new ``EntryLevel``.
+/// All nodes must agree on these numbers, so changing them needs a new ``FeatureVersion``.
 package struct ExpiryBatchSize {
     var holds: Int
     /// It ends with the hold that brings it to so many lines.

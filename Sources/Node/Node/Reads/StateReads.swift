@@ -153,7 +153,7 @@ final class StateReads {
                 try LedgerRules.validate(
                     request,
                     usingStoreLinks: node.withCore {
-                        $0.featureVersion >= EntryLevel.storeLinks.rawValue
+                        $0.featureVersion >= FeatureVersion.storeLinks.rawValue
                     },
                     on: &node.core.machine.state
                 )

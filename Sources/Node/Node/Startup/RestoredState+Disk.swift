@@ -38,7 +38,7 @@ extension RestoredState {
             guard let stored = Membership.decode(membership) else {
                 throw .store("the membership beside the position can't be read")
             }
-            guard stored.configuration.level <= EntryLevel.newest.rawValue else {
+            guard stored.configuration.level <= FeatureVersion.newest.rawValue else {
                 throw .store("a later version has written it: start that one")
             }
             configuration = stored

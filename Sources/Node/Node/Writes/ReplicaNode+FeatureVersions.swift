@@ -44,7 +44,7 @@ extension ReplicaNode {
 
     /// Marks the requests that replace holds, where the level allows it.
     func movingKeptLines(_ requests: [Request], at level: UInt8) -> [Request] {
-        guard level >= EntryLevel.keptLines.rawValue,
+        guard level >= FeatureVersion.keptLines.rawValue,
             requests.contains(where: \.command.replacesHold)
         else { return requests }
         return requests.map { request in
@@ -58,17 +58,17 @@ extension ReplicaNode {
     ///
     /// They don't wait for it.
     /// Holds never take a ledger off the first level, which would end the way back to the first release. A store's
-    /// agent does, because its allotments can't be reserved below ``EntryLevel/storeLinks``.
+    /// agent does, because its allotments can't be reserved below ``FeatureVersion/storeLinks``.
     /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.
     func requestFeatureVersion(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
-        guard level < EntryLevel.storeLinks.rawValue else { return }
+        guard level < FeatureVersion.storeLinks.rawValue else { return }
         let wanted: UInt8
         if requests.contains(where: { [.registerStore, .submitFacts].contains($0.command.kind) }) {
-            wanted = EntryLevel.storeLinks.rawValue
-        } else if level > EntryLevel.first.rawValue, level < EntryLevel.pacedExpiry.rawValue,
+            wanted = FeatureVersion.storeLinks.rawValue
+        } else if level > FeatureVersion.first.rawValue, level < FeatureVersion.pacedExpiry.rawValue,
             requests.contains(where: \.command.reserves)
         {
-            wanted = EntryLevel.pacedExpiry.rawValue
+            wanted = FeatureVersion.pacedExpiry.rawValue
         } else {
             return
         }
@@ -83,7 +83,7 @@ extension ReplicaNode {
     private func answer(_ refusal: AdminRefusal, _ level: UInt8) -> Answer {
         let status = status
         let (field, what) =
-            level == EntryLevel.articleNames.rawValue
+            level == FeatureVersion.articleNames.rawValue
             ? ("sku", "has spaces or letters beyond ASCII")
             : ("command", "has something of a newer version")
         let violation = FieldViolation(

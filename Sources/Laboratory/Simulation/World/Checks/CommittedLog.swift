@@ -21,7 +21,7 @@ struct CommittedLog: Sendable {
     }
     var configurationIndex: LogIndex { configurations.last?.index ?? 0 }
 
-    var pacesExpiry: Bool { configuration.level >= EntryLevel.pacedExpiry.rawValue }
+    var pacesExpiry: Bool { configuration.level >= FeatureVersion.pacedExpiry.rawValue }
 
     var lastIndex: LogIndex { trail.lastIndex }
 

@@ -12,7 +12,7 @@ extension SetRetention: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setRetention }
     static var scope: CommandScope { .alone }
     package var command: Command { .setRetention(self) }
-    var featureVersion: EntryLevel { .retention }
+    var featureVersion: FeatureVersion { .retention }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -81,7 +81,7 @@ extension SetOffer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setOffer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .setOffer(self) }
-    var featureVersion: EntryLevel { sku.featureVersion }
+    var featureVersion: FeatureVersion { sku.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote() }

@@ -62,7 +62,7 @@ extension UpsertItem: LedgerCommand {
     static var journalKind: JournalRow.Kind { .upsertItem }
     static var scope: CommandScope { .batchable }
     package var command: Command { .upsertItem(self) }
-    var featureVersion: EntryLevel {
+    var featureVersion: FeatureVersion {
         addsCodes ? .shops : max(fieldsVersion, values.sku.featureVersion)
     }
     var reach: Set<CommandReach>? {

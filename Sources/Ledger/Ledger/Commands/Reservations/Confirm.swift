@@ -18,7 +18,7 @@ extension Confirm: LedgerCommand {
     static var journalKind: JournalRow.Kind { .confirm }
     static var scope: CommandScope { .batchable }
     package var command: Command { .confirm(self) }
-    var featureVersion: EntryLevel { recipient == nil ? .first : .shops }
+    var featureVersion: FeatureVersion { recipient == nil ? .first : .shops }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(document: order) }

@@ -18,7 +18,7 @@ extension Receive: FactCommand {
     static var journalKind: JournalRow.Kind { .receive }
     static var scope: CommandScope { .batchable }
     package var command: Command { .receive(self) }
-    var featureVersion: EntryLevel { really ? .shops : lines.featureVersion }
+    var featureVersion: FeatureVersion { really ? .shops : lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: document) }

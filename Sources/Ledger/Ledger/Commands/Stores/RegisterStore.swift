@@ -26,7 +26,7 @@ extension RegisterStore: LedgerCommand {
     static var journalKind: JournalRow.Kind { .registerStore }
     static var scope: CommandScope { .store }
     package var command: Command { .registerStore(self) }
-    var featureVersion: EntryLevel { .first }
+    var featureVersion: FeatureVersion { .first }
     var reach: Set<CommandReach>? {
         // Only an admin may let another agent take a store over.
         takeover ? nil : [.location(location)]

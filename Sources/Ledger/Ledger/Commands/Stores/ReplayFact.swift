@@ -21,7 +21,7 @@ extension ReplayFact: LedgerCommand {
     static var journalKind: JournalRow.Kind { .replayFact }
     static var scope: CommandScope { .store }
     package var command: Command { .replayFact(self) }
-    var featureVersion: EntryLevel { fact?.featureVersion ?? .first }
+    var featureVersion: FeatureVersion { fact?.featureVersion ?? .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote {

@@ -39,7 +39,7 @@ extension SubmitFacts: LedgerCommand {
     static var journalKind: JournalRow.Kind { .submitFacts }
     static var scope: CommandScope { .store }
     package var command: Command { .submitFacts(self) }
-    var featureVersion: EntryLevel {
+    var featureVersion: FeatureVersion {
         facts.reduce(.first) { version, submitted in
             guard case .known(let fact) = submitted.content else { return version }
             return max(version, fact.featureVersion)

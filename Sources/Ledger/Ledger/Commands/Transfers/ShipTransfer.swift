@@ -18,7 +18,7 @@ extension ShipTransfer: FactCommand {
     static var journalKind: JournalRow.Kind { .shipTransfer }
     static var scope: CommandScope { .batchable }
     package var command: Command { .shipTransfer(self) }
-    var featureVersion: EntryLevel { lines.featureVersion }
+    var featureVersion: FeatureVersion { lines.featureVersion }
     var reach: Set<CommandReach>? { [.origin(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }
     var journalNote: JournalNote { JournalNote(document: document) }

@@ -2,7 +2,7 @@
 ///
 /// An entry above the first level is written once all members are known to understand it; from then on no node is
 /// let in that doesn't.
-public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
+public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     /// What the first release knew.
     case first = 0
     /// Article numbers with blanks and accents.
@@ -28,6 +28,9 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
+/// The name under which 0.2.0 published ``FeatureVersion``.
+public typealias EntryLevel = FeatureVersion
+
 extension Command {
     /// Whether ``Request/movesUnchangedLines`` makes a difference to it.
     package var replacesHold: Bool {
@@ -38,7 +41,7 @@ extension Command {
         }
     }
 
-    /// Whether ``EntryLevel/pacedExpiry`` may make a difference to what it leaves.
+    /// Whether ``FeatureVersion/pacedExpiry`` may make a difference to what it leaves.
     package var reserves: Bool {
         switch self {
         case .reserve: true
@@ -49,9 +52,9 @@ extension Command {
 }
 
 extension Fact {
-    var featureVersion: EntryLevel { payment == nil ? command.featureVersion : .shops }
+    var featureVersion: FeatureVersion { payment == nil ? command.featureVersion : .shops }
 }
 
 extension SKU {
-    var featureVersion: EntryLevel { NameRule.plain.accepts(text) ? .first : .articleNames }
+    var featureVersion: FeatureVersion { NameRule.plain.accepts(text) ? .first : .articleNames }
 }
