@@ -4,6 +4,7 @@ import LedgerDatabase
 import Node
 import Raft
 import RaftLog
+import Replica
 import Testing
 
 extension ClusterTests {

@@ -3,7 +3,9 @@ import LedgerAPI
 import LedgerClient
 import NIOCore
 import Node
+import NodeInterface
 import Raft
+import Replica
 import Testing
 
 /// An admin's calls: what the node is asked, and what the caller is told.
@@ -112,7 +114,7 @@ import Testing
     ) async throws {
         let node = FakeNode()
         node.with {
-            $0.result = .refused(AdminRefusal(reason, "why", configuration: Position(12)))
+            $0.result = .refused(AdminRefusal(reason, "why", configuration: LogIndex(12)))
         }
         // What passes by itself is asked for again; a short while will do here.
         try await serving(node, timeout: .milliseconds(300)) { client in

@@ -5,8 +5,10 @@ import LedgerClient
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
 import NodeRPC
 import Raft
+import Replica
 import Synchronization
 
 /// A node that does what a test tells it when an admin asks, and remembers what was asked.
@@ -60,7 +62,7 @@ final class FakeNode: LedgerNode {
 
     func submit(
         _ requests: [Request],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

@@ -1,7 +1,11 @@
+import JournalFeed
 import Ledger
 import LedgerDatabase
+import LedgerQueries
+import LedgerVerify
 import NIOCore
 import Node
+import NodeInterface
 
 /// The books of a node that keeps its ledger in memory: its journal, and what tests put in the lists.
 extension LedgerBackedNode: LedgerQueryService {

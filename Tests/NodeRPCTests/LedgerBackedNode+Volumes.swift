@@ -1,6 +1,7 @@
 import LedgerDatabase
 import NIOCore
 import Node
+import NodeInterface
 
 extension LedgerBackedNode {
     /// This node has no volumes.

@@ -1,11 +1,14 @@
 import Ledger
 import LedgerClient
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
 import NodeRPC
 import Raft
+import Replica
 import Synchronization
 
 /// A node that is alone and keeps its ledger in memory: the production rules behind the services.
@@ -14,7 +17,7 @@ final class LedgerBackedNode: LedgerNode {
         var ledger = InMemoryLedgerState()
         var clock: UInt64 = 1_700_000_000_000_000
         var refusesFacts = false
-        var lastSubmission: (options: WriteOptions, deadline: NIODeadline)?
+        var lastSubmission: (options: SubmitOptions, deadline: NIODeadline)?
         var lists: [StoreTable: StoreList] = [:]
         var onSubmit: (@Sendable () -> Void)?
         var chores = 0
@@ -60,7 +63,7 @@ final class LedgerBackedNode: LedgerNode {
     /// Answers all further facts as overloaded.
     func refuseFacts() { state.withLock { $0.refusesFacts = true } }
 
-    var lastSubmission: (options: WriteOptions, deadline: NIODeadline)? { state.withLock { $0.lastSubmission } }
+    var lastSubmission: (options: SubmitOptions, deadline: NIODeadline)? { state.withLock { $0.lastSubmission } }
 
     /// What the ledger holds.
     func reading<Value: Sendable>(_ body: (inout InMemoryLedgerState) -> Value) -> Value {
@@ -78,7 +81,7 @@ final class LedgerBackedNode: LedgerNode {
 
     func submit(
         _ requests: [Request],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

@@ -3,6 +3,7 @@ import LedgerAPI
 import LedgerClient
 import NIOCore
 import Node
+import NodeInterface
 import Testing
 
 /// Refusals that need more than one of everything: much time, much stock, many holds, a name used twice.

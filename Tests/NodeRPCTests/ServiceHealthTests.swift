@@ -3,6 +3,7 @@ import LedgerAPI
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
 import Raft
 import Testing
 

@@ -3,6 +3,7 @@ import LedgerAPI
 import LedgerClient
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import Testing
 

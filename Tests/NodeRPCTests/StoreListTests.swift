@@ -2,6 +2,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import LedgerDatabase
+import LedgerQueries
 import SwiftProtobuf
 import Synchronization
 import Testing

@@ -4,6 +4,7 @@ import Ledger
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
 import Synchronization
 import Testing
 

@@ -1,6 +1,9 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
+import LedgerVerify
 import NIOCore
+import NodeInterface
 import Raft
 import RaftLog
 import Synchronization

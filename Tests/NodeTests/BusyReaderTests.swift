@@ -1,7 +1,10 @@
 import Dispatch
+import JournalFeed
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
+import NodeInterface
 import Raft
 import TestSupport
 import Testing

@@ -3,6 +3,7 @@ import Ledger
 import LedgerDatabase
 import Logging
 import NIOCore
+import NodeInterface
 import Raft
 import RaftLog
 import TestSupport

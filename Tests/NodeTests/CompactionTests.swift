@@ -1,5 +1,6 @@
 import Raft
 import RaftLog
+import Replica
 import Testing
 
 @testable import Node

@@ -2,6 +2,7 @@ import Dispatch
 import Ledger
 import NIOCore
 import NIOPosix
+import NodeInterface
 import Raft
 import Synchronization
 import TestSupport
@@ -44,7 +45,7 @@ struct DigestTests {
             node.database.readers.submit { _ in isOver.wait() }
             async let first = cluster.digest("n1", at: nil)
             try await eventually("its boundary is applied") {
-                await node.ask { !$0.digests.inFlight.isEmpty }
+                await node.ask { !$0.writeBack.digests.inFlight.isEmpty }
             }
             let second = Mutex<LedgerDigest?>(nil)
             node.digest(at: nil, deadline: .now() + .seconds(60)) { result in

@@ -4,8 +4,10 @@ import Ledger
 import LedgerDatabase
 import NIOCore
 import NIOPosix
+import NodeInterface
 import Raft
 import RaftLog
+import SQLiteSupport
 import Synchronization
 import TestSupport
 import Testing

@@ -1,8 +1,10 @@
+import ChangeFeed
 import Foundation
 import Ledger
 import LedgerDatabase
 import NIOCore
 import NodeHTTP
+import NodeInterface
 import Raft
 import RaftLog
 import TestSupport

@@ -1,6 +1,8 @@
 import LedgerDatabase
 import Raft
 import RaftLog
+import Replica
+import SQLiteSupport
 import Testing
 
 @testable import Node

@@ -2,8 +2,10 @@ import Doubles
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import Raft
 import RaftLog
+import SQLiteSupport
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
 import Synchronization
 import TestSupport
@@ -32,7 +33,7 @@ import Testing
                         command: .item("\(name)-\($0)")
                     )
                 }
-                let options = WriteOptions(connection: ObjectIdentifier(connection))
+                let options = SubmitOptions(connection: ObjectIdentifier(connection))
                 node.submit(requests, options: options, deadline: .now() + .minutes(4)) {
                     index,
                     result in

@@ -1,7 +1,10 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
+import NodeInterface
 import Raft
+import Replica
 import TestSupport
 import Testing
 
@@ -62,7 +65,7 @@ import Testing
         try await cluster.commit(.registerStore(registration), at: leader)
         // The heartbeat that connects a store is logged, once the registration has raised the entry level.
         try await eventually("the level is raised") {
-            try await cluster.node(leader).ask { $0.core.usesStoreLinks }
+            try await cluster.node(leader).ask { $0.core.featureVersion >= FeatureVersion.storeLinks.rawValue }
         }
         let heartbeat = SubmitFacts(
             location: Self.store,

@@ -3,6 +3,8 @@ import Ledger
 import LedgerDatabase
 import Raft
 import RaftLog
+import Replica
+import SQLiteSupport
 import Testing
 
 @testable import Node

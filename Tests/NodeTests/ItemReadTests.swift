@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
 import TestSupport
 import Testing
@@ -129,9 +130,9 @@ import Testing
                     let deadline = NIODeadline.now() + .minutes(1)
                     for row in 0..<500 {
                         let request = Request("row-\(row)", .item("item-\(row)"))
-                        loop.validate(request, deadline: deadline) { _ in tried += 1 }
+                        loop.reads.validate(request, deadline: deadline) { _ in tried += 1 }
                     }
-                    loop.readItems(page, deadline: deadline) {
+                    loop.reads.readItems(page, deadline: deadline) {
                         continuation.resume(with: $0.map { _ in tried })
                     }
                 }
@@ -150,7 +151,7 @@ import Testing
             let node = try await cluster.node(id)
             let (done, all) = (Tally(), 60_000)
             node.onLoop { loop in
-                for _ in 0..<all { loop.runBackgroundTask { done.add() } }
+                for _ in 0..<all { loop.reads.runBackgroundTask { done.add() } }
             }
             try await cluster.commit(.item("tea"), at: id)
             _ = try await node.read(["tea", "cold"])
@@ -167,7 +168,7 @@ import Testing
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
             let skus = (0..<90_000).map { SKU(unchecked: "none-\($0)") }
-            node.onLoop { $0.readItems(skus, deadline: .now() + .minutes(1)) { _ in } }
+            node.onLoop { $0.reads.readItems(skus, deadline: .now() + .minutes(1)) { _ in } }
             try await cluster.commit(.item("tea"), at: id)
             #expect(1..<skus.count ~= node.shared.view.count)
         }

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import Synchronization
 import Testing
 

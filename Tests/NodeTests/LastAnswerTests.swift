@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
 import RaftTransport
 import TestSupport
@@ -57,7 +58,7 @@ import Testing
             }
             // A removal ends connections at the first tick at which it is known to be committed.
             try await cluster.catchUp(others[0])
-            await follower.ask { $0.dialPeersIfChanged($0.core.raftStatus) }
+            await follower.ask { $0.connections.dialPeersIfChanged($0.core.raftStatus) }
             await goOn(old)
             #expect(try await result.answer != nil)
         }

@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import NodeInterface
 import Raft
 import TestSupport
 import Testing

@@ -1,6 +1,9 @@
 import Ledger
+import LedgerMachine
 import NIOCore
+import NodeInterface
 import Raft
+import Replica
 import TestSupport
 import Testing
 

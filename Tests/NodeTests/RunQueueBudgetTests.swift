@@ -3,6 +3,7 @@ import NIOCore
 import NetSupport
 import Synchronization
 import TestSupport
+import NodeInterface
 import Testing
 
 @testable import Node

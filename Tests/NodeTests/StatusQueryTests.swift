@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
 import RaftTransport
 import TestSupport

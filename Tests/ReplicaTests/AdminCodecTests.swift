@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
 import Testing
 
@@ -21,7 +22,7 @@ import Testing
     static let results: [AdminResult] =
         [.accepted(LogIndex(7)), .transferring(to: "n2"), .noLeader, .unknown]
         + AdminRefusal.Reason.allCases.map { .refused(AdminRefusal($0, "why")) }
-        + [.refused(AdminRefusal(.configurationMoved, "", configuration: Position(12)))]
+        + [.refused(AdminRefusal(.configurationMoved, "", configuration: LogIndex(12)))]
 
     static var statuses: [NodeStatus] {
         var plain = NodeStatus(
@@ -155,14 +156,5 @@ import Testing
                 )
             }
         }
-    }
-
-    @Test(arguments: [
-        ("10.0.0.4:7001", true), ("host:1", true), ("[::1]:7001", true), ("", false),
-        ("host", false), ("host:0", false), ("host:65536", false), (":1", false),
-        ("ho st:1", false), (String(repeating: "h", count: 254) + ":1", false),
-    ])
-    func `a peer's address can be dialled`(text: String, isAddress: Bool) {
-        #expect(AdminRequest.isPeerAddress(text) == isAddress)
     }
 }

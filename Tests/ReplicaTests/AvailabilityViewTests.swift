@@ -1,4 +1,5 @@
 import Ledger
+import NodeInterface
 import TestSupport
 import Testing
 

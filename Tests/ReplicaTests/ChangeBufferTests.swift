@@ -1,10 +1,13 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
+import NodeInterface
 import Synchronization
 import TestSupport
 import Testing
 
+@testable import JournalFeed
 @testable import Node
 @testable import Replica
 

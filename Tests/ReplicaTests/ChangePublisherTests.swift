@@ -1,10 +1,12 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import Synchronization
 import TestSupport
 import Testing
 
+@testable import JournalFeed
 @testable import Node
 @testable import Replica
 

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerMachine
 import Raft
 import Testing
 
@@ -253,7 +254,7 @@ private let days: Int64 = 3 * 86_400 * second
         let shared = comparison.time(wall: wall, now: cluster.now)
         #expect(shared == nil)
         var clock = LogClock()
-        clock.applied(through: LogTime(microseconds: before), now: cluster.now, isLeader: false)
+        clock.applied(through: before, now: cluster.now, isLeader: false)
         let later = cluster.now.advanced(byNanoseconds: 2_000_000_000)
         let reading = clock.reading(now: later, shared: shared, own: wall)
         #expect(reading == before + 2_000_000)
@@ -274,7 +275,7 @@ private let days: Int64 = 3 * 86_400 * second
         var clocks = ClockComparison(id: "n1")
         let wall: Int64 = 1_700_000_000_000_000
         _ = clocks.time(wall: UInt64(wall + errors[0]), now: start)
-        let requested = clocks.ask(configuration, leadingIn: 1, now: start)
+        let requested = clocks.beginQuery(configuration, leadingIn: 1, now: start)
         #expect(requested == Array(members.dropFirst()))
         let now = start.advanced(byNanoseconds: 2 * wayNanoseconds)
         for (peer, error) in zip(members, errors).dropFirst() {
@@ -325,7 +326,7 @@ private let days: Int64 = 3 * 86_400 * second
         let configuration = try #require(Configuration(voters: Array(ids.prefix(3))))
         var clocks = ClockComparison(id: "n1")
         _ = clocks.time(wall: 5, now: start)
-        _ = clocks.ask(configuration, leadingIn: 1, now: start)
+        _ = clocks.beginQuery(configuration, leadingIn: 1, now: start)
         let later = start.advanced(byNanoseconds: 1_000)
         let earlier = NodeInstant(nanoseconds: start.nanoseconds - 1)
         clocks.record(from: "n2", wall: 5, requestedAt: earlier, now: later)
@@ -352,7 +353,7 @@ private let days: Int64 = 3 * 86_400 * second
         var clock = LogClock()
         let hour: UInt64 = 3_600
         clock.applied(
-            through: LogTime(microseconds: hour * 1_000_000 + 1),
+            through: hour * 1_000_000 + 1,
             now: start,
             isLeader: false
         )
@@ -371,7 +372,7 @@ private let days: Int64 = 3 * 86_400 * second
 
     @Test func `many turns lose no time`() {
         var clock = LogClock()
-        clock.applied(through: LogTime(microseconds: 1_000_000_000), now: start, isLeader: false)
+        clock.applied(through: 1_000_000_000, now: start, isLeader: false)
         // Turns a third of a microsecond apart.
         for step in 0..<30_000 as Range<UInt64> {
             let now = NodeInstant(nanoseconds: step * 333)
@@ -383,12 +384,12 @@ private let days: Int64 = 3 * 86_400 * second
 
     @Test func `a leader's own entries, which come back late, hold up nothing`() {
         var clock = LogClock()
-        clock.applied(through: LogTime(microseconds: 1_000_000), now: start, isLeader: false)
+        clock.applied(through: 1_000_000, now: start, isLeader: false)
         for step in 1...100 as ClosedRange<UInt64> {
             let stamp = clock.reading(now: at(step), shared: nil, own: 0)
             #expect(stamp == (step + 1) * 1_000_000)
             let committed = at(step).advanced(byNanoseconds: 500_000_000)
-            clock.applied(through: LogTime(microseconds: stamp), now: committed, isLeader: true)
+            clock.applied(through: stamp, now: committed, isLeader: true)
         }
     }
 }

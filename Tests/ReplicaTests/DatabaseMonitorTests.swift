@@ -1,4 +1,5 @@
 import LedgerDatabase
+import SQLiteSupport
 import Testing
 
 @testable import Node

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerMachine
 import Raft
 import Testing
 
@@ -32,7 +33,7 @@ import Testing
             cluster.execute(.receive(5, "tea", at: "s1"), id: "r", at: damaged[0])?.answer != nil
         )
         cluster.run(ticks: 20)
-        let digests = cluster.nodes.values.map { $0.state.digest() }
+        let digests = cluster.nodes.values.map { $0.machine.state.digest() }
         #expect(digests.allSatisfy { $0 == digests[0] })
     }
 

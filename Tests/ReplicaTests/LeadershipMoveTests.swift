@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 import Raft
 import Testing
@@ -163,6 +164,6 @@ extension TestCluster {
     }
 
     fileprivate func answer(_ token: SubmitToken) -> Answer? {
-        if case .result(let result) = verdicts[token] { result.answer } else { nil }
+        verdicts[token]?.answer
     }
 }

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerMachine
 import Raft
 import Testing
 

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerMachine
 import Raft
 import Testing
 
@@ -253,7 +254,7 @@ import Testing
         let leader = try #require(cluster.leader)
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: leader)
         let (now, wall) = (cluster.now, cluster.wall)
-        func turn() -> ReplicaEffects {
+        func turn() -> ReplicaEffects<Answer> {
             var effects = ReplicaEffects<Answer>()
             cluster.nodes[leader]?.replicate(now: now, wallMicroseconds: wall, into: &effects)
             cluster.nodes[leader]?.conclude(now: now, into: &effects)
@@ -265,6 +266,6 @@ import Testing
         let after = turn()
         #expect(after.halt != nil)
         #expect(after.send.isEmpty && after.persist.isEmpty && after.peerMessages.isEmpty)
-        #expect(after.verdicts.contains { $0.token == token && $0.verdict == .unknown })
+        #expect(after.verdicts.contains { $0.token == token && $0.result == .unknown })
     }
 }

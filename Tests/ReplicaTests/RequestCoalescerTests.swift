@@ -17,7 +17,7 @@ struct RequestCoalescerTests {
             var exchanges = 0
             let answers = (0..<1_000).map { _ in
                 let promise = loop.makePromise(of: Int.self)
-                let exchange: RequestCoalescer<Int>.Exchange = { _, done in
+                let exchange: RequestCoalescer<Int>.RoundTrip = { _, done in
                     exchanges += 1
                     done(exchanges)
                 }

@@ -1,6 +1,7 @@
 import TestSupport
 import Testing
 
+@testable import Access
 @testable import Node
 @testable import Replica
 

@@ -1,4 +1,5 @@
 import Ledger
+import NodeInterface
 import Testing
 
 @testable import Node

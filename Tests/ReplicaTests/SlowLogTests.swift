@@ -19,7 +19,7 @@ struct SlowLogTests {
     private mutating func answerAtOnce(_ name: String, at node: NodeID) throws -> Answer {
         let token = cluster.submit(.item(name), id: name, at: node)
         cluster.settle()
-        guard case .result(let result) = cluster.verdicts[token] else { throw MissingValue() }
+        guard let result = cluster.verdicts[token] else { throw MissingValue() }
         return try unwrap(result.answer)
     }
 
@@ -38,12 +38,12 @@ struct SlowLogTests {
         cluster.nodes[leader]?.seal()
         let early = takeSealed()
         #expect(early == [logged])
-        #expect(cluster.nodes[leader]?.takenThrough == logged)
+        #expect(cluster.nodes[leader]?.takenThrough.rawValue == logged.rawValue)
         #expect(cluster.nodes[leader]?.entriesAheadOfLog == 1)
         cluster.releaseLog(of: leader)
         let late = takeSealed()
         #expect(late == [ahead])
-        #expect(cluster.nodes[leader]?.takenThrough == ahead)
+        #expect(cluster.nodes[leader]?.takenThrough.rawValue == ahead.rawValue)
         #expect(cluster.nodes[leader]?.entriesAheadOfLog == 0)
     }
 

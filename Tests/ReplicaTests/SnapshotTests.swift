@@ -1,4 +1,5 @@
 import Ledger
+import LedgerMachine
 import Raft
 import Testing
 
@@ -240,7 +241,7 @@ import Testing
         .snapshotRequest(LogPosition(index: 7, term: 2), offset: 99),
         .snapshotGone(LogPosition(index: 7, term: 2)), .clockQuery(id: 5),
         .snapshotWanted(atLeast: 77),
-        .forwardReply(id: 4, .remembered(RequestID(unchecked: "order-7"), at: 12)),
+        .forwardReply(id: 4, .remembered(key: "order-7", at: 12)),
         .clockReply(id: 5, wallMicroseconds: 1_700_000_000_000_000),
         .snapshotChunk(
             LogPosition(index: 7, term: 2),

@@ -1,4 +1,5 @@
 package import Ledger
+import LedgerMachine
 import Raft
 import RaftTransport
 
@@ -212,7 +213,7 @@ struct TestCluster {
             inbox.append((id, .fetchBegun(fetch.last, offset: 0)))
         }
         for chunk in effects.readChunks {
-            let read = copies[id]?[chunk.position] == nil ? nil : chunk(for: chunk)
+            let read = copies[id]?[chunk.position] == nil ? nil : self.chunk(for: chunk)
             inbox.append((id, .chunkRead(peer: chunk.peer, chunk.position, read)))
         }
         for (position, chunk) in effects.writeChunks {

@@ -195,13 +195,15 @@ private struct Rig {
         #expect(rig.log.last?.write == sale)
     }
 
-    @Test func `a start deadline applies only to a write that has not begun`() {
+    @Test func `a start deadline applies only to a write that has not begun, and to what follows it`() {
         var rig = Rig()
         let soon = rig.after(100)
         rig.submit(3_000) { $0.startDeadline = soon }
-        let late = rig.submit(100) { $0.startDeadline = soon }
+        let late = rig.submit(100, streams: [1]) { $0.startDeadline = soon }
+        let next = rig.submit(100, streams: [1])
+        rig.submit(100, streams: [2])
         rig.pass(100)
-        #expect(Set(rig.refused.map(\.write)) == [late])
+        #expect(Set(rig.refused.map(\.write)) == [late, next])
     }
 
     @Test(arguments: 1...30 as ClosedRange<UInt64>)

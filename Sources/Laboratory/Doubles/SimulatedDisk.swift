@@ -1,6 +1,5 @@
 import Bytes
 import RaftLog
-import Threads
 
 /// The state behind ``FaultyFileSystem``: files by number, names, and what is not durable yet.
 struct SimulatedDisk: Sendable {

@@ -1,5 +1,4 @@
 package import Ledger
-import LedgerDatabase
 import LedgerQueries
 
 /// The locations whose followers must receive a change.

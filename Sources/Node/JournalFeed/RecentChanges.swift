@@ -1,5 +1,4 @@
 import Ledger
-import LedgerDatabase
 import LedgerQueries
 import NodeInterface
 

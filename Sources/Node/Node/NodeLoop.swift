@@ -5,7 +5,6 @@ import LedgerMachine
 import Logging
 import NIOCore
 import NetSupport
-import NodeInterface
 import Raft
 import RaftTransport
 import Replica
@@ -95,6 +94,8 @@ final class NodeLoop {
         self.core = core
         self.cluster = cluster
         self.onHalt = onHalt
+        // It takes the applied position for the stored one, which holds only before the first turn.
+        _ = writeBack
     }
 
     /// Binds the peers' port, dials the other nodes, and begins to tick.

@@ -45,7 +45,7 @@ package final class ReplicaNode: LedgerNode {
 
     package func submit(
         _ requests: [Request],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
@@ -67,7 +67,7 @@ package final class ReplicaNode: LedgerNode {
 
     private func submit(
         _ requests: [Request],
-        _ options: WriteOptions,
+        _ options: SubmitOptions,
         at level: UInt8,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
@@ -96,7 +96,7 @@ package final class ReplicaNode: LedgerNode {
 
     func commit(
         _ requests: [Request],
-        _ options: WriteOptions,
+        _ options: SubmitOptions,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

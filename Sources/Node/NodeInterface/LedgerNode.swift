@@ -111,7 +111,7 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// The completion is called once for each of them, with its index, in any order.
     func submit(
         _ requests: [Request],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     )
@@ -210,7 +210,7 @@ extension LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        submit(requests, options: WriteOptions(), deadline: deadline, completion: completion)
+        submit(requests, options: SubmitOptions(), deadline: deadline, completion: completion)
     }
 
     /// Whoever has no view can't tell.

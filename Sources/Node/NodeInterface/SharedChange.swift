@@ -1,4 +1,3 @@
-import LedgerDatabase
 package import LedgerQueries
 import Synchronization
 

@@ -4,7 +4,6 @@ package import GRPCWire
 package import Ledger
 import LedgerAPI
 package import NIOCore
-import Node
 package import NodeInterface
 
 /// The services of `estoque.v1` over one node: commands, reads and the cluster's state.

@@ -1,7 +1,6 @@
 package import GRPCWire
 import LedgerAPI
 package import NIOCore
-import Node
 package import NodeInterface
 import Synchronization
 

@@ -2,7 +2,6 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 import Replica
 
@@ -140,8 +139,13 @@ private struct SessionIntake {
     let isDraining: Bool
     let inFlight: Int
 
-    /// A session usually carries the commands of many callers; with more than this in flight it is loading data.
-    private static let interactiveCommandsMax = 2_048
+    /// A session usually carries the sales of many callers, so only a very long message is bulk work.
+    ///
+    /// A session with a long backlog goes through the window at full width, because it could never catch up at less.
+    private func priority(bytes: Int, commands: Int) -> Write.Priority {
+        if bytes >= 256 << 10 { return .bulk }
+        return inFlight + commands > 2_048 ? .hurried : .interactive
+    }
 
     func submit(
         _ bytes: ByteBuffer,
@@ -168,8 +172,7 @@ private struct SessionIntake {
             }
         }
         var requester = requester
-        requester.options.priority =
-            inFlight + valid.count > Self.interactiveCommandsMax ? .bulk : .interactive
+        requester.options.priority = priority(bytes: bytes.readableBytes, commands: valid.count)
         services.submit(valid, by: requester, deadline: deadline) { [tags] in
             completion($1, tags[$0])
         }

@@ -1,14 +1,13 @@
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 extension LedgerServices {
     /// Has requests done, or those that only ask tried; the completion is called once for each.
     func submit(
         _ incoming: [IncomingRequest],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {

@@ -3,7 +3,6 @@ package import Foundation
 package import Ledger
 import LedgerAPI
 package import LedgerDatabase
-import Node
 import ProcessSupport
 import Raft
 import SystemPackage

@@ -2,7 +2,6 @@ package import CLIOutput
 package import JSON
 package import Node
 import Raft
-import RaftTransport
 
 /// What the first node of a restored or recovered cluster must be started with.
 package struct StartSettings {

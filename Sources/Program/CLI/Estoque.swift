@@ -2,7 +2,6 @@ package import ArgumentParser
 import CProgram
 import Foundation
 import JSON
-import LedgerDatabase
 import ProcessSupport
 import SQLiteSupport
 

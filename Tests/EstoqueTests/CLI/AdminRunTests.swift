@@ -1,4 +1,5 @@
 import Foundation
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient

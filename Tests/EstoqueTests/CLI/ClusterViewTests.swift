@@ -1,5 +1,6 @@
 import CLIOutput
 import Foundation
+import JSON
 import LedgerClient
 import ProcessSupport
 import Testing

@@ -1,4 +1,5 @@
 import ArgumentParser
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient

@@ -156,7 +156,7 @@ final class FakeNode: LedgerNode {
 
     func submit(
         _ requests: [Ledger.Request],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

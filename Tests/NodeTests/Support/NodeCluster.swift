@@ -3,8 +3,10 @@ import Ledger
 import Logging
 import NIOCore
 import NIOPosix
+import NodeInterface
 import Raft
 import RaftTransport
+import Replica
 import Synchronization
 import TestSupport
 import Testing

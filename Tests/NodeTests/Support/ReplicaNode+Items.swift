@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 
 extension ReplicaNode {
     func tryToRead(

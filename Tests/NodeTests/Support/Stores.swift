@@ -3,6 +3,7 @@ import LedgerDatabase
 import Raft
 import RaftLog
 import RaftTransport
+import Replica
 import Testing
 
 @testable import Node

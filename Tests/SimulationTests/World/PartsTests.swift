@@ -60,7 +60,7 @@ import Testing
         var client = SimulatedClient(number: 0)
         var state = SimulatedLedgerState()
         var changes = LedgerChanges()
-        var commands = source.opening(crowd: 0)
+        var commands = source.opening(burst: 0)
         for _ in 0..<300 {
             client.lastRequest += 1
             commands.append(source.command(&client, &chance))

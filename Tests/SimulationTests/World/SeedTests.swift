@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test func `crowds of holds end by small portions`() {
-        #expect(checkSome { $0.crowd?.holds == 250 }.turnsDuringBursts > 0)
+        #expect(checkSome { $0.burst?.holds == 250 }.turnsDuringBursts > 0)
     }
 
     @Test func `followers under load look their answers up`() {

@@ -3,7 +3,6 @@ import CLI
 import Foundation
 import Ledger
 import LedgerClient
-import LedgerDatabase
 import ProcessSupport
 import Server
 import StoreAgent

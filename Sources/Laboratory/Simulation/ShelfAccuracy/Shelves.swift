@@ -1,5 +1,4 @@
 import Ledger
-import Node
 import NodeInterface
 
 /// How online stock compared with the shelves, and what that cost.

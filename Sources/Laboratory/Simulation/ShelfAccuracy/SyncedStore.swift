@@ -1,5 +1,4 @@
 import Ledger
-import Node
 import NodeInterface
 
 /// The usual alternative to Estoque: a till with its own database, and a web shop that syncs with it periodically.

@@ -1,5 +1,4 @@
 import Ledger
-import Node
 import Raft
 import Replica
 

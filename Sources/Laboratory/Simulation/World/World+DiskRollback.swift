@@ -2,7 +2,6 @@ import Doubles
 import Ledger
 import Node
 import Raft
-import RaftLog
 import Replica
 
 /// A machine's disk at one moment, with what the checks knew about it then.

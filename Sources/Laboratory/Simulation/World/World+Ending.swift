@@ -2,9 +2,7 @@ import Doubles
 import Histories
 import Ledger
 import LedgerMachine
-import Node
 import Raft
-import RaftLog
 import Replica
 
 /// The way from the last fault to the end: everything is answered, and all nodes agree.

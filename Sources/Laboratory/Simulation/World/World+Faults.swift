@@ -1,7 +1,5 @@
 import Doubles
-import Node
 import Raft
-import RaftLog
 import Replica
 
 /// What breaks.

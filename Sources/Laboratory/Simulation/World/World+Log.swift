@@ -1,6 +1,5 @@
 import Doubles
 import Ledger
-import Node
 import Raft
 import RaftLog
 import Replica

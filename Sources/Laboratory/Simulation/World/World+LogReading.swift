@@ -1,4 +1,3 @@
-import Node
 import Raft
 import RaftLog
 import Replica

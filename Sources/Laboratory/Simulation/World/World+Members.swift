@@ -1,7 +1,5 @@
 import Ledger
-import Node
 import Raft
-import RaftLog
 import Replica
 
 /// An operator who changes members and leadership at bad moments, and replaces what is lost.

@@ -1,8 +1,6 @@
 import Histories
 import Ledger
 import LedgerMachine
-import Node
-import NodeInterface
 import Raft
 import Replica
 

@@ -1,6 +1,5 @@
 import Doubles
 import Node
-import RaftLog
 import Replica
 
 /// Bits that turn over on a disk, in what had been written and synced.

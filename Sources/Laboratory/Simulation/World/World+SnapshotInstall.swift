@@ -1,6 +1,5 @@
 import Doubles
 import Ledger
-import LedgerDatabase
 import LedgerMachine
 import Node
 import Raft

@@ -1,6 +1,5 @@
 import Doubles
 import Ledger
-import LedgerDatabase
 import Node
 import Raft
 import RaftLog

@@ -1,6 +1,5 @@
 import Ledger
 import LedgerMachine
-import Node
 import Raft
 import RaftLog
 import Replica

@@ -1,7 +1,5 @@
 import Ledger
-import Node
 import Raft
-import RaftLog
 
 /// A whole cluster with its network, disks, clocks and clients in one thread, out of one seed.
 ///

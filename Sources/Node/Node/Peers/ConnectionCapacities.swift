@@ -1,7 +1,6 @@
 import Bytes
 import NIOCore
 import Raft
-import RaftTransport
 import Synchronization
 
 /// The free connection slots of each node, so that a full node can direct clients to another.

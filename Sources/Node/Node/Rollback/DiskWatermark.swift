@@ -1,6 +1,5 @@
 import Bytes
 import Raft
-import Replica
 
 /// The progress of a node's disk, in counters that decrease only if the disk is rolled back.
 package struct DiskWatermark: Equatable, Sendable {

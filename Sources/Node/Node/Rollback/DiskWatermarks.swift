@@ -1,7 +1,6 @@
 import Bytes
 package import Raft
 import RaftLog
-import Replica
 
 /// The watermarks of this node's disk and of its peers' disks, which are saved in a file to detect a rollback.
 package struct DiskWatermarks: Equatable, Sendable {

@@ -1,7 +1,5 @@
 import Ledger
-import LedgerMachine
 import NIOCore
-import NodeInterface
 import Raft
 import RaftTransport
 import Replica
@@ -77,10 +75,10 @@ final class RollbackDetector {
         node.stopAfter(
             .wentBackInTime(
                 """
-                this data directory was wiped, or \(peer) is left over from another node.connections.ledger (\(peer) reports: \
-                \(refusal.text)). To keep the node.connections.ledger of \(peer), add a node with a new name in this one's place: \
-                estoque node.cluster replace \(node.core.id) NAME=HOST:PORT; if most nodes were wiped, use `estoque node \
-                recover` on \(peer). To give that node.connections.ledger up, stop \(peer) and delete its data before you start this \
+                this data directory was wiped, or \(peer) is left over from another ledger (\(peer) reports: \
+                \(refusal.text)). To keep the ledger of \(peer), add a node with a new name in this one's place: \
+                estoque cluster replace \(node.core.id) NAME=HOST:PORT; if most nodes were wiped, use `estoque node \
+                recover` on \(peer). To give that ledger up, stop \(peer) and delete its data before you start this \
                 node again
                 """
             )

@@ -1,5 +1,4 @@
 import Ledger
-import LedgerMachine
 import Logging
 import NIOCore
 import NodeInterface

@@ -1,10 +1,8 @@
 import Foundation
 import Ledger
-import LedgerDatabase
 import Logging
 import Raft
 import RaftLog
-import RaftTransport
 import SQLiteSupport
 import Threads
 

@@ -6,10 +6,8 @@ import LedgerMachine
 package import Logging
 package import NIOCore
 import NIOPosix
-import NetSupport
 import NodeInterface
 import Raft
-import RaftLog
 import RaftTransport
 package import Replica
 import SQLiteSupport

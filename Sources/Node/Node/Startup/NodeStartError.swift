@@ -1,4 +1,3 @@
-import LedgerDatabase
 package import Raft
 import RaftLog
 import SQLiteSupport

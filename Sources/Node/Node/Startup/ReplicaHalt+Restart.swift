@@ -1,4 +1,3 @@
-import LedgerDatabase
 import Raft
 import RaftLog
 package import Replica

@@ -176,31 +176,31 @@ final class MetricsCollector {
         let seconds = log.syncTimes.sum / .seconds(1)
         return [
             NodeMetrics.Sample(
-                "estoque_logentries_total",
+                "estoque_log_entries_total",
                 .counter,
                 Double(log.counters.entries),
                 help: "Entries written to the log."
             ),
             NodeMetrics.Sample(
-                "estoque_logwritten_bytes_total",
+                "estoque_log_written_bytes_total",
                 .counter,
                 Double(log.counters.bytes),
                 help: "Bytes written to the log."
             ),
             NodeMetrics.Sample(
-                "estoque_logsyncs_total",
+                "estoque_log_syncs_total",
                 .counter,
                 Double(log.counters.syncs),
                 help: "Times that the log was made durable."
             ),
             NodeMetrics.Sample(
-                "estoque_logsync_seconds_total",
+                "estoque_log_sync_seconds_total",
                 .counter,
                 seconds,
                 help: "Time spent making the log durable."
             ),
             NodeMetrics.Sample(
-                "estoque_logsegments",
+                "estoque_log_segments",
                 .gauge,
                 Double(log.counters.segments),
                 help: "Segment files made since the start."
@@ -231,13 +231,13 @@ final class MetricsCollector {
                 help: "Copies of the state kept for other nodes."
             ),
             Sample(
-                "estoque_logbytes",
+                "estoque_log_bytes",
                 .gauge,
                 Double(node.logDriver.compaction.logBytes),
                 help: "Bytes that the log's segments took when it was last looked through."
             ),
             Sample(
-                "estoque_logfirst_index",
+                "estoque_log_first_index",
                 .gauge,
                 Double(node.log.firstIndex.rawValue),
                 help: "First index that the log still has."

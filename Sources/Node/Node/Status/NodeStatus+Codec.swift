@@ -3,7 +3,6 @@ import Ledger
 import NIOCore
 import NodeInterface
 import Raft
-import Replica
 
 /// A status on its way from the leader to a node that was asked for it.
 ///

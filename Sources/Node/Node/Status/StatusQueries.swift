@@ -1,6 +1,5 @@
 import Bytes
 import Ledger
-import LedgerMachine
 import NIOCore
 import NodeInterface
 import Raft

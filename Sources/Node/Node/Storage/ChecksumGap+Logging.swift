@@ -1,4 +1,3 @@
-import LedgerDatabase
 import Logging
 import SQLiteSupport
 

@@ -1,5 +1,4 @@
 import Ledger
-import LedgerDatabase
 import NIOCore
 import Raft
 import RaftLog

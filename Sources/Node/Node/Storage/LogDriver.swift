@@ -1,8 +1,6 @@
 import Ledger
-import LedgerMachine
 import Logging
 import NIOCore
-import NodeInterface
 import Raft
 import RaftLog
 import Replica

@@ -12,31 +12,31 @@ final class RequestCoalescer<Answer> {
     private var deadline = NIODeadline.distantPast
     private var isPausing = false
 
-    typealias PendingInstall = (NIODeadline, @escaping (Answer) -> Void) -> Void
+    typealias RoundTrip = (NIODeadline, @escaping (Answer) -> Void) -> Void
 
     init(on eventLoop: any EventLoop, pause: TimeAmount = .milliseconds(100)) {
         self.eventLoop = eventLoop
         self.pause = pause
     }
 
-    /// `exchange` is the same for all; it gets the latest of their deadlines.
+    /// `roundTrip` is the same for all; it gets the latest of their deadlines.
     func request(
         until deadline: NIODeadline,
-        by exchange: @escaping PendingInstall,
+        by roundTrip: @escaping RoundTrip,
         _ done: @escaping (Answer) -> Void
     ) {
         waiting.append(done)
         self.deadline = max(self.deadline, deadline)
-        if !isPausing { begin(exchange) }
+        if !isPausing { begin(roundTrip) }
     }
 
-    private func begin(_ exchange: @escaping PendingInstall) {
+    private func begin(_ roundTrip: @escaping RoundTrip) {
         isPausing = !waiting.isEmpty
         guard isPausing else { return }
         let (batch, deadline) = (waiting, deadline)
         (waiting, self.deadline) = ([], .distantPast)
-        eventLoop.assumeIsolated().scheduleTask(in: pause) { self.begin(exchange) }
-        exchange(deadline) { answer in
+        eventLoop.assumeIsolated().scheduleTask(in: pause) { self.begin(roundTrip) }
+        roundTrip(deadline) { answer in
             for done in batch { done(answer) }
         }
     }

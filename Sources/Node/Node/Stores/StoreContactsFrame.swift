@@ -1,6 +1,5 @@
 import Bytes
 import Ledger
-import Replica
 
 /// Contacts on their way to another node: their number, then each as its texts and numbers.
 struct StoreContactsFrame {

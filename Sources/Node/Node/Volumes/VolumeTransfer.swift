@@ -1,6 +1,5 @@
 import Ledger
 import LedgerDatabase
-import LedgerMachine
 import Logging
 import NIOCore
 import NodeInterface

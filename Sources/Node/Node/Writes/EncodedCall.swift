@@ -1,7 +1,6 @@
 import Ledger
 import NIOCore
 import NodeInterface
-import Replica
 
 /// The requests of one call as log entries, with what the write scheduler must know about them.
 ///
@@ -11,7 +10,7 @@ struct EncodedCall: Sendable {
     private static let documentCost = 256
 
     var entries: [[UInt8]]
-    var options = WriteOptions()
+    var options = SubmitOptions()
     var streams: [Int] = []
     var extraCost = 0
     /// Whether it is a store's submission of facts, which has metrics of its own.
@@ -20,7 +19,7 @@ struct EncodedCall: Sendable {
     init(entry: [UInt8]) { entries = [entry] }
 
     /// A stream is one store's facts, or the requests of one actor on one connection.
-    init(_ requests: [Request], _ options: WriteOptions) {
+    init(_ requests: [Request], _ options: SubmitOptions) {
         entries = requests.map { $0.entry }
         self.options = options
         let documents = requests.reduce(0) { $0 + $1.command.namedDocuments.count }

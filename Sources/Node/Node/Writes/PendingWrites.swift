@@ -72,7 +72,7 @@ final class PendingWrites {
         deadline: NIODeadline,
         completion: @escaping (SubmitResult) -> Void
     ) {
-        submit(EncodedCall([request], WriteOptions()), deadline: deadline) {
+        submit(EncodedCall([request], SubmitOptions()), deadline: deadline) {
             completion(SubmitResult($1))
         }
     }

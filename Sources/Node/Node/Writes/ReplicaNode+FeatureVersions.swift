@@ -13,7 +13,7 @@ extension ReplicaNode {
     func raise(
         to level: UInt8,
         for requests: [Request],
-        _ options: WriteOptions,
+        _ options: SubmitOptions,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void,
         otherwise: (@Sendable () -> Void)? = nil

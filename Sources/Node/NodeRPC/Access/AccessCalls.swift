@@ -2,7 +2,6 @@ import Access
 import GRPCWire
 import Ledger
 import LedgerAPI
-import Node
 import NodeInterface
 
 /// Who may do what, over gRPC.

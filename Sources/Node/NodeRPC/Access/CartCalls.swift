@@ -3,7 +3,6 @@ import Carts
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// Commands that come with a cart's secret. They take the same way as `POST /v1/holds`.

@@ -3,7 +3,6 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// Whoever calls is let in, or not, before anything is looked up.
@@ -59,7 +58,7 @@ extension LedgerServices {
         /// The text that it presents as a cart's secret.
         let cartSecret: String?
         let origin: RequestOrigin
-        var options: WriteOptions
+        var options: SubmitOptions
     }
 
     /// Looked up for each message, on the call's loop: what was taken from somebody is taken from open sessions, too.
@@ -69,7 +68,7 @@ extension LedgerServices {
             grant: authorizer.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
             cartSecret: secret,
             origin: origin(of: call),
-            options: WriteOptions(connection: ObjectIdentifier(call.channel))
+            options: SubmitOptions(connection: ObjectIdentifier(call.channel))
         )
     }
 

@@ -3,7 +3,6 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 
 /// Trace ids, the access log and the audit trail of gRPC calls.
 ///

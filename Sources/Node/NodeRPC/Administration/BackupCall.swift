@@ -4,7 +4,6 @@ import Ledger
 import LedgerAPI
 import LedgerDatabase
 import NIOCore
-import Node
 import NodeInterface
 import Raft
 import SwiftProtobuf

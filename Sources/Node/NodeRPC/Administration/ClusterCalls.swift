@@ -2,7 +2,6 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 import Raft
 import Replica

@@ -1,7 +1,6 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
-import Node
 import NodeInterface
 import Raft
 import Replica

@@ -1,10 +1,8 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerVerify
 import NIOCore
-import Node
 import NodeInterface
 
 extension LedgerServices {

@@ -2,7 +2,6 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 
 /// A unary method for every command.
 extension LedgerServices {

@@ -1,8 +1,6 @@
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
-import Node
 
 /// Questions to the books, from their messages.
 extension HistoryQuery {

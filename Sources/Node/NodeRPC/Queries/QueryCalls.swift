@@ -4,7 +4,6 @@ import LedgerAPI
 import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 import SwiftProtobuf
 

@@ -1,9 +1,7 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import NIOCore
-import Node
 import NodeInterface
 import SwiftProtobuf
 

@@ -1,7 +1,6 @@
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 extension ProtoReadStamp {

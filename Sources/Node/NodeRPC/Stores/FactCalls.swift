@@ -2,7 +2,6 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// Stores' submissions of facts, which the node's write scheduler treats as bulk work.

@@ -1,10 +1,8 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 
 /// Facts that were put aside, settled with what this node has kept of them.

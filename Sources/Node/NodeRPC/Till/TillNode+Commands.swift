@@ -1,14 +1,13 @@
 import AgentCore
 package import Ledger
 package import NIOCore
-import Node
 package import NodeInterface
 
 /// Commands: the store's own are the agent's, the others the cluster's.
 extension TillNode {
     package func submit(
         _ requests: [Request],
-        options: WriteOptions,
+        options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {

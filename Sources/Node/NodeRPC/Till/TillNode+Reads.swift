@@ -1,7 +1,6 @@
 import AgentCore
 package import Ledger
 package import NIOCore
-import Node
 package import NodeInterface
 package import Replica
 

@@ -1,7 +1,6 @@
 package import AgentCore
 package import Ledger
 package import NIOCore
-import Node
 package import NodeInterface
 package import Raft
 import ServiceLifecycle

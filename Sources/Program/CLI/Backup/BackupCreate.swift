@@ -9,10 +9,8 @@ import LedgerAPI
 import LedgerClient
 import LedgerDatabase
 import LedgerVerify
-import Node
 import ProcessSupport
 import SystemPackage
-import Threads
 
 /// Takes a backup out of a node.
 struct BackupCreate: AsyncParsableCommand {

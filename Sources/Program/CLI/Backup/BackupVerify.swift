@@ -7,7 +7,6 @@ import Ledger
 import LedgerDatabase
 import LedgerVerify
 import ProcessSupport
-import SQLiteSupport
 
 /// Proves a backup without a cluster.
 struct BackupVerify: AsyncParsableCommand {

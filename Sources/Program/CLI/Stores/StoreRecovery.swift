@@ -4,7 +4,6 @@ import CLIOutput
 import JSON
 import Ledger
 import LedgerClient
-import LedgerDatabase
 import ProcessSupport
 import SQLiteSupport
 import StoreAgent

@@ -1,5 +1,4 @@
 import Glibc
-import Node
 import NodeInterface
 import SystemPackage
 

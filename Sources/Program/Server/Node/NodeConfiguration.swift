@@ -10,7 +10,6 @@ import Logging
 import Node
 import NodeHTTP
 import NodeInterface
-import NodeRPC
 import ProcessSupport
 package import Raft
 package import RaftTransport

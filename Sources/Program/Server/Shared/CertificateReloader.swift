@@ -1,7 +1,6 @@
 import Foundation
 import Logging
 import NIOCore
-import Node
 import NodeInterface
 import Raft
 import RaftTransport

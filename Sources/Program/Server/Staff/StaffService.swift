@@ -2,7 +2,6 @@ import Access
 import HTTPCommon
 import Logging
 import NIOCore
-import Node
 import NodeHTTP
 import NodeInterface
 import RaftTransport

@@ -1,6 +1,5 @@
 import AgentCore
 import Logging
-import NodeHTTP
 import ServiceLifecycle
 import StoreAgent
 import TillHTTP

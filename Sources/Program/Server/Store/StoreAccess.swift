@@ -3,7 +3,6 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import Logging
-import Node
 import SecureWire
 import ServiceLifecycle
 import StoreAgent

@@ -5,12 +5,9 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import LedgerClient
-import LedgerDatabase
 import Logging
 import NIOCore
 import NIOPosix
-import Node
-import NodeHTTP
 import NodeInterface
 import NodeRPC
 import ProcessSupport

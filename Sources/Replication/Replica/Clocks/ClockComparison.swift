@@ -83,7 +83,7 @@ package struct ClockComparison {
     }
 
     /// The peers to be asked now.
-    mutating func request(
+    mutating func beginQuery(
         _ configuration: Configuration,
         leadingIn term: Term?,
         now: NodeInstant

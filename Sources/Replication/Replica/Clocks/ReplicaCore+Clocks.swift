@@ -27,7 +27,7 @@ extension ReplicaCore {
     }
 
     private mutating func queryClocks(_ status: Status, _ now: NodeInstant) {
-        let peers = clocks.request(
+        let peers = clocks.beginQuery(
             status.configuration.configuration,
             leadingIn: status.role == .leader ? status.term : nil,
             now: now

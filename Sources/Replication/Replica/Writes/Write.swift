@@ -22,6 +22,8 @@ package struct Write: Sendable {
     /// Added to the cost of each command, for work that its bytes don't show.
     package var extraCost: Int = 0
     /// The write is refused if none of its commands has left the scheduler by then.
+    ///
+    /// The later writes of its streams are refused with it, because a store's next facts would only leave a gap.
     package var startDeadline: NodeInstant?
 
     package init(_ token: SubmitToken, commands: [[UInt8]], deadline: NodeInstant) {

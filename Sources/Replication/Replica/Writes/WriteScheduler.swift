@@ -113,7 +113,14 @@ struct WriteScheduler {
     /// Refuses what is past its deadline.
     mutating func expire(now: NodeInstant) {
         guard let due = nextExpiry, due <= now else { return }
-        for token in tokens(where: { $0.expiry <= now }) { refuse(token, .overloaded) }
+        for token in tokens(where: { $0.expiry <= now }) {
+            guard let job = jobs[token], !job.isDone else { continue }
+            refuse(token, .overloaded)
+            guard job.write.startDeadline != nil else { continue }
+            for stream in job.write.streams {
+                for later in Array(streams[stream] ?? []).drop(while: { $0 != token }) { refuse(later, .overloaded) }
+            }
+        }
         nextExpiry = jobs.values.lazy.filter { !$0.isDone }.map { $0.expiry }.min()
     }
 

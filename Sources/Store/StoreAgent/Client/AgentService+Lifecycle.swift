@@ -1,4 +1,3 @@
-import AgentCore
 import ServiceLifecycle
 
 /// Runs among other services: a graceful shutdown (SIGTERM) ends it when what it was asked is on the disk.

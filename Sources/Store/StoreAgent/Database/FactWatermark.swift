@@ -1,7 +1,6 @@
 import AgentCore
 import Ledger
 import RaftLog
-import SQLiteSupport
 
 /// A file beside the agent's database that records the last committed fact.
 ///

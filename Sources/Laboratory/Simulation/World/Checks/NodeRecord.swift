@@ -1,4 +1,3 @@
-import Doubles
 import Raft
 
 /// What is known of one node from outside: what it gave to its disk, what is surely there, what it

@@ -1,5 +1,4 @@
 import Doubles
-import RaftLog
 
 /// The faults that a simulated world can inject, and those that are active.
 struct FaultSchedule: Sendable {

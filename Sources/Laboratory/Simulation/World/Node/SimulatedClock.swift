@@ -1,5 +1,4 @@
 import Ledger
-import Node
 import Replica
 
 /// A node's two clocks: one that only ever goes on, at a rate of its own, and the wall's.

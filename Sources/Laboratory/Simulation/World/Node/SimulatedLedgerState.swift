@@ -1,6 +1,5 @@
 import Ledger
 import LedgerMachine
-import Node
 
 /// The digest of a ledger exactly after the entry at a position.
 struct DigestMark: Equatable, Sendable {

@@ -1,7 +1,5 @@
 import Ledger
-import Node
 import Raft
-import RaftLog
 import Replica
 
 /// A trace's facts in words, short enough for one line.

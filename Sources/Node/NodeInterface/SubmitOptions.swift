@@ -2,7 +2,7 @@ package import NIOCore
 package import Replica
 
 /// How the node's write scheduler is to treat one call.
-package struct WriteOptions: Sendable {
+package struct SubmitOptions: Sendable {
     /// The requests of one actor on one connection enter the log in the order of their arrival.
     package var connection: ObjectIdentifier?
     package var priority: Write.Priority = .bySize

@@ -2,7 +2,9 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import NIOCore
+import NodeInterface
 import NodeRPC
+import Replica
 import Testing
 
 /// What the services tell the write scheduler, and what they make of its refusals.

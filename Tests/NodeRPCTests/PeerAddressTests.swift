@@ -1,0 +1,15 @@
+import Replica
+import Testing
+
+@testable import NodeRPC
+
+@Suite struct PeerAddressTests {
+    @Test(arguments: [
+        ("10.0.0.4:7001", true), ("host:1", true), ("[::1]:7001", true), ("", false),
+        ("host", false), ("host:0", false), ("host:65536", false), (":1", false),
+        ("ho st:1", false), (String(repeating: "h", count: 254) + ":1", false),
+    ])
+    func `a peer's address can be dialled`(text: String, isAddress: Bool) {
+        #expect(AdminRequest.isPeerAddress(text) == isAddress)
+    }
+}
