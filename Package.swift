@@ -131,6 +131,15 @@ let node: [Target] = [
         ]
     ),
     module(
+        "NodeRPC",
+        in: "Sources/Node",
+        imports: [
+            "Access", "AgentCore", "Carts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerQueries", "LedgerVerify", "NodeInterface", "Raft", "RaftTransport", "Replica",
+            .nioCore, .protobuf, .serviceLifecycle,
+        ]
+    ),
+    module(
         "WebAssets",
         in: "Sources/Node",
         imports: ["HTTPCommon", "HTTPSupport", "JSON", .nioCore, .nioHTTP1],
@@ -151,15 +160,6 @@ let node: [Target] = [
             "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
             "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft", "Replica",
             "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
-        ]
-    ),
-    module(
-        "NodeRPC",
-        in: "Sources/Node",
-        imports: [
-            "Access", "AgentCore", "Carts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerQueries", "LedgerVerify", "Node", "NodeInterface", "Raft", "Replica", .nioCore,
-            .protobuf, .serviceLifecycle,
         ]
     ),
 ]
@@ -223,7 +223,7 @@ let program: [Target] = [
         imports: [
             "CChecksum", "CLIOutput", "CZlib", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase",
             "LedgerVerify", "Node", "NodeInterface", "ProcessSupport", "Raft", "RaftLog",
-            "RaftTransport", "SQLiteSupport", "Threads", .logging, .serviceLifecycle, .system,
+            "SQLiteSupport", "Threads", .logging, .serviceLifecycle, .system,
         ]
     ),
     module(
@@ -273,9 +273,9 @@ let laboratory: [Target] = [
         in: "Sources/Laboratory",
         imports: [
             "AgentCore", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
-            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
-            "ProcessSupport", "SecureWire", "Server", "Simulation", "StoreAgent", "Tabular",
-            .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
+            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
+            "SecureWire", "Server", "Simulation", "StoreAgent", "Tabular", .argumentParser,
+            .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
         ]
     ),
 ]
@@ -294,14 +294,14 @@ let testing: [Target] = [
         "ClusterTests",
         imports: [
             "Histories", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "Raft",
-            "RaftLog", "TestSupport",
+            "RaftLog", "Replica", "TestSupport",
         ]
     ),
     tests(
         "EstoqueTests",
         imports: [
             "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
-            "HTTPCommon", "ImportExport", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
+            "HTTPCommon", "ImportExport", "JSON", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
             "LedgerDatabase", "NodeHTTP", "ProcessSupport", "Raft", "SecureWire", "Server",
             "Tabular", "TestSupport", .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
         ]
@@ -347,16 +347,18 @@ let testing: [Target] = [
     tests(
         "NodeRPCTests",
         imports: [
-            "AgentCore", "Doubles", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "Node", "NodeRPC", "Raft", .nioCore, .nioPosix, .protobuf,
+            "AgentCore", "Doubles", "GRPCWire", "JournalFeed", "Ledger", "LedgerAPI",
+            "LedgerClient", "LedgerDatabase", "LedgerQueries", "LedgerVerify", "Node",
+            "NodeInterface", "NodeRPC", "Raft", "Replica", .nioCore, .nioPosix, .protobuf,
         ]
     ),
     tests(
         "NodeTests",
         imports: [
-            "Doubles", "FreePorts", "Ledger", "LedgerDatabase", "NetSupport", "Node", "NodeHTTP",
-            "Raft", "RaftLog", "RaftTransport", "TestSupport", .logging, .nioCore, .nioPosix,
-            .serviceLifecycle,
+            "ChangeFeed", "Doubles", "FreePorts", "JournalFeed", "Ledger", "LedgerDatabase",
+            "LedgerMachine", "LedgerQueries", "LedgerVerify", "NetSupport", "Node", "NodeHTTP",
+            "NodeInterface", "Raft", "RaftLog", "RaftTransport", "Replica", "SQLiteSupport",
+            "TestSupport", .logging, .nioCore, .nioPosix, .serviceLifecycle,
         ]
     ),
     tests("RaftLogTests", imports: ["Doubles", "Raft", "RaftLog", "TestSupport", "Threads"]),
@@ -368,8 +370,9 @@ let testing: [Target] = [
     tests(
         "ReplicaTests",
         imports: [
-            "Ledger", "LedgerDatabase", "Node", "Raft", "RaftTransport", "Replica", "TestSupport",
-            .nioCore, .nioPosix,
+            "Access", "Bytes", "JournalFeed", "Ledger", "LedgerDatabase", "LedgerMachine",
+            "LedgerQueries", "Node", "NodeInterface", "Raft", "RaftTransport", "Replica",
+            "SQLiteSupport", "TestSupport", .nioCore, .nioPosix,
         ]
     ),
     tests(

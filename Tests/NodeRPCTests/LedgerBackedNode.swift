@@ -63,7 +63,9 @@ final class LedgerBackedNode: LedgerNode {
     /// Answers all further facts as overloaded.
     func refuseFacts() { state.withLock { $0.refusesFacts = true } }
 
-    var lastSubmission: (options: SubmitOptions, deadline: NIODeadline)? { state.withLock { $0.lastSubmission } }
+    var lastSubmission: (options: SubmitOptions, deadline: NIODeadline)? {
+        state.withLock { $0.lastSubmission }
+    }
 
     /// What the ledger holds.
     func reading<Value: Sendable>(_ body: (inout InMemoryLedgerState) -> Value) -> Value {
@@ -90,7 +92,9 @@ final class LedgerBackedNode: LedgerNode {
             state.lastSubmission = (options, deadline)
             return state.refusesFacts
         }
-        if refusesFacts, case .submitFacts? = requests.first?.command { return completion(0, .overloaded) }
+        if refusesFacts, case .submitFacts? = requests.first?.command {
+            return completion(0, .overloaded)
+        }
         apply(requests, completion)
     }
 

@@ -29,10 +29,16 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a batch is hurried only if its client says so, and keeps the order of its connection`(isHurried: Bool) async throws {
+    func `a batch is hurried only if its client says so, and keeps the order of its connection`(
+        isHurried: Bool
+    ) async throws {
         let node = LedgerBackedNode()
         try await serving(node, books: node, isHurried: isHurried) { client in
-            let request = Request(id: RequestID(unchecked: "r"), actor: client.actor, command: Shop.stocking[0])
+            let request = Request(
+                id: RequestID(unchecked: "r"),
+                actor: client.actor,
+                command: Shop.stocking[0]
+            )
             _ = try await client.batch([request])
             #expect(node.lastSubmission?.options.priority == (isHurried ? .hurried : .bySize))
             #expect(node.lastSubmission?.options.connection != nil)

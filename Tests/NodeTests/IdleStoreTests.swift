@@ -65,7 +65,9 @@ import Testing
         try await cluster.commit(.registerStore(registration), at: leader)
         // The heartbeat that connects a store is logged, once the registration has raised the entry level.
         try await eventually("the level is raised") {
-            try await cluster.node(leader).ask { $0.core.featureVersion >= FeatureVersion.storeLinks.rawValue }
+            try await cluster.node(leader).ask {
+                $0.core.featureVersion >= FeatureVersion.storeLinks.rawValue
+            }
         }
         let heartbeat = SubmitFacts(
             location: Self.store,

@@ -1,9 +1,9 @@
 import Ledger
 import NIOCore
 import NetSupport
+import NodeInterface
 import Synchronization
 import TestSupport
-import NodeInterface
 import Testing
 
 @testable import Node

@@ -330,7 +330,12 @@ private let days: Int64 = 3 * 86_400 * second
         let later = start.advanced(byNanoseconds: 1_000)
         let earlier = NodeInstant(nanoseconds: start.nanoseconds - 1)
         clocks.record(from: "n2", wall: 5, requestedAt: earlier, now: later)
-        clocks.record(from: "n2", wall: 5, requestedAt: later.advanced(byNanoseconds: 1), now: later)
+        clocks.record(
+            from: "n2",
+            wall: 5,
+            requestedAt: later.advanced(byNanoseconds: 1),
+            now: later
+        )
         clocks.record(from: "n9", wall: 5, requestedAt: start, now: later)
         let unknown = clocks.time(wall: 5, now: later)
         #expect(unknown == nil)

@@ -139,7 +139,10 @@ import Testing
         let requested = cluster.followers[isAtTarget ? 0 : 1]
         let token = AdminToken(rawValue: 1_000_000)
         let deadline = cluster.now.advanced(byNanoseconds: 60_000_000_000)
-        cluster.step(requested, .administer(token, .transferLeadership(to: next), deadline: deadline))
+        cluster.step(
+            requested,
+            .administer(token, .transferLeadership(to: next), deadline: deadline)
+        )
         cluster.flush(requested)
         while let (id, input) = cluster.inbox.popLast() { cluster.step(id, input) }
         cluster.flush(old)

@@ -195,7 +195,8 @@ private struct Rig {
         #expect(rig.log.last?.write == sale)
     }
 
-    @Test func `a start deadline applies only to a write that has not begun, and to what follows it`() {
+    @Test
+    func `a start deadline applies only to a write that has not begun, and to what follows it`() {
         var rig = Rig()
         let soon = rig.after(100)
         rig.submit(3_000) { $0.startDeadline = soon }

@@ -62,7 +62,9 @@ struct LeaderWatch {
             defer { reportedAt = nil }
             return reportedAt == nil ? nil : false
         }
-        if let reportedAt, now.nanoseconds(since: reportedAt) < Self.repeatNanoseconds { return nil }
+        if let reportedAt, now.nanoseconds(since: reportedAt) < Self.repeatNanoseconds {
+            return nil
+        }
         reportedAt = now
         return true
     }

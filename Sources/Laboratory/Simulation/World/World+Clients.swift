@@ -32,7 +32,8 @@ extension World {
             intent: intent,
             call: call,
             firstAttempt: clients[number].lastAttempt + 1,
-            isFickle: stage == .breaking && clientPool.chance.permille(plan.clients.abandonPermille),
+            isFickle: stage == .breaking
+                && clientPool.chance.permille(plan.clients.abandonPermille),
             isPersistent: stage != .breaking || clientPool.isOpening
         )
         clientPool.busy += 1
@@ -72,7 +73,9 @@ extension World {
             let question = clientPool.source.question(clients[number], &clientPool.chance)
             return ClientIntent(question, requestedAt: now)
         }
-        if !clients[number].answered.isEmpty, clientPool.chance.permille(plan.clients.repeatPermille) {
+        if !clients[number].answered.isEmpty,
+            clientPool.chance.permille(plan.clients.repeatPermille)
+        {
             return clientPool.chance.pick(clients[number].answered)
         }
         if clientPool.chance.once(in: 200) {
@@ -82,7 +85,10 @@ extension World {
             return ClientIntent(.boundary(entry: entry), requestedAt: now)
         }
         clients[number].lastRequest += 1
-        return newIntent(clientPool.source.command(&clients[number], &clientPool.chance), of: number)
+        return newIntent(
+            clientPool.source.command(&clients[number], &clientPool.chance),
+            of: number
+        )
     }
 
     func newIntent(_ command: Command, of number: Int) -> ClientIntent {

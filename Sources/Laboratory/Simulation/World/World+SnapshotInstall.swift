@@ -44,7 +44,9 @@ extension World {
 
     /// The loop gets the new state; writes that became durable meanwhile are told only now.
     func snapshotInstalled(_ life: Life, _ last: LogPosition) throws(Violation) {
-        guard let node = node(life), let pendingInstall = node.pendingInstall, pendingInstall.last == last else {
+        guard let node = node(life), let pendingInstall = node.pendingInstall,
+            pendingInstall.last == last
+        else {
             return
         }
         node.pendingInstall = nil

@@ -37,14 +37,16 @@ extension World {
     private func takeSnapshot(_ node: SimulatedNode, for peer: NodeID) {
         guard let base = node.core?.oldestUsefulSnapshot(for: peer) else { return }
         let reading = node.clock.reading(at: now)
-        if let snapshot = node.snapshotCache.offer(after: base, now: reading, plan.snapshots.limits) {
+        if let snapshot = node.snapshotCache.offer(after: base, now: reading, plan.snapshots.limits)
+        {
             stepCore(
                 node,
                 .snapshotTaken(peer: peer, snapshot.description.last, snapshot.configuration)
             )
             return
         }
-        guard !node.snapshotCache.join(peer), node.snapshotCache.mayBegin(now: reading, plan.snapshots.limits)
+        guard !node.snapshotCache.join(peer),
+            node.snapshotCache.mayBegin(now: reading, plan.snapshots.limits)
         else { return }
         let floor = LogIndex(node.stored[node.stored.count - 1].position.rawValue)
         let path = node.snapshotCache.begin(for: peer, floor: floor, in: node.directory.copies)
@@ -110,7 +112,10 @@ extension World {
     func chunkRead(_ life: Life, _ read: ChunkRead) {
         guard let node = node(life) else { return }
         var chunk: SnapshotChunk?
-        if let snapshot = node.snapshotCache.use(at: read.position, now: node.clock.reading(at: now)),
+        if let snapshot = node.snapshotCache.use(
+            at: read.position,
+            now: node.clock.reading(at: now)
+        ),
             let file = try? node.disk.open(snapshot.path, create: false)
         {
             chunk = SnapshotChunk.read(

@@ -41,7 +41,8 @@ extension ReplicaNode {
                 let first = max(archived.next, loop.log.firstIndex)
                 // Beyond what is durable the files may still have what a leader has cut off.
                 let last = min(loop.core.raftStatus.commitIndex, loop.core.raftStatus.durableIndex)
-                guard !loop.isStopped, loop.snapshotReceiver.pendingInstall == nil, first <= last else {
+                guard !loop.isStopped, loop.snapshotReceiver.pendingInstall == nil, first <= last
+                else {
                     return continuation.resume(returning: [])
                 }
                 loop.log.read(

@@ -200,7 +200,9 @@ final class PeerConnections: PeerNetworkDelegate {
     /// What is committed here says what entries may hold, and that whoever can't read it stays out.
     func noteFeatureVersion() {
         let level = node.core.appliedConfiguration.configuration.level
-        guard node.shared.featureVersion.exchange(level, ordering: .relaxed) != level else { return }
+        guard node.shared.featureVersion.exchange(level, ordering: .relaxed) != level else {
+            return
+        }
         node.network.demand(version: NodeLoop.Machine.peerVersion(of: level))
     }
 

@@ -102,7 +102,8 @@ final class SnapshotReceiver {
 
     /// The files are exchanged, and this is the state in them.
     func snapshotInstalled(_ installed: Handoff<SQLiteLedgerState>, _ last: LogPosition) {
-        guard !node.isStopped, let pendingInstall, pendingInstall.last == last, let state = installed.take()
+        guard !node.isStopped, let pendingInstall, pendingInstall.last == last,
+            let state = installed.take()
         else { return }
         self.pendingInstall = nil
         node.core.finishInstall(LedgerMachine(state))

@@ -19,7 +19,9 @@ final class LogDriver {
         guard !node.isStopped else { return }
         node.health.isLogFull = false
         // The core wants the new state before it hears that its installation is durable.
-        if let pendingInstall = node.snapshotReceiver.pendingInstall, ticket >= pendingInstall.ticket {
+        if let pendingInstall = node.snapshotReceiver.pendingInstall,
+            ticket >= pendingInstall.ticket
+        {
             node.snapshotReceiver.pendingInstall?.durableTicket = ticket
             return
         }

@@ -72,7 +72,11 @@ final class NodeDatabase: Sendable {
         }
         readers.start()
         state = Mutex(State(threads: threads, epoch: epoch))
-        queryReaders = ReaderPool(file, threads: limits.queryThreads, jobsMax: limits.queuedQueriesMax)
+        queryReaders = ReaderPool(
+            file,
+            threads: limits.queryThreads,
+            jobsMax: limits.queuedQueriesMax
+        )
         followers = ReaderPool(file, threads: 1, jobsMax: 1)
         visitors = ReaderPool(file, threads: 1, jobsMax: limits.queuedQueriesMax)
         if header == nil { closeForInstall() }

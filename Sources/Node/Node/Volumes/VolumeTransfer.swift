@@ -52,7 +52,8 @@ final class VolumeTransfer {
             return
         }
         guard frame.kind != .request else { return answer(frame, of: peer) }
-        guard let requested = volumes.requested, requested.peer == peer, requested.request.volume == frame.volume,
+        guard let requested = volumes.requested, requested.peer == peer,
+            requested.request.volume == frame.volume,
             requested.request.offset == frame.offset
         else { return }
         volumes.requested = nil
@@ -62,7 +63,8 @@ final class VolumeTransfer {
     /// Who gets no answer, since the readers have their hands full, asks another.
     private func answer(_ request: VolumeFrame, of peer: NodeID) {
         let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
-        _ = node.database.queryReaders.run { [archive = node.database.volumeArchive, eventLoop = node.eventLoop] _ in
+        _ = node.database.queryReaders.run {
+            [archive = node.database.volumeArchive, eventLoop = node.eventLoop] _ in
             let chunk = archive.chunk(
                 of: request.volume,
                 at: request.offset,

@@ -65,7 +65,8 @@ extension ReplicaNode {
         let wanted: UInt8
         if requests.contains(where: { [.registerStore, .submitFacts].contains($0.command.kind) }) {
             wanted = FeatureVersion.storeLinks.rawValue
-        } else if level > FeatureVersion.first.rawValue, level < FeatureVersion.pacedExpiry.rawValue,
+        } else if level > FeatureVersion.first.rawValue,
+            level < FeatureVersion.pacedExpiry.rawValue,
             requests.contains(where: \.command.reserves)
         {
             wanted = FeatureVersion.pacedExpiry.rawValue

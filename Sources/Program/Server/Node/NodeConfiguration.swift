@@ -154,8 +154,12 @@ package struct NodeConfiguration {
             )
             node.volumeArchive = VolumeArchive(directory: directory)
         }
-        node.volumeArchive.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")
-            .map(UInt32.init)
+        node.volumeArchive.days = try settings.number(
+            "volumesDays",
+            in: 0...36_500,
+            flag: "--volumes-days"
+        )
+        .map(UInt32.init)
         node.version = ProgramVersion.text
         wire = try Self.wire(settings)
         node.peerSecurity = wire.map { PeerSecurity($0) }

@@ -100,9 +100,16 @@ package struct ClockComparison {
     }
 
     /// A peer's clock showed `wall` at some moment since it was asked.
-    mutating func record(from peer: NodeID, wall: UInt64, requestedAt: NodeInstant, now: NodeInstant) {
+    mutating func record(
+        from peer: NodeID,
+        wall: UInt64,
+        requestedAt: NodeInstant,
+        now: NodeInstant
+    ) {
         // An answer that an earlier life of this node asked for says nothing to this one.
-        guard let bornAt, requestedAt >= bornAt, requestedAt <= now, members.contains(peer) else { return }
+        guard let bornAt, requestedAt >= bornAt, requestedAt <= now, members.contains(peer) else {
+            return
+        }
         let answer = Reading(
             node: peer,
             requestedAt: requestedAt,

@@ -50,7 +50,11 @@ extension ReplicaCore {
         abandonPending()
     }
 
-    mutating func receiveSnapshotRequest(atLeast index: LogIndex, from peer: NodeID, now: NodeInstant) {
+    mutating func receiveSnapshotRequest(
+        atLeast index: LogIndex,
+        from peer: NodeID,
+        now: NodeInstant
+    ) {
         healing.requests[peer] = (index, now)
         stepRaft(.snapshotWanted(peer: peer))
     }
@@ -62,7 +66,11 @@ extension ReplicaCore {
             healing.unrecoverableSince = nil
             return
         }
-        if let requested = healing.requestedAt, now.nanoseconds(since: requested) < Healing.requestInterval { return }
+        if let requested = healing.requestedAt,
+            now.nanoseconds(since: requested) < Healing.requestInterval
+        {
+            return
+        }
         healing.requestedAt = now
         let status = raft.status
         var requested = status.configuration.configuration.members
@@ -73,7 +81,8 @@ extension ReplicaCore {
         haltIfUnrecoverable(damage, status, now: now)
     }
 
-    private mutating func haltIfUnrecoverable(_ damage: String, _ status: Status, now: NodeInstant) {
+    private mutating func haltIfUnrecoverable(_ damage: String, _ status: Status, now: NodeInstant)
+    {
         if let leader = status.leader, leader != id,
             !healing.hasRequested(leader, within: 8 * Healing.requestInterval, of: now)
         {

@@ -242,7 +242,9 @@ extension ReplicaCore {
 
     /// What was proposed behind `lastRetained` won't be answered here, and may commit under another leader.
     mutating func abandonPending(after lastRetained: LogIndex = 0) {
-        guard let first = pending.firstIndex(where: { $0.position.index > lastRetained }) else { return }
+        guard let first = pending.firstIndex(where: { $0.position.index > lastRetained }) else {
+            return
+        }
         for slot in first..<pending.count { finish(pending[slot].origin, .unknown) }
         pending.removeLast(pending.count - first)
     }

@@ -118,7 +118,9 @@ struct WriteScheduler {
             refuse(token, .overloaded)
             guard job.write.startDeadline != nil else { continue }
             for stream in job.write.streams {
-                for later in Array(streams[stream] ?? []).drop(while: { $0 != token }) { refuse(later, .overloaded) }
+                for later in Array(streams[stream] ?? []).drop(while: { $0 != token }) {
+                    refuse(later, .overloaded)
+                }
             }
         }
         nextExpiry = jobs.values.lazy.filter { !$0.isDone }.map { $0.expiry }.min()

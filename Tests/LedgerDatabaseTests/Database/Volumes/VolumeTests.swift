@@ -22,8 +22,7 @@ struct VolumeTests {
         private var requests = 0
 
         /// With `timeout` its shelf is a directory that somebody has named.
-        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, timeout: Duration? = nil) throws
-        {
+        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, timeout: Duration? = nil) throws {
             var limits = DatabaseLimits()
             limits.indexSegmentRows = 256
             limits.identitiesPendingMin = 256
