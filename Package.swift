@@ -485,7 +485,7 @@ if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
     let helpers = [
         "Bytes", "Threads", "CChecksum", "CLinux", "CSQLite", "CZlib", "Doubles",
-        "AgentTesting", "TestSupport",
+        "AgentTesting", "TestSupport", "SQLiteSupport", "LedgerQueries", "LedgerVerify",
     ]
     let kept = cores + cores.map { $0 + "Tests" } + helpers
     package.targets.removeAll { !kept.contains($0.name) }
@@ -530,7 +530,9 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
 // For `cluster/build`: the tests spend their time in these targets, so optimizing them saves more than it costs.
 if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
     let busiest = [
-        "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerDatabase", "Node",
+        "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerDatabase", "Node", "Replica",
+        "LedgerMachine", "SQLiteSupport", "LedgerQueries", "LedgerVerify", "NodeInterface",
+        "JournalFeed",
         "AgentCore", "Doubles", "Histories", "Simulation",
     ]
     // A debug build's assertions stay. With threads a whole module makes the files that SwiftPM expects.

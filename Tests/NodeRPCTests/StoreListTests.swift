@@ -38,7 +38,7 @@ import Testing
 
     @Test func `each list comes as it is, with the token of its next page`() async throws {
         try await withShop { client, node in
-            let report = LedgerDatabase.StoreReport(
+            let report = LedgerQueries.StoreReport(
                 agent: Self.agent,
                 openConflicts: 3,
                 quarantined: 1_000
