@@ -107,8 +107,8 @@ package struct NodeOptions: ParsableArguments {
         name: .long,
         help: ArgumentHelp(
             """
-            The most of its time that facts of stores may be under way, 1 to 100 percent (default: 50). More \
-            of it lets stores that were cut off tell faster, and everybody else wait longer meanwhile.
+            The share of the time that stores' facts, imports and long batches get while others write, 1 to \
+            100 percent (default: 50). With more, stores catch up sooner after an outage, and sales wait longer.
             """
         )
     )
