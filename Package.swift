@@ -557,7 +557,7 @@ func executable(_ name: String, in folder: String, imports: [Target.Dependency])
     .executableTarget(name: name, dependencies: imports, path: "\(folder)/\(name)")
 }
 
-func tests(_ name: String, imports: [Target.Dependency], exclude: [String] = []) -> Target {
+func tests(_ name: String, imports: [Target.Dependency] = [], exclude: [String] = []) -> Target {
     .testTarget(name: name, dependencies: imports, exclude: exclude)
 }
 
