@@ -171,8 +171,8 @@ let store: [Target] = [
         "StoreAgent",
         in: "Sources/Store",
         imports: [
-            "AgentCore", "Ledger", "LedgerAPI", "LedgerClient", "RaftLog", "SQLiteSupport",
-            "Threads", .serviceLifecycle,
+            "AgentCore", "GRPCCodes", "Ledger", "LedgerAPI", "LedgerClient", "RaftLog",
+            "SQLiteSupport", "Threads", .serviceLifecycle,
         ]
     ),
     module(

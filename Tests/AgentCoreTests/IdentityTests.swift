@@ -1,8 +1,9 @@
-import AgentCore
 import AgentTesting
 import Doubles
 import Ledger
 import Testing
+
+@testable import AgentCore
 
 @Suite("Who the agent is")
 struct IdentityTests {

@@ -1,4 +1,3 @@
-import AgentCore
 import Doubles
 import Ledger
 import NIOCore
@@ -8,6 +7,7 @@ import NodeInterface
 import Synchronization
 import Testing
 
+@testable import AgentCore
 @testable import NodeRPC
 
 /// An agent in the place of a node.

@@ -1,5 +1,6 @@
-import AgentCore
 import Ledger
+
+@testable import AgentCore
 
 /// Random rows of every kind.
 struct RowSamples {

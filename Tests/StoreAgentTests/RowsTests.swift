@@ -1,9 +1,10 @@
-import AgentCore
 import Doubles
 import Ledger
 import SQLiteSupport
 import StoreAgent
 import Testing
+
+@testable import AgentCore
 
 @Suite("Rows in a file")
 struct RowsTests {

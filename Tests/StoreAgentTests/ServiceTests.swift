@@ -146,9 +146,9 @@ struct ServiceTests {
             let price = Money(amount: 1, currency: "EUR")
             #expect(isDone(try await service.setPrice(tea, price, id: id("6"))))
             #expect(try await service.stock(tea)?.price == price)
-            #expect(try await service.items(matching: "green").count == 1)
-            #expect(try await service.pickUps().isEmpty)
-            #expect(try await service.transfers().isEmpty)
+            #expect(try await service.items(matching: "green", limit: 50).count == 1)
+            #expect(try await service.pickUps(after: nil, limit: 100).isEmpty)
+            #expect(try await service.transfers(after: nil, limit: 100).isEmpty)
             let none = ReservationID(unchecked: "none")
             #expect(
                 try await service.fulfill(none, id: id("7")) == .refused(.reservationNotFound(none))
@@ -176,8 +176,8 @@ struct ServiceTests {
         var stopped: Service?
         try await with(folder, TestClusterConnection()) { stopped = $0 }
         let service = try #require(stopped)
-        await #expect(throws: AgentExit.stopped) { _ = try await sell(1, "late", service) }
-        await #expect(throws: AgentExit.stopped) { _ = try await service.status() }
+        await #expect(throws: AgentStopped()) { _ = try await sell(1, "late", service) }
+        await #expect(throws: AgentStopped()) { _ = try await service.status() }
     }
 
     @Test("A cancelled service ends")
@@ -200,6 +200,6 @@ struct ServiceTests {
             group.cancelAll()
             try await group.waitForAll()
         }
-        await #expect(throws: AgentExit.stopped) { _ = try await service.status() }
+        await #expect(throws: AgentStopped()) { _ = try await service.status() }
     }
 }

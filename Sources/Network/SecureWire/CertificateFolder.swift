@@ -1,5 +1,4 @@
 import Foundation
-import NIOSSL
 
 /// A folder with what a process needs to speak TLS, as PEM.
 ///

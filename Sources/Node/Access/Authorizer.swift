@@ -161,13 +161,12 @@ package final class Authorizer: Sendable {
     package var samples: [NodeMetrics.Sample] {
         let counts = denied.withLock { $0.counts }
         return Denial.allCases.map { denial in
-            NodeMetrics.Sample(
+            .counter(
                 "estoque_access_denied_total",
-                .counter,
-                Double(counts[denial.rawValue]),
-                help: "Requests that were refused since their sender may not make them, by reason.",
+                counts[denial.rawValue],
                 labels: [("reason", denial.label)]
             )
+            .help("Requests that were refused since their sender may not make them, by reason.")
         }
     }
 }

@@ -26,11 +26,7 @@ package struct OpenLedgerWarning: Sendable {
 
     /// The gauge to alert on.
     package var sample: NodeMetrics.Sample {
-        NodeMetrics.Sample(
-            "estoque_access_grants_unenforced",
-            .gauge,
-            enforcesRoles ? 0 : Double(grants.count),
-            help: "Grants in the ledger while this node runs without --access roles."
-        )
+        .gauge("estoque_access_grants_unenforced", enforcesRoles ? 0 : Double(grants.count))
+            .help("Grants in the ledger while this node runs without --access roles.")
     }
 }

@@ -98,22 +98,13 @@ final class VisitorHoldLimiter: Sendable {
     /// Open holds, and how often there was no room for another.
     var samples: [NodeMetrics.Sample] {
         let (open, refused) = state.withLock { ($0.holds.count(at: .now()), $0.refused) }
-        let held = NodeMetrics.Sample(
-            "estoque_visitor_holds",
-            .gauge,
-            Double(open),
-            help: "Open holds that this node took for callers without a name."
-        )
+        let held: NodeMetrics.Sample = .gauge("estoque_visitor_holds", open)
+            .help("Open holds that this node took for callers without a name.")
         return [held]
             + refused.sorted { $0.key < $1.key }
             .map { limit, count in
-                NodeMetrics.Sample(
-                    "estoque_visitor_holds_refused_total",
-                    .counter,
-                    Double(count),
-                    help: "Holds refused to callers without a name, by the limit that was reached.",
-                    labels: [("limit", limit)]
-                )
+                .counter("estoque_visitor_holds_refused_total", count, labels: [("limit", limit)])
+                    .help("Holds refused to callers without a name, by the limit that was reached.")
             }
     }
 

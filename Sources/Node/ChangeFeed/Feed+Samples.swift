@@ -4,42 +4,26 @@ package import NodeInterface
 extension Feed {
     /// What the feed does, in the node's form.
     package var samples: [NodeMetrics.Sample] {
-        typealias Sample = NodeMetrics.Sample
         let counts = metrics.snapshot
         let progress = ring.progress
-        let isSuspended = idleState.isSuspended
-        var samples = [
-            Sample(
-                "estoque_feed_watchers",
-                .gauge,
-                Double(metrics.watchers),
-                help: "Streams and polls that follow the changes now."
-            ),
-            Sample(
-                "estoque_feed_records",
-                .gauge,
-                Double(ring.count),
-                help: "Changes kept for those who come back with a cursor."
-            ),
-            Sample(
-                "estoque_feed_position",
-                .gauge,
-                // While nobody follows there is nothing that it would have to tell.
-                Double(
-                    max(progress.position, isSuspended ? node.status.applied : Position(0)).rawValue
-                ),
-                help: "Position up to which the feed has told everything."
-            ),
-            Sample(
-                "estoque_feed_floor_position",
-                .gauge,
-                Double(progress.floor.rawValue),
-                help: "Oldest cursor that the feed can go on from."
-            ),
+        // While nobody follows there is nothing that it would have to tell.
+        let position = max(
+            progress.position,
+            idleState.isSuspended ? node.status.applied : Position(0)
+        )
+        var samples: [NodeMetrics.Sample] = [
+            .gauge("estoque_feed_watchers", metrics.watchers)
+                .help("Streams and polls that follow the changes now."),
+            .gauge("estoque_feed_records", ring.count)
+                .help("Changes kept for those who come back with a cursor."),
+            .gauge("estoque_feed_position", position.rawValue)
+                .help("Position up to which the feed has told everything."),
+            .gauge("estoque_feed_floor_position", progress.floor.rawValue)
+                .help("Oldest cursor that the feed can go on from."),
         ]
         for (form, count) in [("stream", counts.streams), ("poll", counts.polls)] {
             samples.append(
-                Sample(
+                NodeMetrics.Sample(
                     "estoque_feed_watchers_total",
                     .untyped,
                     Double(count),
@@ -48,54 +32,44 @@ extension Feed {
                 )
             )
             samples.append(
-                Sample(
-                    "estoque_feed_watchers_started_total",
-                    .counter,
-                    Double(count),
-                    help: "Streams and polls that began to follow the changes.",
-                    labels: [("form", form)]
-                )
+                .counter("estoque_feed_watchers_started_total", count, labels: [("form", form)])
+                    .help("Streams and polls that began to follow the changes.")
             )
         }
         return samples + counterSamples(counts)
     }
 
     private func counterSamples(_ counts: FeedMetrics.Counts) -> [NodeMetrics.Sample] {
-        typealias Sample = NodeMetrics.Sample
-        let plain: [(name: String, value: UInt64, help: String)] = [
-            ("watchers_rejected", counts.rejected, "Watchers turned away as there were so many."),
-            ("cursors_refused", counts.refusedCursors, "Cursors older than what is kept."),
-            ("events_sent", counts.events, "Events sent to watchers."),
-            ("bookmarks_sent", counts.bookmarks, "Bookmarks sent to watchers."),
-            ("streams_aged", counts.aged, "Streams ended in good order at their age."),
+        var samples: [NodeMetrics.Sample] = [
+            .counter("estoque_feed_watchers_rejected_total", counts.rejected)
+                .help("Watchers turned away as there were so many."),
+            .counter("estoque_feed_cursors_refused_total", counts.refusedCursors)
+                .help("Cursors older than what is kept."),
+            .counter("estoque_feed_events_sent_total", counts.events)
+                .help("Events sent to watchers."),
+            .counter("estoque_feed_bookmarks_sent_total", counts.bookmarks)
+                .help("Bookmarks sent to watchers."),
+            .counter("estoque_feed_streams_aged_total", counts.aged)
+                .help("Streams ended in good order at their age."),
         ]
-        var samples = plain.map { name, value, help in
-            Sample("estoque_feed_\(name)_total", .counter, Double(value), help: help)
-        }
         let causes = [
             ("superseded", counts.conflated - counts.conflatedSlow),
             ("slow", counts.conflatedSlow),
         ]
         for (cause, count) in causes {
             samples.append(
-                Sample(
-                    "estoque_feed_events_conflated_total",
-                    .counter,
-                    Double(count),
-                    help: "Events left out, as a later one of the same key made them needless.",
-                    labels: [("cause", cause)]
-                )
+                .counter("estoque_feed_events_conflated_total", count, labels: [("cause", cause)])
+                    .help("Events left out, as a later one of the same key made them needless.")
             )
         }
         for (reset, count) in zip(FeedReset.allCases, counts.resets) {
             samples.append(
-                Sample(
+                .counter(
                     "estoque_feed_resets_total",
-                    .counter,
-                    Double(count),
-                    help: "Streams told to begin anew, and dropped, by reason.",
+                    count,
                     labels: [("reason", reset.rawValue.lowercased())]
                 )
+                .help("Streams told to begin anew, and dropped, by reason.")
             )
         }
         return samples

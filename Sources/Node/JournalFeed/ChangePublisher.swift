@@ -74,18 +74,10 @@ package final class ChangePublisher: Sendable {
     package var samples: [NodeMetrics.Sample] {
         let (followers, steps) = counts
         return [
-            NodeMetrics.Sample(
-                "estoque_followers",
-                .gauge,
-                Double(followers),
-                help: "Agents, feeds and others that wait for the next change."
-            ),
-            NodeMetrics.Sample(
-                "estoque_follower_steps_total",
-                .counter,
-                Double(steps),
-                help: "Rows read and followers considered, to tell changes to whom they concern."
-            ),
+            .gauge("estoque_followers", followers)
+                .help("Agents, feeds and others that wait for the next change."),
+            .counter("estoque_follower_steps_total", steps)
+                .help("Rows read and followers considered, to tell changes to whom they concern."),
         ]
     }
 

@@ -1,6 +1,5 @@
 package import Access
 package import Ledger
-import Logging
 package import NIOCore
 package import NodeInterface
 package import Raft

@@ -3,7 +3,6 @@ import JournalFeed
 import Ledger
 import NIOCore
 import NodeInterface
-import Raft
 import Replica
 import Synchronization
 
@@ -114,12 +113,11 @@ final class SharedNodeState: Sendable {
         let status = status()
         var metrics = published.withLock { $0.metrics }
         metrics.samples.append(
-            NodeMetrics.Sample(
+            .gauge(
                 "estoque_staleness_bound_seconds",
-                .gauge,
-                status.staleness.map { Double($0.nanoseconds) / 1e9 } ?? .infinity,
-                help: "Upper bound on the age of this node's state; +Inf when unknown."
+                status.staleness.map { Double($0.nanoseconds) / 1e9 } ?? .infinity
             )
+            .help("Upper bound on the age of this node's state; +Inf when unknown.")
         )
         metrics.samples += changes.samples
         return metrics

@@ -1,5 +1,4 @@
 package import Ledger
-import Raft
 package import Replica
 
 /// What a node makes of the members' clocks, for people.

@@ -1,4 +1,5 @@
 import GRPCWire
+import Ledger
 import LedgerAPI
 import NIOCore
 import SwiftProtobuf
@@ -55,4 +56,20 @@ extension GRPCRouter {
         }
         method(path, reading: read, then: handle)
     }
+}
+
+/// Reads an identifier from a field of a request.
+func identifier<ID: ClientIdentifier>(
+    _ text: String,
+    _ field: String
+) throws(InvalidRequest) -> ID {
+    guard let id = ID(text) else {
+        throw InvalidRequest(field: field, ID.rule.words)
+    }
+    return id
+}
+
+/// Reads the field `location_id`, which is empty if the request names no location.
+func optionalLocation(_ text: String) throws(InvalidRequest) -> LocationID? {
+    text.isEmpty ? nil : try identifier(text, "location_id")
 }

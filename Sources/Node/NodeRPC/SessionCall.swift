@@ -1,5 +1,4 @@
 import GRPCWire
-import Ledger
 import LedgerAPI
 import NIOCore
 import NodeInterface

@@ -1,4 +1,3 @@
-import Ledger
 import LedgerAPI
 import NIOCore
 import NodeInterface

@@ -1,6 +1,5 @@
 import HTTPCommon
 package import HTTPSupport
-import NIOCore
 import NIOHTTP1
 
 /// Answers with the storefront, the operations page, and the files that they are made of.

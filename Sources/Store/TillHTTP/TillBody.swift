@@ -2,7 +2,6 @@ import AgentCore
 import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 
 /// What a body asks of a store's agent.
 enum TillBody {

@@ -2,7 +2,6 @@ import Access
 import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 import NIOCore
 import NIOHTTP1
 

@@ -25,59 +25,51 @@ enum TillMetrics {
         _ now: LogTime
     ) -> [NodeMetrics.Sample] {
         [
-            gauge("connected", "Whether the cluster answers.", status.isCutOff ? 0 : 1),
-            gauge("frozen", "Whether nothing is sold any more.", status.head.frozen == nil ? 0 : 1),
-            gauge("epoch", "The store's epoch.", Double(status.head.epoch)),
-            gauge(
-                "cut_off_seconds",
-                "How long the cluster hasn't answered.",
-                seconds(since: status.cutOffSince, now)
-            ),
-            gauge(
-                "outbox_facts",
-                "Facts that the ledger isn't known to have.",
-                Double(status.head.outboxDepth)
-            ),
-            gauge("outbox_bytes", "Bytes of their payloads.", Double(status.outboxBytes)),
-            gauge(
-                "oldest_unacknowledged_seconds",
-                "Age of the first of them.",
+            .gauge("estoque_agent_connected", status.isCutOff ? 0 : 1)
+                .help("Whether the cluster answers."),
+            .gauge("estoque_agent_frozen", status.head.frozen != nil)
+                .help("Whether nothing is sold any more."),
+            .gauge("estoque_agent_epoch", status.head.epoch).help("The store's epoch."),
+            .gauge("estoque_agent_cut_off_seconds", seconds(since: status.cutOffSince, now))
+                .help("How long the cluster hasn't answered."),
+            .gauge("estoque_agent_outbox_facts", status.head.outboxDepth)
+                .help("Facts that the ledger isn't known to have."),
+            .gauge("estoque_agent_outbox_bytes", status.outboxBytes)
+                .help("Bytes of their payloads."),
+            .gauge(
+                "estoque_agent_oldest_unacknowledged_seconds",
                 seconds(since: status.oldestUnacknowledged, now)
-            ),
-            gauge("units_allotted", "Units that may be sold without asking.", Double(units)),
-            gauge("tills_waiting", "Tills that wait for a grant.", Double(status.waiting)),
-            gauge("price_edits_waiting", "Prices that aren't sent yet.", Double(status.edits)),
+            )
+            .help("Age of the first of them."),
+            .gauge("estoque_agent_units_allotted", units)
+                .help("Units that may be sold without asking."),
+            .gauge("estoque_agent_tills_waiting", status.waiting)
+                .help("Tills that wait for a grant."),
+            .gauge("estoque_agent_price_edits_waiting", status.edits)
+                .help("Prices that aren't sent yet."),
         ]
     }
 
     private static func counters(_ counts: AgentCounts) -> [NodeMetrics.Sample] {
         [
-            counter("sales_total", "Sales.", counts.sales),
-            counter("facts_total", "Facts of all kinds.", counts.facts),
-            counter("refused_total", "Requests of tills that were refused.", counts.refused),
-            counter(
-                "overdrawn_units_total",
-                "Units sold beyond the rights there were.",
-                counts.overdrawnUnits
-            ),
-            counter(
-                "conflicts_total",
-                "Facts that a person should look at, as the ledger said.",
-                counts.conflicts
-            ),
-            counter("quarantined_total", "Facts that the ledger put aside.", counts.quarantined),
-            counter(
-                "redials_total",
-                "Connections torn down since nothing was acknowledged.",
-                counts.redials
-            ),
-            counter("copies_total", "Copies of the location that were begun.", counts.resyncs),
-            counter("grants_total", "Grants that were asked for.", counts.grants),
-            counter(
-                "price_edits_refused_total",
-                "New prices that the ledger refused.",
-                counts.editsRefused
-            ),
+            .counter("estoque_agent_sales_total", counts.sales).help("Sales."),
+            .counter("estoque_agent_facts_total", counts.facts).help("Facts of all kinds."),
+            .counter("estoque_agent_refused_total", counts.refused)
+                .help("Requests of tills that were refused."),
+            .counter("estoque_agent_overdrawn_units_total", counts.overdrawnUnits)
+                .help("Units sold beyond the rights there were."),
+            .counter("estoque_agent_conflicts_total", counts.conflicts)
+                .help("Facts that a person should look at, as the ledger said."),
+            .counter("estoque_agent_quarantined_total", counts.quarantined)
+                .help("Facts that the ledger put aside."),
+            .counter("estoque_agent_redials_total", counts.redials)
+                .help("Connections torn down since nothing was acknowledged."),
+            .counter("estoque_agent_copies_total", counts.resyncs)
+                .help("Copies of the location that were begun."),
+            .counter("estoque_agent_grants_total", counts.grants)
+                .help("Grants that were asked for."),
+            .counter("estoque_agent_price_edits_refused_total", counts.editsRefused)
+                .help("New prices that the ledger refused."),
         ]
     }
 
@@ -89,22 +81,6 @@ enum TillMetrics {
             counts: delays.counts,
             sum: Double(delays.sum.rawValue) / 1_000
         )
-    }
-
-    private static func gauge(
-        _ name: String,
-        _ help: String,
-        _ value: Double
-    ) -> NodeMetrics.Sample {
-        NodeMetrics.Sample("estoque_agent_" + name, .gauge, value, help: help)
-    }
-
-    private static func counter(
-        _ name: String,
-        _ help: String,
-        _ value: UInt64
-    ) -> NodeMetrics.Sample {
-        NodeMetrics.Sample("estoque_agent_" + name, .counter, Double(value), help: help)
     }
 
     /// 0 when there is no such time, or the clock was set back.

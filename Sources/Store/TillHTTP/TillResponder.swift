@@ -63,9 +63,7 @@ final class TillResponder: HTTPResponder {
         let caller = TillCaller(request, to: route, authorizer)
         try await caller.check()
         guard route.allow.contains(request.method.rawValue) else {
-            var problem = HTTPProblem(.methodNotAllowed, detail: "allowed are \(route.allow)")
-            problem.allow = route.allow
-            throw problem
+            throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
         case .write, .codes:

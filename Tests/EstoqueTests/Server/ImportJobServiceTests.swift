@@ -1,10 +1,10 @@
 import Foundation
 import LedgerAPI
 import NIOCore
-import NodeHTTP
 import TestSupport
 import Testing
 
+@testable import NodeHTTP
 @testable import Server
 
 /// The imports of staff, with a program in place of `estoque import` that only says what it was asked.

@@ -1,5 +1,4 @@
 import Access
-import AgentCore
 import Doubles
 import Ledger
 import Logging
@@ -10,6 +9,8 @@ import NodeHTTP
 import ServiceLifecycle
 import Synchronization
 import TillHTTP
+
+@testable import AgentCore
 
 /// Runs a real agent's core without a cluster, so the agent is disconnected from the start.
 final class FakeTillService: TillService {

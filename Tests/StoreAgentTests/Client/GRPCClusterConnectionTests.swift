@@ -1,4 +1,3 @@
-import AgentCore
 import GRPCWire
 import Ledger
 import LedgerAPI
@@ -9,6 +8,7 @@ import SwiftProtobuf
 import Synchronization
 import Testing
 
+@testable import AgentCore
 @testable import StoreAgent
 
 /// The cluster as an agent reaches it.

@@ -114,9 +114,10 @@ final class BenchStores: Sendable {
 
     /// Each store takes in a unit of an item, which is a fact; returns when the ledger has all of them.
     func receiveOneUnit(of sku: SKU) async throws {
-        let line = ItemLine(sku: sku, quantity: 1)
         for store in stores {
-            guard case .done = try await store.agent.receive([line], id: .mint()) else {
+            let line = StockLine(sku: sku, location: store.agent.location, quantity: 1)
+            let request = TillRequest(id: .mint(), command: .receive(Receive(lines: [line])))
+            guard case .done = try await store.agent.submit(request) else {
                 throw CommandFailure("the agent of \(store.agent.location) takes no goods")
             }
         }

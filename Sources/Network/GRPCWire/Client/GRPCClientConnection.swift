@@ -1,5 +1,4 @@
 package import NIOCore
-import NIOHTTP2
 import NIOPosix
 import NetSupport
 

@@ -1,5 +1,4 @@
 package import NIOCore
-import NIOHTTP2
 import NIOPosix
 
 /// A gRPC server on one port.

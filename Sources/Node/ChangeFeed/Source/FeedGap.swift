@@ -13,12 +13,6 @@ struct FeedGap: Sendable {
     /// The number of the ring's next record when the gap came about.
     var number: UInt64 = 0
 
-    init(location: LocationID, reportedSKUs: Set<SKU>, position: Position) {
-        self.location = location
-        self.reportedSKUs = reportedSKUs
-        self.position = position
-    }
-
     /// Whether something is missing that a filter lets through.
     func concerns(_ filter: FeedFilter) -> Bool {
         guard filter.locations.isEmpty || filter.names(location) else { return false }

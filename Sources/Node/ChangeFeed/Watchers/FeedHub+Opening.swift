@@ -1,5 +1,4 @@
 package import HTTPCommon
-import Ledger
 import LedgerAPI
 import NIOCore
 import NodeInterface

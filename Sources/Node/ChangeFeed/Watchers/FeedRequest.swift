@@ -1,7 +1,6 @@
 package import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 import NIOCore
 
 /// A wish to follow the feed, understood.

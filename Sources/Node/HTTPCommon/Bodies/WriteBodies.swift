@@ -1,6 +1,5 @@
 import HTTPSupport
 package import Ledger
-import LedgerAPI
 import NIOCore
 
 /// What a write came to, as JSON.

@@ -1,6 +1,5 @@
 package import HTTPSupport
 package import Ledger
-import LedgerAPI
 
 /// What a body asks for, by the path that it was sent to.
 ///

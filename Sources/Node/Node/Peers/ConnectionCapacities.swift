@@ -1,4 +1,3 @@
-import Bytes
 import NIOCore
 import Raft
 import Synchronization

@@ -1,4 +1,3 @@
-import Ledger
 import Logging
 import NIOCore
 import Raft

@@ -3,7 +3,6 @@ import JournalFeed
 import Ledger
 import LedgerDatabase
 import LedgerMachine
-import NIOCore
 import NodeInterface
 import Raft
 import Replica

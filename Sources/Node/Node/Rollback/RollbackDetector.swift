@@ -1,5 +1,4 @@
 import Ledger
-import NIOCore
 import Raft
 import RaftTransport
 import Replica

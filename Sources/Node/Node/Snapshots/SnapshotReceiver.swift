@@ -3,7 +3,6 @@ import Ledger
 import LedgerDatabase
 import LedgerMachine
 import Logging
-import NIOCore
 import Raft
 import Replica
 import SQLiteSupport
@@ -44,18 +43,14 @@ final class SnapshotReceiver {
             "fetching a copy of the state",
             metadata: ["peer": "\(fetch.leader)", "snapshot.index": "\(fetch.last.index)"]
         )
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
-        node.snapshots.begin(fetch) { [eventLoop = node.eventLoop] outcome in
-            eventLoop.execute { bound.value.snapshotReceiver.fetchWent(fetch.last, outcome) }
-        }
+        let report = node.callback { $0.snapshotReceiver.fetchWent(fetch.last, $1) }
+        node.snapshots.begin(fetch, then: report)
     }
 
     private func take(_ chunk: SnapshotChunk, of position: LogPosition) {
         node.counters.snapshotBytesReceived += UInt64(chunk.bytes.count)
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
-        node.snapshots.take(chunk, of: position) { [eventLoop = node.eventLoop] outcome in
-            eventLoop.execute { bound.value.snapshotReceiver.fetchWent(position, outcome) }
-        }
+        let report = node.callback { $0.snapshotReceiver.fetchWent(position, $1) }
+        node.snapshots.take(chunk, of: position, then: report)
     }
 
     private func fetchWent(_ position: LogPosition, _ outcome: IncomingSnapshot.Outcome) {

@@ -50,13 +50,10 @@ final class SnapshotSource {
             floor: LogIndex(node.writeBack.storedPosition.rawValue),
             in: node.snapshots.copies
         )
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        let report = node.callback { $0.snapshotSource.snapshotEnded(path, $1) }
         let hasBegun = node.database.buildSnapshot(to: path) {
-            [snapshots = node.snapshots, eventLoop = node.eventLoop] result in
-            let described = Result {
-                try snapshots.describe(path, try result.get())
-            }
-            eventLoop.execute { bound.value.snapshotSource.snapshotEnded(path, described) }
+            [snapshots = node.snapshots] result in
+            report(Result { try snapshots.describe(path, try result.get()) })
         }
         if !hasBegun { _ = cache.fail(now: SystemClock.monotonic()) }
         return hasBegun
@@ -116,20 +113,17 @@ final class SnapshotSource {
             sentBytes: chunk.offset,
             bytes: snapshot.description.byteCount
         )
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
         node.snapshots.read(
             snapshot.path,
             of: snapshot.description,
             from: chunk.offset,
-            bytesMax: chunk.bytesMax
-        ) { [eventLoop = node.eventLoop] chunk in
-            eventLoop.execute {
-                let loop = bound.value
-                guard !loop.isStopped else { return }
-                loop.counters.snapshotBytesSent += UInt64(chunk?.bytes.count ?? 0)
-                loop.step(.chunkRead(peer: peer, position, chunk))
+            bytesMax: chunk.bytesMax,
+            then: node.callback { node, chunk in
+                guard !node.isStopped else { return }
+                node.counters.snapshotBytesSent += UInt64(chunk?.bytes.count ?? 0)
+                node.step(.chunkRead(peer: peer, position, chunk))
             }
-        }
+        )
     }
 
     /// Gives a backup a copy that has what such a read would see; one backup at a time.

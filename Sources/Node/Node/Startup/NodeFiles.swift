@@ -1,7 +1,5 @@
 import Foundation
-import Ledger
 import Logging
-import Raft
 import RaftLog
 import SQLiteSupport
 import Threads

@@ -5,7 +5,6 @@ import LedgerDatabase
 import LedgerMachine
 package import Logging
 package import NIOCore
-import NIOPosix
 import NodeInterface
 import Raft
 import RaftTransport

@@ -9,58 +9,41 @@ extension LedgerTally {
         .map { ($0, $0.label) }
 
     var samples: [NodeMetrics.Sample] {
-        typealias Sample = NodeMetrics.Sample
         let holds: [(state: String, count: UInt64)] = [
             ("held", self[.reserve]), ("extended", self[.extend]),
             ("confirmed", self[.confirm]), ("fulfilled", self[.fulfill]),
             ("released", self[.release]), ("expired", expired),
         ]
-        var samples = holds.map { state, count in
-            Sample(
-                "estoque_reservations_total",
-                .counter,
-                Double(count),
-                help: "Steps of reservations applied since the start, by what they became.",
-                labels: [("state", state)]
-            )
+        var samples: [NodeMetrics.Sample] = holds.map { state, count in
+            .counter("estoque_reservations_total", count, labels: [("state", state)])
+                .help("Steps of reservations applied since the start, by what they became.")
         }
         samples.append(
-            Sample(
-                "estoque_store_facts_repeated_total",
-                .counter,
-                Double(repeatedFacts),
-                help: "Facts of stores since the start that had been taken in before."
-            )
+            .counter("estoque_store_facts_repeated_total", repeatedFacts)
+                .help("Facts of stores since the start that had been taken in before.")
         )
         for (reason, label) in Self.reasons {
             samples.append(
-                Sample(
+                .counter(
                     "estoque_reservations_refused_total",
-                    .counter,
-                    Double(holdsRefused[reason.rawValue]),
-                    help: "Holds refused since the start, by reason.",
+                    holdsRefused[reason.rawValue],
                     labels: [("reason", label)]
                 )
+                .help("Holds refused since the start, by reason.")
             )
             samples.append(
-                Sample(
+                .counter(
                     "estoque_commands_refused_total",
-                    .counter,
-                    Double(refused[reason.rawValue]),
-                    help: "Commands refused by a rule of the ledger since the start, by reason.",
+                    refused[reason.rawValue],
                     labels: [("reason", label)]
                 )
+                .help("Commands refused by a rule of the ledger since the start, by reason.")
             )
         }
         for (kind, label) in Self.kinds {
             samples.append(
-                Sample(
-                    "estoque_commands_total",
-                    .counter,
-                    Double(self[kind]),
-                    help: "Commands applied and done since the start, by kind.",
-                    labels: [("kind", label)]
-                )
+                .counter("estoque_commands_total", self[kind], labels: [("kind", label)])
+                    .help("Commands applied and done since the start, by kind.")
             )
         }
         return samples

@@ -1,7 +1,6 @@
 import Ledger
 import LedgerDatabase
 import LedgerMachine
-import NIOCore
 import NodeInterface
 import Raft
 import RaftLog
@@ -15,124 +14,54 @@ final class MetricsCollector {
     init(_ node: NodeLoop) { self.node = node }
 
     func samples(_ raft: Status) -> [NodeMetrics.Sample] {
-        typealias Sample = NodeMetrics.Sample
-        var samples = [
-            Sample(
-                "estoque_raft_term",
-                .gauge,
-                Double(raft.term.rawValue),
-                help: "Current term."
-            ),
-            Sample(
-                "estoque_remembered_answers",
-                .gauge,
-                Double(node.core.machine.state.rememberedAnswers.count),
-                help: "Answers that a repeated request would get again, at most."
-            ),
-            Sample(
+        var samples: [NodeMetrics.Sample] = [
+            .gauge("estoque_raft_term", raft.term.rawValue).help("Current term."),
+            .gauge("estoque_remembered_answers", node.core.machine.state.rememberedAnswers.count)
+                .help("Answers that a repeated request would get again, at most."),
+            .gauge(
                 "estoque_remembered_answers_index_bytes",
-                .gauge,
-                Double(node.core.machine.state.rememberedAnswers.indexBytes),
-                help: "What the index of identities takes for remembered answers."
-            ),
-            Sample(
-                "estoque_raft_is_leader",
-                .gauge,
-                raft.role == .leader ? 1 : 0,
-                help: "1 on the node that leads."
-            ),
-            Sample(
-                "estoque_writes_refused",
-                .gauge,
-                node.health.writeRefusal == nil ? 0 : 1,
-                help: "1 while this node can't write for itself: a disk is full, held or stalled."
-            ),
-            Sample(
-                "estoque_raft_commit_index",
-                .gauge,
-                Double(raft.commitIndex.rawValue),
-                help: "Highest log index known to be committed."
-            ),
-            Sample(
-                "estoque_raft_last_index",
-                .gauge,
-                Double(raft.last.index.rawValue),
-                help: "Last index of the log."
-            ),
-            Sample(
-                "estoque_raft_durable_index",
-                .gauge,
-                Double(raft.durableIndex.rawValue),
-                help: "Last index of the log that is on this node's disk."
-            ),
-            Sample(
-                "estoque_raft_elections_total",
-                .counter,
-                Double(node.counters.elections),
-                help: "Elections this node has stood in."
-            ),
-            Sample(
-                "estoque_raft_leader_changes_total",
-                .counter,
-                Double(node.counters.leaderChanges),
-                help: "Changes of the leader this node knows."
-            ),
-            Sample(
-                "estoque_applied_position",
-                .gauge,
-                Double(node.core.appliedIndex.rawValue),
-                help: "Position applied in memory."
-            ),
-            Sample(
-                "estoque_stored_position",
-                .gauge,
-                Double(node.writeBack.storedPosition.rawValue),
-                help: "Position that SQLite holds."
-            ),
-            Sample(
-                "estoque_checkpointed_position",
-                .gauge,
-                Double(node.writeBack.checkpointedPosition.rawValue),
-                help: "Position that SQLite holds even after a loss of power."
-            ),
-            Sample(
-                "estoque_requests_in_flight",
-                .gauge,
-                Double(node.core.requestsInFlight),
-                help: "Requests queued, proposed or forwarded."
-            ),
-            Sample(
-                "estoque_view_items",
-                .gauge,
-                Double(node.shared.view.count),
-                help: "Items in the readers' memory."
-            ),
-            Sample(
-                "estoque_view_bytes",
-                .gauge,
-                Double(node.shared.view.bytes),
-                help: "About what the readers' memory takes."
-            ),
-            Sample(
-                "estoque_view_items_fetched_total",
-                .counter,
-                Double(node.counters.itemsFetched),
-                help: "Items that readers asked for and the readers' memory lacked."
-            ),
-            Sample(
-                "estoque_view_fetches_waiting",
-                .gauge,
-                Double(node.reads.waitingCount),
-                help: "Reads that wait for their turn, for items from the state, or for a dry run."
-            ),
-            Sample(
+                node.core.machine.state.rememberedAnswers.indexBytes
+            )
+            .help("What the index of identities takes for remembered answers."),
+            .gauge("estoque_raft_is_leader", raft.role == .leader)
+                .help("1 on the node that leads."),
+            .gauge("estoque_writes_refused", node.health.writeRefusal != nil)
+                .help("1 while this node can't write for itself: a disk is full, held or stalled."),
+            .gauge("estoque_raft_commit_index", raft.commitIndex.rawValue)
+                .help("Highest log index known to be committed."),
+            .gauge("estoque_raft_last_index", raft.last.index.rawValue)
+                .help("Last index of the log."),
+            .gauge("estoque_raft_durable_index", raft.durableIndex.rawValue)
+                .help("Last index of the log that is on this node's disk."),
+            .counter("estoque_raft_elections_total", node.counters.elections)
+                .help("Elections this node has stood in."),
+            .counter("estoque_raft_leader_changes_total", node.counters.leaderChanges)
+                .help("Changes of the leader this node knows."),
+            .gauge("estoque_applied_position", node.core.appliedIndex.rawValue)
+                .help("Position applied in memory."),
+            .gauge("estoque_stored_position", node.writeBack.storedPosition.rawValue)
+                .help("Position that SQLite holds."),
+            .gauge("estoque_checkpointed_position", node.writeBack.checkpointedPosition.rawValue)
+                .help("Position that SQLite holds even after a loss of power."),
+            .gauge("estoque_requests_in_flight", node.core.requestsInFlight)
+                .help("Requests queued, proposed or forwarded."),
+            .gauge("estoque_view_items", node.shared.view.count)
+                .help("Items in the readers' memory."),
+            .gauge("estoque_view_bytes", node.shared.view.bytes)
+                .help("About what the readers' memory takes."),
+            .counter("estoque_view_items_fetched_total", node.counters.itemsFetched)
+                .help("Items that readers asked for and the readers' memory lacked."),
+            .gauge("estoque_view_fetches_waiting", node.reads.waitingCount)
+                .help(
+                    "Reads that wait for their turn, for items from the state, or for a dry run."
+                ),
+            .counter(
                 "estoque_peer_malformed_frames_total",
-                .counter,
-                Double(node.counters.malformedFrames + node.core.malformedMessages),
-                help: "Frames from peers that could not be understood."
-            ),
+                node.counters.malformedFrames + node.core.malformedMessages
+            )
+            .help("Frames from peers that could not be understood."),
         ]
-        samples += node.health.stallSamples() + node.health.healingSamples()
+        samples += node.health.samples
         samples += logSamples()
         samples += snapshotSamples() + node.volumeTransfer.volumes.samples
         samples += node.view.tally.samples + node.writes.samples
@@ -140,33 +69,14 @@ final class MetricsCollector {
         for peer in node.network.status {
             guard let outbound = peer.outbound else { continue }
             let labels = [(name: "peer", value: peer.peer.name)]
-            samples.append(
-                Sample(
-                    "estoque_peer_connected",
-                    .gauge,
-                    outbound.state == .connected ? 1 : 0,
-                    help: "1 while the connection to the peer stands.",
-                    labels: labels
-                )
-            )
-            samples.append(
-                Sample(
-                    "estoque_peer_sent_bytes_total",
-                    .counter,
-                    Double(outbound.bytes),
-                    help: "Bytes sent to the peer.",
-                    labels: labels
-                )
-            )
-            samples.append(
-                Sample(
-                    "estoque_peer_dropped_frames_total",
-                    .counter,
-                    Double(outbound.dropped),
-                    help: "Frames to the peer that were dropped.",
-                    labels: labels
-                )
-            )
+            samples += [
+                .gauge("estoque_peer_connected", outbound.state == .connected, labels: labels)
+                    .help("1 while the connection to the peer stands."),
+                .counter("estoque_peer_sent_bytes_total", outbound.bytes, labels: labels)
+                    .help("Bytes sent to the peer."),
+                .counter("estoque_peer_dropped_frames_total", outbound.dropped, labels: labels)
+                    .help("Frames to the peer that were dropped."),
+            ]
         }
         return samples
     }
@@ -175,73 +85,39 @@ final class MetricsCollector {
         let log = node.log.metrics
         let seconds = log.syncTimes.sum / .seconds(1)
         return [
-            NodeMetrics.Sample(
-                "estoque_log_entries_total",
-                .counter,
-                Double(log.counters.entries),
-                help: "Entries written to the log."
-            ),
-            NodeMetrics.Sample(
-                "estoque_log_written_bytes_total",
-                .counter,
-                Double(log.counters.bytes),
-                help: "Bytes written to the log."
-            ),
-            NodeMetrics.Sample(
-                "estoque_log_syncs_total",
-                .counter,
-                Double(log.counters.syncs),
-                help: "Times that the log was made durable."
-            ),
-            NodeMetrics.Sample(
-                "estoque_log_sync_seconds_total",
-                .counter,
-                seconds,
-                help: "Time spent making the log durable."
-            ),
-            NodeMetrics.Sample(
-                "estoque_log_segments",
-                .gauge,
-                Double(log.counters.segments),
-                help: "Segment files made since the start."
-            ),
+            .counter("estoque_log_entries_total", log.counters.entries)
+                .help("Entries written to the log."),
+            .counter("estoque_log_written_bytes_total", log.counters.bytes)
+                .help("Bytes written to the log."),
+            .counter("estoque_log_syncs_total", log.counters.syncs)
+                .help("Times that the log was made durable."),
+            .counter("estoque_log_sync_seconds_total", seconds)
+                .help("Time spent making the log durable."),
+            .gauge("estoque_log_segments", log.counters.segments)
+                .help("Segment files made since the start."),
         ]
     }
 
     private func snapshotSamples() -> [NodeMetrics.Sample] {
-        typealias Sample = NodeMetrics.Sample
-        let counts: [(name: String, value: UInt64, help: String)] = [
-            ("taken", node.counters.snapshotsTaken, "Copies of the state made for other nodes."),
-            (
-                "failed", node.counters.snapshotsFailed,
-                "Copies of the state that could not be made."
-            ),
-            ("installed", node.counters.snapshotsInstalled, "States taken over from other nodes."),
-            ("copied_bytes", node.counters.snapshotBytesCopied, "Bytes of the copies made."),
-            ("sent_bytes", node.counters.snapshotBytesSent, "Bytes of copies sent to other nodes."),
-            ("received_bytes", node.counters.snapshotBytesReceived, "Bytes of states received."),
-        ]
-        return counts.map { name, value, help in
-            Sample("estoque_snapshots_\(name)_total", .counter, Double(value), help: help)
-        } + [
-            Sample(
-                "estoque_snapshots_kept",
-                .gauge,
-                Double(node.snapshotSource.cache.copies.count),
-                help: "Copies of the state kept for other nodes."
-            ),
-            Sample(
-                "estoque_log_bytes",
-                .gauge,
-                Double(node.logDriver.compaction.logBytes),
-                help: "Bytes that the log's segments took when it was last looked through."
-            ),
-            Sample(
-                "estoque_log_first_index",
-                .gauge,
-                Double(node.log.firstIndex.rawValue),
-                help: "First index that the log still has."
-            ),
+        [
+            .counter("estoque_snapshots_taken_total", node.counters.snapshotsTaken)
+                .help("Copies of the state made for other nodes."),
+            .counter("estoque_snapshots_failed_total", node.counters.snapshotsFailed)
+                .help("Copies of the state that could not be made."),
+            .counter("estoque_snapshots_installed_total", node.counters.snapshotsInstalled)
+                .help("States taken over from other nodes."),
+            .counter("estoque_snapshots_copied_bytes_total", node.counters.snapshotBytesCopied)
+                .help("Bytes of the copies made."),
+            .counter("estoque_snapshots_sent_bytes_total", node.counters.snapshotBytesSent)
+                .help("Bytes of copies sent to other nodes."),
+            .counter("estoque_snapshots_received_bytes_total", node.counters.snapshotBytesReceived)
+                .help("Bytes of states received."),
+            .gauge("estoque_snapshots_kept", node.snapshotSource.cache.copies.count)
+                .help("Copies of the state kept for other nodes."),
+            .gauge("estoque_log_bytes", node.logDriver.compaction.logBytes)
+                .help("Bytes that the log's segments took when it was last looked through."),
+            .gauge("estoque_log_first_index", node.log.firstIndex.rawValue)
+                .help("First index that the log still has."),
         ]
     }
 
@@ -249,25 +125,17 @@ final class MetricsCollector {
         let clocks = node.reporter.clockStatus
         let own = clocks.wrong.first { $0.node == node.core.id }?.microsecondsAhead ?? 0
         return [
-            NodeMetrics.Sample(
-                "estoque_clock_seconds_ahead",
-                .gauge,
-                Double(own) / 1e6,
-                help:
+            .gauge("estoque_clock_seconds_ahead", Double(own) / 1e6)
+                .help(
                     "How far this node's clock is ahead of the others', below 0 behind; 0 within a second."
-            ),
-            NodeMetrics.Sample(
-                "estoque_clocks_disputed",
-                .gauge,
-                clocks.isDisputed ? 1 : 0,
-                help: "1 while no majority of the voters' clocks agrees."
-            ),
-            NodeMetrics.Sample(
+                ),
+            .gauge("estoque_clocks_disputed", clocks.isDisputed)
+                .help("1 while no majority of the voters' clocks agrees."),
+            .gauge(
                 "estoque_ledger_time_seconds_ahead",
-                .gauge,
-                Double(clocks.ledgerMicrosecondsAhead) / 1e6,
-                help: "How far the ledger's time is ahead of the clocks; 0 within a second."
-            ),
+                Double(clocks.ledgerMicrosecondsAhead) / 1e6
+            )
+            .help("How far the ledger's time is ahead of the clocks; 0 within a second."),
         ]
     }
 }

@@ -1,5 +1,4 @@
 import Bytes
-import Ledger
 import NIOCore
 import NodeInterface
 import Raft

@@ -1,6 +1,4 @@
-import Ledger
 import Logging
-import NIOCore
 import NIOPosix
 import NodeInterface
 import Raft
@@ -84,12 +82,11 @@ final class DiskHealth {
 
     /// The file may be on the very disk that doesn't answer, so this is not for the loop.
     private func findHolders() {
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
+        let report = node.callback { $0.health.databaseMonitor.heldBy($1) }
         let database = node.peers.directory.database
-        NIOThreadPool.singleton.submit { [eventLoop = node.eventLoop] state in
+        NIOThreadPool.singleton.submit { state in
             guard case .active = state else { return }
-            let holders = FileHolders.describe(database: database)
-            eventLoop.execute { bound.value.health.databaseMonitor.heldBy(holders) }
+            report(FileHolders.describe(database: database))
         }
     }
 
@@ -116,52 +113,28 @@ final class DiskHealth {
         node.reads.failReaders()
     }
 
-    func stallSamples() -> [NodeMetrics.Sample] {
+    var samples: [NodeMetrics.Sample] {
         let waited = Double(databaseMonitor.waited(at: SystemClock.monotonic())) / 1e9
         let database = DatabaseMonitor.StallReason.allCases.map { trouble in
             (disk: "database", cause: trouble.rawValue, isSo: databaseMonitor.trouble == trouble)
         }
         let damage = (disk: "database", cause: "damaged", isSo: isDamaged)
         let troubles = [(disk: "log", cause: "full", isSo: isLogFull), damage] + database
-        return troubles.map { disk, cause, isSo in
-            NodeMetrics.Sample(
-                "estoque_disk_trouble",
-                .gauge,
-                isSo ? 1 : 0,
-                help:
-                    "1 while a disk takes nothing: full, held by another process, stalled, or damaged.",
-                labels: [(name: "disk", value: disk), (name: "cause", value: cause)]
-            )
-        } + [
-            NodeMetrics.Sample(
-                "estoque_store_waiting_seconds",
-                .gauge,
-                waited,
-                help: "How long applied changes have waited while the database took none."
-            ),
-            NodeMetrics.Sample(
-                "estoque_raft_handovers_total",
-                .counter,
-                Double(node.counters.handovers),
-                help: "Times this node gave leadership away because it couldn't apply or write."
-            ),
-        ]
-    }
-
-    func healingSamples() -> [NodeMetrics.Sample] {
-        [
-            NodeMetrics.Sample(
-                "estoque_store_damages_total",
-                .counter,
-                Double(node.counters.damages),
-                help: "Times the database was found damaged."
-            ),
-            NodeMetrics.Sample(
-                "estoque_store_patrols_total",
-                .counter,
-                Double(node.counters.scrubs),
-                help: "Times all pages of the database were read and found sound."
-            ),
+        let flags: [NodeMetrics.Sample] = troubles.map { disk, cause, isSo in
+            .gauge("estoque_disk_trouble", isSo, labels: [("disk", disk), ("cause", cause)])
+                .help(
+                    "1 while a disk takes nothing: full, held by another process, stalled, or damaged."
+                )
+        }
+        return flags + [
+            .gauge("estoque_store_waiting_seconds", waited)
+                .help("How long applied changes have waited while the database took none."),
+            .counter("estoque_raft_handovers_total", node.counters.handovers)
+                .help("Times this node gave leadership away because it couldn't apply or write."),
+            .counter("estoque_store_damages_total", node.counters.damages)
+                .help("Times the database was found damaged."),
+            .counter("estoque_store_patrols_total", node.counters.scrubs)
+                .help("Times all pages of the database were read and found sound."),
         ]
     }
 }

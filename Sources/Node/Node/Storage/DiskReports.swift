@@ -1,4 +1,3 @@
-import Ledger
 import NIOCore
 import Raft
 import RaftLog

@@ -1,6 +1,5 @@
 import Ledger
 import Logging
-import NIOCore
 import Raft
 import RaftLog
 import Replica
@@ -41,42 +40,25 @@ final class LogDriver {
     }
 
     func load(_ request: LoadRequest) {
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
         node.log.read(
             from: request.from,
             through: request.through,
             bytesMax: request.payloadBytesMax,
-            then: { [eventLoop = node.eventLoop] entries in
-                eventLoop.execute {
-                    bound.value.step(
-                        .entriesLoaded(
-                            LoadedEntries(
-                                peer: request.peer,
-                                from: request.from,
-                                entries: entries
-                            )
-                        )
-                    )
-                }
+            then: node.callback { node, entries in
+                let loaded = LoadedEntries(peer: request.peer, from: request.from, entries: entries)
+                node.step(.entriesLoaded(loaded))
             },
-            orFail: { [eventLoop = node.eventLoop] error in
-                eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
-            }
+            orFail: node.callback { $0.stopAfter(ReplicaHalt($1)) }
         )
     }
 
     func loadToApply(_ range: ClosedRange<LogIndex>) {
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
         node.log.read(
             from: range.lowerBound,
             through: range.upperBound,
             bytesMax: 8 << 20,
-            then: { [eventLoop = node.eventLoop] entries in
-                eventLoop.execute { bound.value.step(.entriesToApply(entries)) }
-            },
-            orFail: { [eventLoop = node.eventLoop] error in
-                eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
-            }
+            then: node.callback { $0.step(.entriesToApply($1)) },
+            orFail: node.callback { $0.stopAfter(ReplicaHalt($1)) }
         )
     }
 
@@ -102,18 +84,13 @@ final class LogDriver {
         guard plan != compaction.last else { return }
         compaction.last = plan
         compaction.isRunning = true
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
         node.log.compact(
             plan,
-            then: { [eventLoop = node.eventLoop] byteCount in
-                eventLoop.execute {
-                    bound.value.logDriver.compaction.isRunning = false
-                    bound.value.logDriver.compaction.logBytes = byteCount
-                }
+            then: node.callback { node, byteCount in
+                node.logDriver.compaction.isRunning = false
+                node.logDriver.compaction.logBytes = byteCount
             },
-            orFail: { [eventLoop = node.eventLoop] error in
-                eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
-            }
+            orFail: node.callback { $0.stopAfter(ReplicaHalt($1)) }
         )
     }
 }

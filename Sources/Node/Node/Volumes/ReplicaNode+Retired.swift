@@ -4,7 +4,6 @@ import LedgerMachine
 import LedgerQueries
 import NIOCore
 import NodeInterface
-import Raft
 import Replica
 import SQLiteSupport
 

@@ -1,7 +1,6 @@
 import Ledger
 import LedgerDatabase
 import Logging
-import NIOCore
 import NodeInterface
 import Raft
 import RaftTransport
@@ -62,9 +61,8 @@ final class VolumeTransfer {
 
     /// Who gets no answer, since the readers have their hands full, asks another.
     private func answer(_ request: VolumeFrame, of peer: NodeID) {
-        let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
-        _ = node.database.queryReaders.run {
-            [archive = node.database.volumeArchive, eventLoop = node.eventLoop] _ in
+        let reply = node.callback { _ = $0.volumeTransfer.send($1, to: peer) }
+        _ = node.database.queryReaders.run { [archive = node.database.volumeArchive] _ in
             let chunk = archive.chunk(
                 of: request.volume,
                 at: request.offset,
@@ -76,7 +74,7 @@ final class VolumeTransfer {
                 offset: request.offset,
                 chunk: chunk ?? []
             )
-            eventLoop.execute { _ = bound.value.volumeTransfer.send(answer, to: peer) }
+            reply(answer)
         }
     }
 
@@ -100,24 +98,15 @@ struct VolumeWatch {
 
     var samples: [NodeMetrics.Sample] {
         [
-            (
-                "estoque_retention_seconds", Double(report.retention.days) * 86_400,
-                "How long what is over stays in the database; 0: for good."
-            ),
-            (
-                "estoque_journal_rows_in_database", Double(report.rowsLive),
-                "Rows of the journal that haven't moved into volumes."
-            ),
-            ("estoque_volumes", Double(report.volumes), "Volumes that this node has."),
-            (
-                "estoque_volumes_missing", Double(report.missing.count),
-                "Volumes that it should have and hasn't."
-            ),
-            (
-                "estoque_volumes_failing", failure == nil ? 0 : 1,
-                "1 while volumes can't be read, written, fetched or dropped."
-            ),
+            .gauge("estoque_retention_seconds", Double(report.retention.days) * 86_400)
+                .help("How long what is over stays in the database; 0: for good."),
+            .gauge("estoque_journal_rows_in_database", report.rowsLive)
+                .help("Rows of the journal that haven't moved into volumes."),
+            .gauge("estoque_volumes", report.volumes).help("Volumes that this node has."),
+            .gauge("estoque_volumes_missing", report.missing.count)
+                .help("Volumes that it should have and hasn't."),
+            .gauge("estoque_volumes_failing", failure != nil)
+                .help("1 while volumes can't be read, written, fetched or dropped."),
         ]
-        .map { NodeMetrics.Sample($0, .gauge, $1, help: $2) }
     }
 }

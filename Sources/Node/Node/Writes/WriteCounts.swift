@@ -2,8 +2,6 @@ import Ledger
 import NodeInterface
 import Replica
 
-private typealias Sample = NodeMetrics.Sample
-
 /// What became of the requests that were submitted on this node.
 struct RequestCounts {
     var submitted: UInt64 = 0
@@ -39,42 +37,17 @@ struct RequestCounts {
 
     var samples: [NodeMetrics.Sample] {
         [
-            Sample(
-                "estoque_requests_total",
-                .counter,
-                Double(submitted),
-                help: "Requests submitted on this node."
-            ),
-            Sample(
-                "estoque_requests_answered_total",
-                .counter,
-                Double(answered),
-                help: "Requests applied and answered, refusals included."
-            ),
-            Sample(
-                "estoque_requests_refused_total",
-                .counter,
-                Double(refused),
-                help: "Requests refused by a rule of the ledger."
-            ),
-            Sample(
-                "estoque_requests_replayed_total",
-                .counter,
-                Double(replayed),
-                help: "Requests that had been answered before."
-            ),
-            Sample(
-                "estoque_requests_unknown_total",
-                .counter,
-                Double(unknown),
-                help: "Requests whose outcome this node could not tell."
-            ),
-            Sample(
-                "estoque_requests_turned_away_total",
-                .counter,
-                Double(turnedAway),
-                help: "Requests refused before they reached the log."
-            ),
+            .counter("estoque_requests_total", submitted).help("Requests submitted on this node."),
+            .counter("estoque_requests_answered_total", answered)
+                .help("Requests applied and answered, refusals included."),
+            .counter("estoque_requests_refused_total", refused)
+                .help("Requests refused by a rule of the ledger."),
+            .counter("estoque_requests_replayed_total", replayed)
+                .help("Requests that had been answered before."),
+            .counter("estoque_requests_unknown_total", unknown)
+                .help("Requests whose outcome this node could not tell."),
+            .counter("estoque_requests_turned_away_total", turnedAway)
+                .help("Requests refused before they reached the log."),
         ]
     }
 }
@@ -105,36 +78,16 @@ struct FactCounts {
 
     var samples: [NodeMetrics.Sample] {
         [
-            Sample(
-                "estoque_fact_submissions_waiting",
-                .gauge,
-                Double(waiting),
-                help: "Submissions of stores that wait for their turn at this node."
-            ),
-            Sample(
-                "estoque_fact_bytes_under_way",
-                .gauge,
-                Double(bytesInFlight),
-                help: "Bytes of submissions that are being committed."
-            ),
-            Sample(
-                "estoque_fact_submissions_started_total",
-                .counter,
-                Double(started),
-                help: "Submissions of stores that were sent to the log."
-            ),
-            Sample(
-                "estoque_fact_submissions_refused_total",
-                .counter,
-                Double(refused),
-                help: "Submissions that were refused while they waited, to be sent again later."
-            ),
-            Sample(
-                "estoque_fact_wait_seconds_total",
-                .counter,
-                Double(waitedNanoseconds) / 1e9,
-                help: "Total time that the started submissions had waited."
-            ),
+            .gauge("estoque_fact_submissions_waiting", waiting)
+                .help("Submissions of stores that wait for their turn at this node."),
+            .gauge("estoque_fact_bytes_under_way", bytesInFlight)
+                .help("Bytes of submissions that are being committed."),
+            .counter("estoque_fact_submissions_started_total", started)
+                .help("Submissions of stores that were sent to the log."),
+            .counter("estoque_fact_submissions_refused_total", refused)
+                .help("Submissions that were refused while they waited, to be sent again later."),
+            .counter("estoque_fact_wait_seconds_total", Double(waitedNanoseconds) / 1e9)
+                .help("Total time that the started submissions had waited."),
         ]
     }
 }

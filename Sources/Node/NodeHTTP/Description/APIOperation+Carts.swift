@@ -100,7 +100,6 @@ extension APIOperation {
             group: .pages,
             id: "getPageFile",
             summary: "What the pages are made of",
-            description: "",
             example: "/assets/base.css",
             content: .other("text/css"),
             problems: [.notFound]

@@ -89,7 +89,6 @@ extension APIOperation {
             group: .channel,
             id: "getLocation",
             summary: "One store or warehouse",
-            description: "",
             example: "/v1/locations/lisbon",
             content: .json("Location"),
             problems: [.locationNotFound]

@@ -53,7 +53,6 @@ extension APIOperation {
             group: .staff,
             id: "getReservation",
             summary: "A reservation with its lines",
-            description: "",
             example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e",
             content: .json("Reservation"),
             problems: [.reservationNotFound]
@@ -64,7 +63,6 @@ extension APIOperation {
             group: .staff,
             id: "getTransfer",
             summary: "A transfer between locations",
-            description: "",
             example: "/v1/transfers/t-1",
             content: .json("Transfer"),
             problems: [.transferNotFound, .volumeMissing]
@@ -75,7 +73,6 @@ extension APIOperation {
             group: .staff,
             id: "getSale",
             summary: "A sale, and what came back of it",
-            description: "",
             example: "/v1/sales/receipt-881",
             content: .json("Sale"),
             problems: [.saleNotFound, .volumeMissing]
@@ -97,7 +94,6 @@ extension APIOperation {
             group: .staff,
             id: "getStore",
             summary: "The agent of one store",
-            description: "",
             example: "/v1/stores/lisbon",
             content: .json("Store"),
             problems: [.locationNotFound, .storeNotRegistered, .tooManyRequests, .storeFailed]
@@ -165,7 +161,6 @@ extension APIOperation {
             group: .operations,
             id: "getMetrics",
             summary: "Counters and gauges for Prometheus",
-            description: "",
             example: "/metrics",
             content: .other("text/plain")
         ),
@@ -175,7 +170,6 @@ extension APIOperation {
             group: .operations,
             id: "getDescription",
             summary: "This description",
-            description: "",
             example: "/openapi.json",
             content: .json("Description")
         ),
@@ -185,7 +179,6 @@ extension APIOperation {
             group: .operations,
             id: "getDocumentation",
             summary: "This description for people",
-            description: "",
             example: "/docs",
             content: .other("text/html")
         ),
@@ -195,7 +188,6 @@ extension APIOperation {
             group: .operations,
             id: "getDocumentationStyle",
             summary: "How that looks",
-            description: "",
             example: "/docs/style.css",
             content: .other("text/css")
         ),

@@ -41,7 +41,7 @@ struct APIOperation: Sendable {
     /// The operation's name for generated clients.
     var id: String
     var summary: String
-    var description: String
+    var description = ""
     /// A target that shows what it is for.
     var example: String
     /// The status of a success.

@@ -9,34 +9,23 @@ extension OpenAPI {
         of operation: APIOperation
     ) -> JSONValue {
         let route = operation.route
-        var members: [JSONValue.Member] = [
-            .init(name: "name", value: .text(name)),
-            .init(name: "in", value: .text(place)),
-            .init(name: "description", value: .text(meaning(of: name, route))),
+        var result: JSONValue = [
+            "name": .text(name), "in": .text(place), "description": .text(meaning(of: name, route)),
         ]
         if place != "query" || name == "sku" && route == .availability {
-            members.append(.init(name: "required", value: true))
+            result += ["required": true]
         }
-        let schema = schema(of: name)
+        var schema = schema(of: name)
         if isRepeated(name, route) {
             let atMost: JSONValue =
                 name == "attribute"
                 ? .integer(Int64(ItemSearch.attributesMax)) : route.isFeed ? 1_000 : 100
-            members.append(.init(name: "style", value: "form"))
-            members.append(.init(name: "explode", value: true))
-            members.append(
-                .init(
-                    name: "schema",
-                    value: ["type": "array", "items": schema, "minItems": 1, "maxItems": atMost]
-                )
-            )
-        } else {
-            members.append(.init(name: "schema", value: schema))
+            result += ["style": "form", "explode": true]
+            schema = ["type": "array", "items": schema, "minItems": 1, "maxItems": atMost]
         }
-        if let example = operation.example(of: name, in: place) {
-            members.append(.init(name: "example", value: example))
-        }
-        return .object(members)
+        result += ["schema": schema]
+        if let example = operation.example(of: name, in: place) { result += ["example": example] }
+        return result
     }
 
     private static func isRepeated(_ name: String, _ route: Route) -> Bool {

@@ -1,7 +1,6 @@
 import JSON
 import Ledger
 import LedgerAPI
-import NIOCore
 
 /// The description of the API in OpenAPI 3.1, put together from the resources' own.
 enum OpenAPI {
@@ -20,7 +19,9 @@ enum OpenAPI {
                 ["name": .text($0.rawValue), "description": .text($0.description)]
             }
         ),
-        "paths": .object(APIOperation.all.map { .init(name: $0.path, value: path($0)) }),
+        "paths": .object(
+            APIOperation.all.map { .init(name: $0.path, value: [$0.method: describe($0)]) }
+        ),
         "components": ["schemas": schemas, "headers": headers],
     ]
 
@@ -32,63 +33,43 @@ enum OpenAPI {
         Everything that knows GET knows HEAD and OPTIONS.
         """
 
-    private static func path(_ operation: APIOperation) -> JSONValue {
-        .object([.init(name: operation.method, value: describe(operation))])
-    }
-
     private static func describe(_ operation: APIOperation) -> JSONValue {
-        var members: [JSONValue.Member] = [
-            .init(name: "tags", value: [.text(operation.group.rawValue)]),
-            .init(name: "operationId", value: .text(operation.id)),
-            .init(name: "summary", value: .text(operation.summary)),
+        var result: JSONValue = [
+            "tags": [.text(operation.group.rawValue)],
+            "operationId": .text(operation.id),
+            "summary": .text(operation.summary),
         ]
         if !operation.description.isEmpty {
-            members.append(.init(name: "description", value: .text(operation.description)))
+            result += ["description": .text(operation.description)]
         }
         let parameters =
             operation.pathParameters.map { parameter($0, in: "path", of: operation) }
             + operation.route.parameters.map { parameter($0, in: "query", of: operation) }
             + (operation.route.isShopWrite
                 ? [parameter("Idempotency-Key", in: "header", of: operation)] : [])
-        if !parameters.isEmpty {
-            members.append(.init(name: "parameters", value: .array(parameters)))
-        }
+        if !parameters.isEmpty { result += ["parameters": .array(parameters)] }
         if let body = operation.body {
-            members.append(
-                .init(
-                    name: "requestBody",
-                    value: ["required": true, "content": ["application/json": media(body)]]
-                )
-            )
+            result += [
+                "requestBody": ["required": true, "content": ["application/json": media(body)]]
+            ]
         }
-        members.append(.init(name: "responses", value: responses(of: operation)))
-        return .object(members)
+        return result + ["responses": responses(of: operation)]
     }
 
-    static func media(_ schema: String) -> JSONValue {
-        ["schema": ["$ref": .text("#/components/schemas/\(schema)")]]
-    }
+    static func media(_ schema: String) -> JSONValue { ["schema": ref(schema)] }
 
     // MARK: Responses
 
     private static func responses(of operation: APIOperation) -> JSONValue {
-        var members: [JSONValue.Member] = [
-            .init(name: "\(operation.status)", value: success(of: operation))
-        ]
+        var result: JSONValue = ["\(operation.status)": success(of: operation)]
         if operation.method == "get", operation.isRead || operation.route.isStatic {
-            members.append(
-                .init(
-                    name: "304",
-                    value: ["description": "What the `If-None-Match` names is still so."]
-                )
-            )
+            result += ["304": ["description": "What the `If-None-Match` names is still so."]]
         }
         let reasons = problems(of: operation)
         for status in Set(reasons.map(\.status)).sorted() {
-            let here = reasons.filter { $0.status == status }
-            members.append(.init(name: "\(status)", value: refusal(here)))
+            result += ["\(status)": refusal(reasons.filter { $0.status == status })]
         }
-        return .object(members)
+        return result
     }
 
     /// What may happen to any request, to any read, and to this one.
@@ -116,32 +97,23 @@ enum OpenAPI {
             case .json(let schema): ["application/json": media(schema)]
             case .textOrJSON(let schema):
                 ["text/plain": ["schema": ["type": "string"]], "application/json": media(schema)]
-            case .other(let type):
-                .object([.init(name: type, value: ["schema": ["type": "string"]])])
+            case .other(let type): [type: ["schema": ["type": "string"]]]
             }
-        var members: [JSONValue.Member] = [
-            .init(name: "description", value: .text(operation.summary + "."))
-        ]
+        var result: JSONValue = ["description": .text(operation.summary + ".")]
         if operation.isRead {
             let names = readHeaders + (operation.method == "get" ? ["ETag"] : [])
-            members.append(.init(name: "headers", value: references(names)))
+            result += ["headers": references(names)]
         }
-        members.append(.init(name: "content", value: content))
-        return .object(members)
+        return result + ["content": content]
     }
 
     private static func refusal(_ reasons: [Reason]) -> JSONValue {
         let lines = reasons.map { "\($0.httpName): \($0.title)." }
-        var members: [JSONValue.Member] = [
-            .init(name: "description", value: .text(lines.joined(separator: "\n\n")))
-        ]
+        var result: JSONValue = ["description": .text(lines.joined(separator: "\n\n"))]
         if reasons.contains(where: { $0.retryAfter != nil }) {
-            members.append(.init(name: "headers", value: references(["Retry-After"])))
+            result += ["headers": references(["Retry-After"])]
         }
-        members.append(
-            .init(name: "content", value: ["application/problem+json": media("Problem")])
-        )
-        return .object(members)
+        return result + ["content": ["application/problem+json": media("Problem")]]
     }
 
     private static func references(_ names: [String]) -> JSONValue {
@@ -198,4 +170,8 @@ enum OpenAPI {
             "schema": ["type": "integer", "minimum": 1],
         ],
     ]
+}
+
+extension JSONValue {
+    static func += (left: inout JSONValue, right: JSONValue) { left = left + right }
 }

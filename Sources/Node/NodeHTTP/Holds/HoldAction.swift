@@ -2,7 +2,6 @@ import Carts
 import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 
 /// What a cart may ask of a hold.
 enum HoldAction: String, Sendable {

@@ -13,12 +13,6 @@ package struct ImportCaller: Sendable {
     package let isAdmin: Bool
     /// By which the ledger knows them.
     package let token: BearerToken
-
-    package init(name: String, isAdmin: Bool, token: BearerToken) {
-        self.name = name
-        self.isAdmin = isAdmin
-        self.token = token
-    }
 }
 
 extension ImportCaller {

@@ -1,6 +1,5 @@
 import HTTPCommon
 import HTTPSupport
-import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import WebAssets
@@ -48,9 +47,7 @@ final class ImportResponder: HTTPResponder {
         let route = ImportRoute(bytes[..<mark])
         if route == .other { throw HTTPProblem.notFound }
         guard route.allow.contains(request.method.rawValue) else {
-            var problem = HTTPProblem(.methodNotAllowed, detail: "allowed are \(route.allow)")
-            problem.allow = route.allow
-            throw problem
+            throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         if request.method == .POST {
             try SameOrigin.check(request)
@@ -115,10 +112,8 @@ final class ImportResponder: HTTPResponder {
 
     private static func query(_ bytes: ArraySlice<UInt8>) throws(HTTPProblem) -> [String: String] {
         var values: [String: String] = [:]
-        for part in bytes.split(separator: UInt8(ascii: "&")) {
-            let equals = part.firstIndex(of: UInt8(ascii: "=")) ?? part.endIndex
-            guard let name = PercentEncoding.decode(part[..<equals]),
-                let value = PercentEncoding.decode(part[equals...].dropFirst()),
+        for pair in QueryParameters(bytes) {
+            guard let name = pair.name, let value = pair.value,
                 values.updateValue(value, forKey: name) == nil
             else { throw HTTPProblem.invalidQuery("each parameter once, in UTF-8") }
         }

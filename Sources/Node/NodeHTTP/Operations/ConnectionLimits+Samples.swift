@@ -5,18 +5,12 @@ extension BufferBudget {
     /// As the metrics of a server: `http` or `rpc`.
     package func samples(of server: String) -> [NodeMetrics.Sample] {
         [
-            NodeMetrics.Sample(
-                "estoque_\(server)_buffer_bytes",
-                .gauge,
-                Double(bytes),
-                help: "Answers that clients haven't taken, and requests that they haven't finished."
-            ),
-            NodeMetrics.Sample(
-                "estoque_\(server)_connections_cut_off_total",
-                .counter,
-                Double(cutOff),
-                help: "Connections closed because those took more than --buffer-memory."
-            ),
+            .gauge("estoque_\(server)_buffer_bytes", bytes)
+                .help(
+                    "Answers that clients haven't taken, and requests that they haven't finished."
+                ),
+            .counter("estoque_\(server)_connections_cut_off_total", cutOff)
+                .help("Connections closed because those took more than --buffer-memory."),
         ]
     }
 }
@@ -25,12 +19,8 @@ extension ConnectionLimiter {
     /// As the metrics of a server: `http` or `rpc`.
     package func samples(of server: String) -> [NodeMetrics.Sample] {
         [
-            NodeMetrics.Sample(
-                "estoque_\(server)_connections_replaced_total",
-                .counter,
-                Double(replaced),
-                help: "Idle connections closed because a new one found no place."
-            )
+            .counter("estoque_\(server)_connections_replaced_total", replaced)
+                .help("Idle connections closed because a new one found no place.")
         ]
     }
 }

@@ -8,59 +8,33 @@ extension HTTPMetrics {
         for route in Route.allCases {
             for index in 0..<Self.classes {
                 samples.append(
-                    NodeMetrics.Sample(
+                    .counter(
                         "estoque_http_requests_total",
-                        .counter,
-                        Double(counts.requests[route.index * Self.classes + index]),
-                        help: "Requests answered, by route and class of status.",
+                        counts.requests[route.index * Self.classes + index],
                         labels: [("route", route.label), ("class", "\(index + 1)xx")]
                     )
+                    .help("Requests answered, by route and class of status.")
                 )
             }
         }
         samples += [
-            NodeMetrics.Sample(
-                "estoque_http_requests_in_flight",
-                .gauge,
-                Double(counts.inFlight),
-                help: "Requests that have arrived and are not answered."
-            ),
-            NodeMetrics.Sample(
-                "estoque_http_requests_abandoned_total",
-                .counter,
-                Double(counts.abandoned),
-                help: "Requests whose connection was lost before the answer was out."
-            ),
-            NodeMetrics.Sample(
-                "estoque_http_requests_malformed_total",
-                .counter,
-                Double(counts.malformed),
-                help: "Requests that could not be parsed."
-            ),
-            NodeMetrics.Sample(
-                "estoque_http_connections",
-                .gauge,
-                Double(counts.connections),
-                help: "Open connections."
-            ),
-            NodeMetrics.Sample(
-                "estoque_http_connections_accepted_total",
-                .counter,
-                Double(counts.connectionsTotal),
-                help: "Connections accepted."
-            ),
+            .gauge("estoque_http_requests_in_flight", counts.inFlight)
+                .help("Requests that have arrived and are not answered."),
+            .counter("estoque_http_requests_abandoned_total", counts.abandoned)
+                .help("Requests whose connection was lost before the answer was out."),
+            .counter("estoque_http_requests_malformed_total", counts.malformed)
+                .help("Requests that could not be parsed."),
+            .gauge("estoque_http_connections", counts.connections).help("Open connections."),
+            .counter("estoque_http_connections_accepted_total", counts.connectionsTotal)
+                .help("Connections accepted."),
             NodeMetrics.Sample(
                 "estoque_http_connections_total",
                 .untyped,
                 Double(counts.connectionsTotal),
                 help: "The earlier name of estoque_http_connections_accepted_total."
             ),
-            NodeMetrics.Sample(
-                "estoque_http_connections_refused_total",
-                .counter,
-                Double(counts.connectionsRefused),
-                help: "Connections turned away because there were too many."
-            ),
+            .counter("estoque_http_connections_refused_total", counts.connectionsRefused)
+                .help("Connections turned away because there were too many."),
         ]
         return samples
     }

@@ -1,7 +1,6 @@
 import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 import NIOCore
 
 /// The body of `POST /v1/availability:batchGet`: `{"skus": ["a", "b"]}`.

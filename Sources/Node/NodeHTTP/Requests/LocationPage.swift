@@ -1,6 +1,5 @@
 import HTTPCommon
 import Ledger
-import LedgerAPI
 import LedgerQueries
 
 /// Which of an item's locations are asked for: pages in the order of their ids.

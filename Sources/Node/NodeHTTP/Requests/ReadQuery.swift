@@ -1,7 +1,6 @@
 import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 import NIOCore
 import NodeInterface
 

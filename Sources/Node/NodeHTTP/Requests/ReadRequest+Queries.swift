@@ -1,6 +1,5 @@
 import HTTPCommon
 import Ledger
-import LedgerAPI
 import LedgerQueries
 
 /// Questions for the past and the catalogue, from their parameters.

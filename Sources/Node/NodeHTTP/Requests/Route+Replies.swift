@@ -1,5 +1,4 @@
 import HTTPCommon
-import LedgerAPI
 
 extension Reply {
     /// The answer to `OPTIONS`: what may be asked here, for people and for browsers' preflights.

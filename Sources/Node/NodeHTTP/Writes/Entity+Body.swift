@@ -1,7 +1,6 @@
 import HTTPCommon
 import HTTPSupport
 import Ledger
-import LedgerAPI
 
 extension Entity {
     /// What a body says of an item or a location; with `only`, just those members are replaced.

@@ -14,12 +14,8 @@ extension LedgerServices {
             response.grants = access.all.map(ProtoAccessGrant.init)
             call.respond(response.wireBytes)
         }
-        register(
-            "ListStoreAccess",
-            ProtoListStoreAccessRequest.self,
-            in: &router,
-            path: "/estoque.v1.AccessService/"
-        ) { (request, call) throws(InvalidRequest) in
+        register(ServicePath.listStoreAccess, ProtoListStoreAccessRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
             let location: LocationID = try identifier(request.locationID, "location_id")
             if let problem = denial(to: call, at: location) {
                 call.fail(GRPCStatus(problem))

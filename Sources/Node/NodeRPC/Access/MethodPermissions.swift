@@ -1,4 +1,3 @@
-import GRPCWire
 import Ledger
 import LedgerAPI
 

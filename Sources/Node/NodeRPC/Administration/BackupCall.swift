@@ -17,8 +17,7 @@ extension LedgerServices {
                 request.withoutQuorum ? .stale : .linearizable
             )
         }
-        register("ReadVolume", ProtoReadVolumeRequest.self, in: &router, path: Self.bookServicePath)
-        {
+        register(ServicePath.readVolume, ProtoReadVolumeRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             // A range that runs backwards names no volume, and is answered like any other that the node lacks.
             let rows = request.firstRow...max(request.firstRow, request.lastRow)

@@ -8,10 +8,8 @@ import Replica
 
 /// What a node knows of itself and of its cluster.
 extension LedgerServices {
-    static let clusterPath = "/estoque.v1.ClusterService/"
-
     func registerCluster(in router: inout GRPCRouter) {
-        router.method(Self.clusterPath + "GetStatus", ProtoGetStatusRequest.self) { request, call in
+        router.method(ServicePath.getStatus, ProtoGetStatusRequest.self) { request, call in
             if request.ofLeader {
                 respondWithLeaderStatus(to: call)
             } else {
@@ -21,9 +19,8 @@ extension LedgerServices {
                 call.respond(visible(response, to: call).wireBytes)
             }
         }
-        register("GetDigest", ProtoGetDigestRequest.self, in: &router, path: Self.clusterPath) {
-            request,
-            call in
+        register(ServicePath.getDigest, ProtoGetDigestRequest.self, in: &router) {
+            (request, call) in
             node.digest(
                 at: request.hasPosition ? Position(request.position) : nil,
                 deadline: deadline(of: call),

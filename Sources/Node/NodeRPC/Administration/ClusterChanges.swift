@@ -9,7 +9,7 @@ import SwiftProtobuf
 /// An admin's changes of the cluster: checked here, decided by the leader.
 extension LedgerServices {
     func registerChanges(in router: inout GRPCRouter) {
-        registerChange("AddMember", ProtoAddMemberRequest.self, in: &router) {
+        registerChange(ServicePath.addMember, ProtoAddMemberRequest.self, in: &router) {
             (request, fields) in
             let node = fields.node(request.nodeID, "node_id")
             let address = fields.address(request.peerAddress, "peer_address")
@@ -18,14 +18,14 @@ extension LedgerServices {
                 request.hasExpectedConfiguration ? request.expectedConfiguration : nil
             )
         }
-        registerChange("RemoveMember", ProtoRemoveMemberRequest.self, in: &router) {
+        registerChange(ServicePath.removeMember, ProtoRemoveMemberRequest.self, in: &router) {
             (request, fields) in
             (
                 .remove(fields.node(request.nodeID, "node_id")),
                 request.hasExpectedConfiguration ? request.expectedConfiguration : nil
             )
         }
-        registerChange("ReplaceMember", ProtoReplaceMemberRequest.self, in: &router) {
+        registerChange(ServicePath.replaceMember, ProtoReplaceMemberRequest.self, in: &router) {
             (request, fields) in
             let old = fields.node(request.nodeID, "node_id")
             let new = fields.node(request.newNodeID, "new_node_id")
@@ -39,14 +39,14 @@ extension LedgerServices {
                 request.hasExpectedConfiguration ? request.expectedConfiguration : nil
             )
         }
-        registerChange("PromoteMember", ProtoPromoteMemberRequest.self, in: &router) {
+        registerChange(ServicePath.promoteMember, ProtoPromoteMemberRequest.self, in: &router) {
             (request, fields) in
             (
                 .promote(fields.node(request.nodeID, "node_id")),
                 request.hasExpectedConfiguration ? request.expectedConfiguration : nil
             )
         }
-        registerChange("DemoteMember", ProtoDemoteMemberRequest.self, in: &router) {
+        registerChange(ServicePath.demoteMember, ProtoDemoteMemberRequest.self, in: &router) {
             (request, fields) in
             (
                 .demote(fields.node(request.nodeID, "node_id")),
@@ -61,13 +61,12 @@ extension LedgerServices {
     }
 
     private func registerChange<Message: SwiftProtobuf.Message & Sendable>(
-        _ method: String,
+        _ path: String,
         _ type: Message.Type,
         in router: inout GRPCRouter,
         _ read: @escaping @Sendable (Message, inout ChangeFields) -> (MembershipChange, UInt64?)
     ) {
-        register(method, type, in: &router, path: Self.clusterPath) {
-            (request, call) throws(InvalidRequest) in
+        register(path, type, in: &router) { (request, call) throws(InvalidRequest) in
             var fields = ChangeFields()
             let (change, expected) = read(request, &fields)
             try fields.finish()
@@ -82,12 +81,8 @@ extension LedgerServices {
     }
 
     private func registerTransfer(in router: inout GRPCRouter) {
-        register(
-            "TransferLeadership",
-            ProtoTransferLeadershipRequest.self,
-            in: &router,
-            path: Self.clusterPath
-        ) { (request, call) throws(InvalidRequest) in
+        register(ServicePath.transferLeadership, ProtoTransferLeadershipRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
             var fields = ChangeFields()
             let target =
                 request.nodeID.isEmpty ? nil : fields.node(request.nodeID, "node_id")

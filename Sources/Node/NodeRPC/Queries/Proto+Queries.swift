@@ -18,29 +18,20 @@ extension HistoryQuery {
 
 extension HistoryQuery.Subject {
     init(_ proto: ProtoListHistoryRequest.OneOf_Subject?) throws(InvalidRequest) {
-        func named<ID: ClientIdentifier>(
-            _ text: String,
-            _ field: String
-        ) throws(InvalidRequest) -> ID {
-            guard let id = ID(text) else {
-                throw InvalidRequest(field: field, ID.rule.words)
-            }
-            return id
-        }
         switch proto {
         case nil: self = .all
-        case .sku(let text): self = .item(try named(text, "sku"))
-        case .locationID(let text): self = .location(try named(text, "location_id"))
+        case .sku(let text): self = .item(try identifier(text, "sku"))
+        case .locationID(let text): self = .location(try identifier(text, "location_id"))
         case .level(let key):
             self = .level(
-                try named(key.sku, "level.sku"),
-                try named(key.locationID, "level.location_id")
+                try identifier(key.sku, "level.sku"),
+                try identifier(key.locationID, "level.location_id")
             )
-        case .reservationID(let text): self = .reservation(try named(text, "reservation_id"))
-        case .document(let text): self = .document(try named(text, "document"))
-        case .requestID(let text): self = .request(try named(text, "request_id"))
-        case .saleID(let text): self = .sale(try named(text, "sale_id"))
-        case .transferID(let text): self = .transfer(try named(text, "transfer_id"))
+        case .reservationID(let text): self = .reservation(try identifier(text, "reservation_id"))
+        case .document(let text): self = .document(try identifier(text, "document"))
+        case .requestID(let text): self = .request(try identifier(text, "request_id"))
+        case .saleID(let text): self = .sale(try identifier(text, "sale_id"))
+        case .transferID(let text): self = .transfer(try identifier(text, "transfer_id"))
         }
     }
 }

@@ -3,14 +3,11 @@ import Ledger
 import LedgerAPI
 import LedgerDatabase
 import LedgerQueries
-import NIOCore
 import NodeInterface
 import SwiftProtobuf
 
 /// The journal and what follows from it, over gRPC.
 extension LedgerServices {
-    static let bookServicePath = "/estoque.v1.BookService/"
-
     /// Adds the service, if the node keeps books that can be asked.
     func registerQueries(in router: inout GRPCRouter) {
         guard let queries else { return }
@@ -25,12 +22,7 @@ extension LedgerServices {
     }
 
     private func registerHistory(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        register(
-            "ListHistory",
-            ProtoListHistoryRequest.self,
-            in: &router,
-            path: Self.bookServicePath
-        ) {
+        register(ServicePath.listHistory, ProtoListHistoryRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             queries.history(
                 try HistoryQuery(request),
@@ -46,12 +38,7 @@ extension LedgerServices {
                 }
             )
         }
-        register(
-            "GetStockAsOf",
-            ProtoGetStockAsOfRequest.self,
-            in: &router,
-            path: Self.bookServicePath
-        ) {
+        register(ServicePath.getStockAsOf, ProtoGetStockAsOfRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let moment: AsOf
             switch request.asOf {
@@ -61,8 +48,7 @@ extension LedgerServices {
             }
             queries.levels(
                 try identifier(request.sku, "sku"),
-                at: request.locationID.isEmpty
-                    ? nil : try identifier(request.locationID, "location_id"),
+                at: try optionalLocation(request.locationID),
                 asOf: moment,
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
@@ -78,12 +64,7 @@ extension LedgerServices {
     }
 
     private func registerTables(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        register(
-            "SearchItems",
-            ProtoSearchItemsRequest.self,
-            in: &router,
-            path: Self.bookServicePath
-        ) {
+        register(ServicePath.searchItems, ProtoSearchItemsRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             queries.searchItems(
                 ItemSearch(request),
@@ -99,7 +80,7 @@ extension LedgerServices {
                 }
             )
         }
-        register("ListTable", ProtoListTableRequest.self, in: &router, path: Self.bookServicePath) {
+        register(ServicePath.listTable, ProtoListTableRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let table = try LedgerTable(request.table)
             if table != .locations, let refusal = admit(call, to: .books) {
@@ -125,12 +106,7 @@ extension LedgerServices {
 
     private func registerRetention(of queries: any LedgerQueryService, in router: inout GRPCRouter)
     {
-        register(
-            "GetRetention",
-            ProtoGetRetentionRequest.self,
-            in: &router,
-            path: Self.bookServicePath
-        ) {
+        register(ServicePath.getRetention, ProtoGetRetentionRequest.self, in: &router) {
             (_, call) throws(InvalidRequest) in
             queries.retention(
                 deadline: deadline(of: call),

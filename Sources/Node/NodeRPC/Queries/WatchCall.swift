@@ -7,16 +7,12 @@ import SwiftProtobuf
 
 extension LedgerServices {
     func registerWatch(_ queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        router.method(ServicePath.watchChanges, ProtoWatchChangesRequest.self) { request, call in
+        register(ServicePath.watchChanges, ProtoWatchChangesRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
             let start =
                 request.fromNow
                 ? node.status.applied : Position(request.afterPosition)
-            let location = LocationID(request.locationID)
-            guard location != nil || request.locationID.isEmpty else {
-                let problem = Problem(InvalidRequest(field: "location_id", LocationID.rule.words))
-                call.fail(GRPCStatus(problem))
-                return
-            }
+            let location = try optionalLocation(request.locationID)
             WatchCall(services: self, queries: queries, call: call, location).start(after: start)
         }
     }

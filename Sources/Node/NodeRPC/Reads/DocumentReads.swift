@@ -2,64 +2,52 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import NodeInterface
+import SwiftProtobuf
 
 /// Reads of sales, transfers and offers over gRPC.
 extension LedgerServices {
     func registerDocumentReads(in router: inout GRPCRouter) {
-        register("GetSale", ProtoGetSaleRequest.self, in: &router) {
+        register(ServicePath.getSale, ProtoGetSaleRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: SaleID = try identifier(request.saleID, "sale_id")
-            node.find(
-                .sale(id),
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) { (read) -> Result<ProtoGetSaleResponse, Problem> in
-                    guard let sale = read.value else {
-                        return .failure(Problem(.saleNotFound(id)))
-                    }
-                    var response = ProtoGetSaleResponse()
-                    response.sale = ProtoSale(sale)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
+            try find(.sale(id), request.consistency, for: call, missing: Problem(.saleNotFound(id)))
+            { sale, stamp in
+                ProtoGetSaleResponse.with {
+                    $0.sale = ProtoSale(sale)
+                    $0.stamp = stamp
                 }
-            )
+            }
         }
-        register("GetTransfer", ProtoGetTransferRequest.self, in: &router) {
+        register(ServicePath.getTransfer, ProtoGetTransferRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: TransferID = try identifier(request.transferID, "transfer_id")
-            node.find(
+            try find(
                 .transfer(id),
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) { (read) -> Result<ProtoGetTransferResponse, Problem> in
-                    guard let transfer = read.value else {
-                        return .failure(Problem(.transferNotFound(id)))
-                    }
-                    var response = ProtoGetTransferResponse()
-                    response.transfer = ProtoTransfer(transfer)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
+                request.consistency,
+                for: call,
+                missing: Problem(.transferNotFound(id))
+            ) { transfer, stamp in
+                ProtoGetTransferResponse.with {
+                    $0.transfer = ProtoTransfer(transfer)
+                    $0.stamp = stamp
                 }
-            )
+            }
         }
-        register("GetOffer", ProtoGetOfferRequest.self, in: &router) {
+        register(ServicePath.getOffer, ProtoGetOfferRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
             let location: LocationID = try identifier(request.locationID, "location_id")
-            node.find(
+            try find(
                 .offer(sku, at: location),
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) { (read) -> Result<ProtoGetOfferResponse, Problem> in
-                    guard let offer = read.value else {
-                        return .failure(.offerNotFound(sku, location))
-                    }
-                    var response = ProtoGetOfferResponse()
-                    response.offer = ProtoOffer(offer)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
+                request.consistency,
+                for: call,
+                missing: .offerNotFound(sku, location)
+            ) { offer, stamp in
+                ProtoGetOfferResponse.with {
+                    $0.offer = ProtoOffer(offer)
+                    $0.stamp = stamp
                 }
-            )
+            }
         }
     }
 }

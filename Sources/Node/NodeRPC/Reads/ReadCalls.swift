@@ -7,76 +7,66 @@ import SwiftProtobuf
 
 /// Reads over gRPC, at the level that the caller asks for.
 extension LedgerServices {
-    private static let path = "/estoque.v1.StockService/"
-
     func registerReads(in router: inout GRPCRouter) {
-        register("GetItem", ProtoGetItemRequest.self, in: &router) {
+        register(ServicePath.getItem, ProtoGetItemRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
             readItem(sku, try Consistency(request.consistency), for: call)
         }
-        register("BatchGetItems", ProtoBatchGetItemsRequest.self, in: &router) {
+        register(ServicePath.batchGetItems, ProtoBatchGetItemsRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             try readItems(request, for: call)
         }
-        register("GetStockLevel", ProtoGetStockLevelRequest.self, in: &router) {
+        register(ServicePath.getStockLevel, ProtoGetStockLevelRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
             let location: LocationID = try identifier(request.locationID, "location_id")
             let consistency = try Consistency(request.consistency)
             readLevel(sku, at: location, consistency, for: call)
         }
-        register("GetAvailability", ProtoGetAvailabilityRequest.self, in: &router) {
+        register(ServicePath.getAvailability, ProtoGetAvailabilityRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             try readAvailability(request, for: call)
         }
-        register("GetLocation", ProtoGetLocationRequest.self, in: &router) {
+        register(ServicePath.getLocation, ProtoGetLocationRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: LocationID = try identifier(request.locationID, "location_id")
-            node.find(
+            try find(
                 .location(id),
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) { (read) -> Result<ProtoGetLocationResponse, Problem> in
-                    guard let location = read.value else {
-                        return .failure(Problem(.locationNotFound(id)))
-                    }
-                    var response = ProtoGetLocationResponse()
-                    response.location = ProtoLocation(location)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
+                request.consistency,
+                for: call,
+                missing: Problem(.locationNotFound(id))
+            ) { location, stamp in
+                ProtoGetLocationResponse.with {
+                    $0.location = ProtoLocation(location)
+                    $0.stamp = stamp
                 }
-            )
+            }
         }
-        register("GetReservation", ProtoGetReservationRequest.self, in: &router) {
+        register(ServicePath.getReservation, ProtoGetReservationRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: ReservationID = try identifier(request.reservationID, "reservation_id")
-            node.find(
+            try find(
                 .anyReservation(id),
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read) -> Result<ProtoGetReservationResponse, Problem> in
-                    guard let reservation = read.value else {
-                        return .failure(Problem(.reservationNotFound(id)))
-                    }
-                    var response = ProtoGetReservationResponse()
-                    response.reservation = ProtoReservation(reservation)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
+                request.consistency,
+                for: call,
+                missing: Problem(.reservationNotFound(id))
+            ) { reservation, stamp in
+                ProtoGetReservationResponse.with {
+                    $0.reservation = ProtoReservation(reservation)
+                    $0.stamp = stamp
                 }
-            )
+            }
         }
     }
 
     func register<Message: SwiftProtobuf.Message & Sendable>(
-        _ method: String,
+        _ path: String,
         _ type: Message.Type,
         in router: inout GRPCRouter,
-        path: String = path,
         _ handle: @escaping @Sendable (Message, GRPCServerCall) throws(InvalidRequest) -> Void
     ) {
-        router.method(path + method, type) { message, call in
+        router.method(path, type) { message, call in
             do throws(InvalidRequest) {
                 try handle(message, call)
             } catch {
@@ -100,6 +90,25 @@ extension LedgerServices {
                 }
             }
         }
+    }
+
+    /// Answers a call with the row that a lookup finds, or fails it with `missing`.
+    func find<Row, Response: SwiftProtobuf.Message>(
+        _ lookup: Lookup<Row>,
+        _ consistency: ProtoConsistency,
+        for call: GRPCServerCall,
+        missing: @autoclosure @escaping @Sendable () -> Problem,
+        _ respond: @escaping @Sendable (Row, ProtoReadStamp) -> Response
+    ) throws(InvalidRequest) {
+        node.find(
+            lookup,
+            consistency: try Consistency(consistency),
+            deadline: deadline(of: call),
+            completion: reply(to: call) { (read) -> Result<Response, Problem> in
+                guard let row = read.value else { return .failure(missing()) }
+                return .success(respond(row, ProtoReadStamp(read.stamp)))
+            }
+        )
     }
 
     private func readItem(
@@ -173,9 +182,7 @@ extension LedgerServices {
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
         let skus = try skus(request.skus)
-        let location: LocationID? =
-            request.locationID.isEmpty
-            ? nil : try identifier(request.locationID, "location_id")
+        let location = try optionalLocation(request.locationID)
         node.items(
             skus,
             consistency: try Consistency(request.consistency),
@@ -201,16 +208,6 @@ extension LedgerServices {
             skus.append(try identifier(text, "skus[\(index)]"))
         }
         return skus
-    }
-
-    func identifier<ID: ClientIdentifier>(
-        _ text: String,
-        _ field: String
-    ) throws(InvalidRequest) -> ID {
-        guard let id = ID(text) else {
-            throw InvalidRequest(field: field, ID.rule.words)
-        }
-        return id
     }
 }
 

@@ -2,17 +2,14 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import LedgerQueries
-import NIOCore
 import NodeInterface
 import SwiftProtobuf
 
 /// What is known of stores, over gRPC.
 extension LedgerServices {
-    private static let path = "/estoque.v1.StoreService/"
-
     func registerStoreLists(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
-        list("ListStores", ProtoListStoresRequest.self, of: queries, in: &router) {
-            (request) throws(InvalidRequest) in
+        list(ServicePath.listStores, of: queries, in: &router) {
+            (request: ProtoListStoresRequest) throws(InvalidRequest) in
             .stores(try optionalLocation(request.locationID))
         } respond: { rows, token, stamp in
             var response = ProtoListStoresResponse()
@@ -23,8 +20,8 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        list("ListConflicts", ProtoListConflictsRequest.self, of: queries, in: &router) {
-            (request) throws(InvalidRequest) in
+        list(ServicePath.listConflicts, of: queries, in: &router) {
+            (request: ProtoListConflictsRequest) throws(InvalidRequest) in
             .conflicts(try optionalLocation(request.locationID))
         } respond: { rows, token, stamp in
             var response = ProtoListConflictsResponse()
@@ -35,8 +32,8 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        list("ListQuarantined", ProtoListQuarantinedRequest.self, of: queries, in: &router) {
-            (request) throws(InvalidRequest) in
+        list(ServicePath.listQuarantined, of: queries, in: &router) {
+            (request: ProtoListQuarantinedRequest) throws(InvalidRequest) in
             .quarantined(try optionalLocation(request.locationID))
         } respond: { rows, token, stamp in
             var response = ProtoListQuarantinedResponse()
@@ -52,8 +49,8 @@ extension LedgerServices {
 
     private func registerListsOfOne(of queries: any LedgerQueryService, in router: inout GRPCRouter)
     {
-        list("ListAllotments", ProtoListAllotmentsRequest.self, of: queries, in: &router) {
-            (request) throws(InvalidRequest) in
+        list(ServicePath.listAllotments, of: queries, in: &router) {
+            (request: ProtoListAllotmentsRequest) throws(InvalidRequest) in
             .allotments(try identifier(request.locationID, "location_id"))
         } respond: { rows, token, stamp in
             var response = ProtoListAllotmentsResponse()
@@ -64,8 +61,8 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        list("ListStoreRows", ProtoListStoreRowsRequest.self, of: queries, in: &router) {
-            (request) throws(InvalidRequest) in
+        list(ServicePath.listStoreRows, of: queries, in: &router) {
+            (request: ProtoListStoreRowsRequest) throws(InvalidRequest) in
             try StoreTable(
                 request.table,
                 at: try identifier(request.locationID, "location_id")
@@ -86,20 +83,14 @@ extension LedgerServices {
         }
     }
 
-    private func optionalLocation(_ text: String) throws(InvalidRequest) -> LocationID? {
-        text.isEmpty ? nil : try identifier(text, "location_id")
-    }
-
     private func list<Request: StoreListRequest & Sendable, Response: SwiftProtobuf.Message>(
-        _ method: String,
-        _ type: Request.Type,
+        _ path: String,
         of queries: any LedgerQueryService,
         in router: inout GRPCRouter,
         _ table: @escaping @Sendable (Request) throws(InvalidRequest) -> StoreTable,
         respond: @escaping @Sendable (StoreRows, _ token: String, ProtoReadStamp) -> Response
     ) {
-        register(method, type, in: &router, path: Self.path) {
-            (request, call) throws(InvalidRequest) in
+        register(path, Request.self, in: &router) { (request, call) throws(InvalidRequest) in
             queries.list(
                 try table(request),
                 pageSize: request.pageSize == 0

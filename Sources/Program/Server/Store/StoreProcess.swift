@@ -68,9 +68,8 @@ package struct StoreProcess {
             [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
         )
         let agent = try makeAgent(cluster, binding, directory)
-        let desk = AgentTillService(of: agent, settings: configuration.settings)
         let forward: TillServer.Forward = { await Self.forward($0, $1, through: cluster) }
-        let till = TillNode(tillService: desk, on: loops.next(), forward: forward)
+        let till = TillNode(tillService: agent, on: loops.next(), forward: forward)
         let health = ServiceHealth(of: till, needsLeader: false)
         let access =
             try configuration.hasRoles
@@ -85,7 +84,7 @@ package struct StoreProcess {
         let rpcAddress =
             "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
         let http = TillServer(
-            agent: desk,
+            agent: agent,
             host: configuration.http.host,
             port: configuration.http.port,
             limits: TillLimits(listener: budget.staffOrTills),

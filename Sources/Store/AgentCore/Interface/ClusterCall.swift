@@ -19,11 +19,6 @@ package struct ClusterCall: Equatable, Sendable {
     /// Names the call, among those of one run of the agent.
     package var id: UInt64
     package var payload: Payload
-
-    package init(id: UInt64, payload: Payload) {
-        self.id = id
-        self.payload = payload
-    }
 }
 
 /// Facts on their way, as the agent keeps them: a node makes the links again.
@@ -41,24 +36,6 @@ package struct OutboxSubmission: Equatable, Sendable {
     package var facts: [OutboxRow]
     /// See `SubmitFacts`.
     package var completeThrough: LogTime?
-
-    package init(
-        request: RequestID,
-        location: LocationID,
-        epoch: UInt32,
-        firstSequence: UInt64,
-        previousHash: FactHash,
-        facts: [OutboxRow],
-        completeThrough: LogTime?
-    ) {
-        self.request = request
-        self.location = location
-        self.epoch = epoch
-        self.firstSequence = firstSequence
-        self.previousHash = previousHash
-        self.facts = facts
-        self.completeThrough = completeThrough
-    }
 }
 
 extension OutboxSubmission {

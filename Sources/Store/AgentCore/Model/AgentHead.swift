@@ -23,10 +23,6 @@ package struct AgentHead: Equatable, Sendable {
     package struct Acknowledgement: Equatable, Sendable {
         package var sequence: UInt64
         package var time: LogTime
-        package init(sequence: UInt64, time: LogTime) {
-            self.sequence = sequence
-            self.time = time
-        }
     }
 
     /// How far the mirror, the agent's local copy of its location's rows, has followed the log.
@@ -35,10 +31,6 @@ package struct AgentHead: Equatable, Sendable {
         package var position: Position
         /// The agent's own facts up to this one are in it too.
         package var known: UInt64
-        package init(position: Position, known: UInt64) {
-            self.position = position
-            self.known = known
-        }
     }
 
     package var location: LocationID

@@ -7,11 +7,6 @@ package struct OpenCountLine: Equatable, Sendable {
         package var counted: Quantity
         /// What the books had as unavailable when the first of them was entered.
         package var book: Quantity
-
-        package init(counted: Quantity, book: Quantity) {
-            self.counted = counted
-            self.book = book
-        }
     }
 
     /// All units, good and damaged.
@@ -20,9 +15,4 @@ package struct OpenCountLine: Equatable, Sendable {
     ///
     /// Then booking leaves the unavailable units as they are.
     package var damage: Damage?
-
-    package init(total: CountLine, damage: Damage? = nil) {
-        self.total = total
-        self.damage = damage
-    }
 }

@@ -10,13 +10,6 @@ package struct PriceEdit: Equatable, Sendable {
     /// The price that it was based on.
     package var base: Money?
 
-    package init(request: RequestID, sku: SKU, price: Money?, base: Money?) {
-        self.request = request
-        self.sku = sku
-        self.price = price
-        self.base = base
-    }
-
     /// As the ledger is asked.
     func command(at location: LocationID) -> Command {
         .setOffer(

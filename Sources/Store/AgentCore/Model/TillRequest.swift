@@ -99,20 +99,6 @@ package struct TillReceipt: Equatable, Sendable {
         package var overdrawn: Quantity
         /// The agent's own book afterwards.
         package var onHand: Quantity
-
-        package init(
-            sku: SKU,
-            quantity: Quantity,
-            price: Money?,
-            overdrawn: Quantity,
-            onHand: Quantity
-        ) {
-            self.sku = sku
-            self.quantity = quantity
-            self.price = price
-            self.overdrawn = overdrawn
-            self.onHand = onHand
-        }
     }
 
     /// The epoch in which it happened.
@@ -126,20 +112,4 @@ package struct TillReceipt: Equatable, Sendable {
     /// One an item.
     package var lines: [Line]
     package var payment: Payment?
-
-    package init(
-        epoch: UInt32,
-        sequence: UInt64,
-        sale: SaleID?,
-        time: LogTime,
-        lines: [Line],
-        payment: Payment? = nil
-    ) {
-        self.epoch = epoch
-        self.sequence = sequence
-        self.sale = sale
-        self.time = time
-        self.lines = lines
-        self.payment = payment
-    }
 }

@@ -1,4 +1,4 @@
-import LedgerAPI
+import GRPCCodes
 import LedgerClient
 import Synchronization
 

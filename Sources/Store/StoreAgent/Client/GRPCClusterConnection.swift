@@ -1,4 +1,5 @@
 package import AgentCore
+import GRPCCodes
 package import Ledger
 import LedgerAPI
 package import LedgerClient

@@ -12,7 +12,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     /// A read that runs on the core between two commits, or fails if the agent has stopped.
     struct Query: Sendable {
         let run: @Sendable (inout Core) throws(DatabaseError) -> Void
-        let fail: @Sendable (AgentExit) -> Void
+        let fail: @Sendable () -> Void
     }
 
     /// Inputs that may wait for the thread.
@@ -31,15 +31,12 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
 
     private let inbox = Monitor(Inbox())
     private let onEffect: @Sendable (AgentEffect) -> Void
-    private let onEnd: @Sendable (AgentExit) -> Void
-    private let readClock: @Sendable () -> AgentClock
+    private let onEnd: @Sendable () -> Void
 
     init(
-        readClock: @escaping @Sendable () -> AgentClock,
         onEffect: @escaping @Sendable (AgentEffect) -> Void,
-        onEnd: @escaping @Sendable (AgentExit) -> Void
+        onEnd: @escaping @Sendable () -> Void
     ) {
-        self.readClock = readClock
         self.onEffect = onEffect
         self.onEnd = onEnd
     }
@@ -59,14 +56,14 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         case taken
         /// More waits already than may.
         case full
-        case ended(AgentExit)
+        case ended
     }
 
     /// Hands an input over.
     @discardableResult
     func post(_ input: AgentInput) -> Posted {
         inbox.update { inbox in
-            if let end = inbox.end { return .ended(end) }
+            guard inbox.end == nil else { return .ended }
             guard inbox.inputs.count < Self.inputsMax else { return .full }
             inbox.inputs.append(input)
             return .taken
@@ -79,7 +76,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
             if inbox.end == nil { inbox.queries.append(query) }
             return inbox.end
         }
-        if let end { query.fail(end) }
+        if end != nil { query.fail() }
     }
 
     /// Ends the thread after the tills that have come by now.
@@ -98,7 +95,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         var wake: Milliseconds?
         var queries: [Query] = []
         while true {
-            let now = readClock().steady
+            let now = AgentClock.read().steady
             let pause = wake.map { wake in
                 Duration.milliseconds(
                     Int64(clamping: wake.rawValue - min(wake.rawValue, now.rawValue))
@@ -131,8 +128,8 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
             inbox = Inbox(isStopping: true, end: end)
             return late
         }
-        for query in queries + late { query.fail(end) }
-        onEnd(end)
+        for query in queries + late { query.fail() }
+        onEnd()
     }
 
     private func turn(
@@ -141,7 +138,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         _ wake: inout Milliseconds?
     ) throws(DatabaseError) {
         var effects: [AgentEffect] = []
-        try core.handle(inputs.isEmpty ? [.tick] : inputs, at: readClock(), into: &effects)
+        try core.handle(inputs.isEmpty ? [.tick] : inputs, at: AgentClock.read(), into: &effects)
         wake = nil
         for effect in effects {
             if case .wake(at: let time) = effect {

@@ -7,10 +7,11 @@ import Synchronization
 /// what tills, the back office and pages call.
 ///
 /// A call returns when what it did is on the disk.
-package final class AgentService<Codec: FactCodec>: Sendable {
+package final class AgentService<Codec: FactCodec>: TillService {
     typealias Core = AgentLoop<Codec>.Core
 
     package let location: LocationID
+    package let settings: AgentSettings
     private let loop: AgentLoop<Codec>
     let cluster: any ClusterConnection
     private let tills: PendingTillReplies
@@ -48,6 +49,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
             clock: AgentClock.read()
         )
         location = core.head.location
+        self.settings = settings
         self.cluster = cluster
         self.findEvery = findEvery
         let (effects, sink) = AsyncStream<AgentEffect>.makeStream()
@@ -55,7 +57,6 @@ package final class AgentService<Codec: FactCodec>: Sendable {
         self.effects = effects
         self.tills = tills
         loop = AgentLoop(
-            readClock: { AgentClock.read() },
             onEffect: { effect in
                 if case .answer(let ticket, let answer) = effect {
                     tills.answer(ticket, answer)
@@ -63,8 +64,8 @@ package final class AgentService<Codec: FactCodec>: Sendable {
                     sink.yield(effect)
                 }
             },
-            onEnd: { end in
-                tills.close(end)
+            onEnd: {
+                tills.close()
                 sink.finish()
             }
         )
@@ -145,28 +146,15 @@ package final class AgentService<Codec: FactCodec>: Sendable {
 
     // MARK: What tills call
 
-    /// Takes a till's request.
-    ///
-    /// - Parameter request: With its id: the same one again gets the same answer.
-    /// - Returns: What the till is told, once that is on the disk.
-    /// - Throws: That the agent has ended; nobody knows then whether it was done.
-    package func submit(_ request: TillRequest) async throws(AgentExit) -> TillAnswer {
-        let result = await withCheckedContinuation { waiter in
-            submit(request) { waiter.resume(returning: $0) }
-        }
-        return try result.get()
-    }
-
-    /// The same without waiting, so that the requests of one caller keep their order.
-    func submit(
+    package func submit(
         _ request: TillRequest,
-        reply: @escaping @Sendable (Result<TillAnswer, AgentExit>) -> Void
+        reply: @escaping @Sendable (Result<TillAnswer, AgentStopped>) -> Void
     ) {
         guard let ticket = tills.open(reply) else { return }
         switch loop.post(.till(ticket: ticket, request)) {
         case .taken: break
         case .full: tills.answer(ticket, .unavailable(.tooManyWaiting))
-        case .ended(let end): tills.close(end)
+        case .ended: tills.close()
         }
     }
 
@@ -176,20 +164,20 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     /// Looks at the core, between two commits.
     func query<Value: Sendable>(
         _ body: @escaping @Sendable (inout Core) throws(DatabaseError) -> Value
-    ) async throws(AgentExit) -> Value {
+    ) async throws(AgentStopped) -> Value {
         let result = await withCheckedContinuation {
-            (continuation: CheckedContinuation<Result<Value, AgentExit>, Never>) in
+            (continuation: CheckedContinuation<Result<Value, AgentStopped>, Never>) in
             loop.post(
                 AgentLoop<Codec>.Query(
                     run: { core throws(DatabaseError) in
                         do throws(DatabaseError) {
                             continuation.resume(returning: .success(try body(&core)))
                         } catch {
-                            continuation.resume(returning: .failure(.failed(error)))
+                            continuation.resume(returning: .failure(AgentStopped()))
                             throw error
                         }
                     },
-                    fail: { continuation.resume(returning: .failure($0)) }
+                    fail: { continuation.resume(returning: .failure(AgentStopped())) }
                 )
             )
         }
@@ -201,7 +189,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
         from value: Value,
         by step:
             @escaping @Sendable (inout Core, inout AgentScan<Value>) throws(DatabaseError) -> Void
-    ) async throws(AgentExit) -> Value {
+    ) async throws(AgentStopped) -> Value {
         var scan = AgentScan(from: value)
         while !scan.isDone {
             scan = try await query { [scan] core throws(DatabaseError) in
@@ -216,26 +204,26 @@ package final class AgentService<Codec: FactCodec>: Sendable {
 
 /// The reply callbacks of till requests that are in flight, by ticket.
 private final class PendingTillReplies: Sendable {
-    typealias Waiter = @Sendable (Result<TillAnswer, AgentExit>) -> Void
+    typealias Waiter = @Sendable (Result<TillAnswer, AgentStopped>) -> Void
 
     private struct State: Sendable {
         var last: UInt64 = 0
         var waiting: [UInt64: Waiter] = [:]
-        var end: AgentExit?
+        var isClosed = false
     }
 
     private let state = Mutex(State())
 
     /// A ticket for a till; nil: it was told that the agent has ended.
     func open(_ waiter: @escaping Waiter) -> UInt64? {
-        let (ticket, end) = state.withLock { state -> (UInt64, AgentExit?) in
+        let ticket = state.withLock { state -> UInt64? in
+            guard !state.isClosed else { return nil }
             state.last += 1
-            if state.end == nil { state.waiting[state.last] = waiter }
-            return (state.last, state.end)
+            state.waiting[state.last] = waiter
+            return state.last
         }
-        guard let end else { return ticket }
-        waiter(.failure(end))
-        return nil
+        if ticket == nil { waiter(.failure(AgentStopped())) }
+        return ticket
     }
 
     func answer(_ ticket: UInt64, _ answer: TillAnswer) {
@@ -244,13 +232,13 @@ private final class PendingTillReplies: Sendable {
     }
 
     /// Nobody is answered any more.
-    func close(_ end: AgentExit) {
+    func close() {
         let waiting = state.withLock { state in
-            state.end = end
+            state.isClosed = true
             defer { state.waiting = [:] }
             return state.waiting
         }
-        for waiter in waiting.values { waiter(.failure(end)) }
+        for waiter in waiting.values { waiter(.failure(AgentStopped())) }
     }
 }
 

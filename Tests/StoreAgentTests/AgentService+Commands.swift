@@ -1,7 +1,8 @@
-package import AgentCore
-package import Ledger
+import AgentCore
+import Ledger
+import StoreAgent
 
-/// What happens at the store, one function each; all of them can be asked again with the same id.
+/// Shorthands that build and submit each kind of till request.
 extension AgentService {
     /// Sold at a till.
     ///
@@ -12,39 +13,39 @@ extension AgentService {
     ///   - id: Names the request.
     /// - Returns: The receipt, or why not.
     /// - Throws: That the agent has ended.
-    package func sell(
+    func sell(
         _ lines: [ItemLine],
         prices: [ItemPrice] = [],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let sell = Sell(lines: here(lines), document: document)
         return try await submit(TillRequest(id: id, command: .sell(sell), prices: prices))
     }
 
     /// Goods arrived.
-    package func receive(
+    func receive(
         _ lines: [ItemLine],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         try await submit(.receive(Receive(lines: here(lines), document: document)), id)
     }
 
     /// What was sold came back, here.
-    package func returnGoods(
+    func returnGoods(
         _ command: ReturnGoods,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         try await submit(.returnGoods(command), id)
     }
 
     /// A stock-take against the books that were shown; without them, against the agent's own now.
-    package func count(
+    func count(
         _ lines: [(sku: SKU, counted: Quantity, book: Quantity?)],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let count = Count(
             lines: lines.map {
                 CountLine(
@@ -66,75 +67,75 @@ extension AgentService {
     }
 
     /// A correction; below zero goods are gone.
-    package func adjust(
+    func adjust(
         _ lines: [ItemLine],
         reason: Reference?,
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let adjust = Adjust(lines: here(lines), reason: reason, document: document)
         return try await submit(.adjust(adjust), id)
     }
 
     /// Goods are damaged or on hold; below zero: no longer.
-    package func markUnavailable(
+    func markUnavailable(
         _ lines: [ItemLine],
         reason: Reference?,
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let watermark = MarkUnavailable(lines: here(lines), reason: reason, document: document)
         return try await submit(.markUnavailable(watermark), id)
     }
 
     /// Damaged goods are gone for good.
-    package func writeOff(
+    func writeOff(
         _ lines: [ItemLine],
         reason: Reference?,
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let writeOff = WriteOff(lines: here(lines), reason: reason, document: document)
         return try await submit(.writeOff(writeOff), id)
     }
 
     /// A reservation is picked up; no lines: all that is open here.
-    package func fulfill(
+    func fulfill(
         _ reservation: ReservationID,
         _ lines: [ItemLine] = [],
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         try await submit(.fulfill(Fulfill(reservation: reservation, lines: here(lines))), id)
     }
 
     /// Goods of a transfer left; no lines: all that hasn't.
-    package func ship(
+    func ship(
         _ transfer: TransferID,
         _ lines: [ItemLine] = [],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let ship = ShipTransfer(transfer: transfer, lines: lines, document: document)
         return try await submit(.shipTransfer(ship), id)
     }
 
     /// Goods of a transfer arrived; no lines: all that is in transit, fit to be sold.
-    package func arrive(
+    func arrive(
         _ transfer: TransferID,
         _ lines: [ArrivalLine] = [],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let arrival = ReceiveTransfer(transfer: transfer, lines: lines, document: document)
         return try await submit(.receiveTransfer(arrival), id)
     }
 
     /// What an item costs at the store; nil: what it costs everywhere.
-    package func setPrice(
+    func setPrice(
         _ sku: SKU,
         _ price: Money?,
         id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         let offer = SetOffer(sku: sku, location: location, price: price, fields: .price)
         return try await submit(.setOffer(offer), id)
     }
@@ -142,7 +143,7 @@ extension AgentService {
     private func submit(
         _ command: Command,
         _ id: RequestID
-    ) async throws(AgentExit) -> TillAnswer {
+    ) async throws(AgentStopped) -> TillAnswer {
         try await submit(TillRequest(id: id, command: command))
     }
 
