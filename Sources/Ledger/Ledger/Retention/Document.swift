@@ -41,6 +41,36 @@ package enum Document: Equatable, Sendable {
     }
 }
 
+extension JournalRow.Kind {
+    /// What a row does besides moving stock, which decides how the database indexes it.
+    package enum Effect {
+        case makesDocument
+        case changesSale
+        case changesTransfer
+        case setsItem
+        case setsLocation
+        case setsOffer
+        /// It changes a reservation, a store's records, settings, or only stock.
+        case other
+    }
+
+    package var effect: Effect {
+        switch self {
+        case .reserve, .sell, .createTransfer, .reopen: .makesDocument
+        case .returnGoods: .changesSale
+        case .shipTransfer, .receiveTransfer, .cancelTransfer: .changesTransfer
+        case .upsertItem: .setsItem
+        case .upsertLocation: .setsLocation
+        case .setOffer, .resolveConflict: .setsOffer
+        case .receive, .adjust, .extend, .confirm, .fulfill, .release, .markPaid, .markUnavailable,
+            .writeOff, .setStockPolicy, .count, .batch, .registerStore, .submitFacts,
+            .grantAllotment, .recallAllotment, .revokeAllotment, .returnAllotment, .replayFact,
+            .setAccess, .setRetention, .disconnectStore, .expire, .setAsideFact:
+            .other
+        }
+    }
+}
+
 extension JournalRow {
     /// The document as the row left it.
     package var carried: Document? {
@@ -50,12 +80,7 @@ extension JournalRow {
     }
 
     /// Whether what the row carries begins with it.
-    package var makesDocument: Bool {
-        switch kind {
-        case .reserve, .sell, .createTransfer, .reopen: outcome?.isRefusal == false
-        default: false
-        }
-    }
+    package var makesDocument: Bool { kind.effect == .makesDocument && outcome?.isRefusal == false }
 
     /// The retired document of which this is the newest row; nil if it has not retired.
     package func retired(by horizon: LogTime) -> Document? {
@@ -95,7 +120,12 @@ extension Command {
                 return known.command.returnedTo
             }
         case .replayFact(let command): command.fact?.command.returnedTo ?? []
-        default: []
+        case .upsertItem, .upsertLocation, .setOffer, .receive, .adjust, .sell, .count,
+            .markUnavailable, .writeOff, .setStockPolicy, .reserve, .extend, .confirm, .fulfill,
+            .release, .markPaid, .createTransfer, .shipTransfer, .receiveTransfer, .cancelTransfer,
+            .registerStore, .disconnectStore, .grantAllotment, .recallAllotment, .revokeAllotment,
+            .returnAllotment, .resolveConflict, .setAccess, .setRetention:
+            []
         }
     }
 }

@@ -58,20 +58,21 @@ package final class IndexTermExtractor {
         _ row: JournalRow,
         _ terms: inout [IndexTerm]
     ) throws(DatabaseError) {
-        switch row.kind {
-        case .upsertItem where row.refusal == nil:
+        switch row.kind.effect {
+        case .setsItem where row.refusal == nil:
             guard let key = try rows.itemKey(SKU(unchecked: document.text)) else { return }
             terms.append(IndexTerm(key))
-        case .upsertLocation where row.refusal == nil:
+        case .setsLocation where row.refusal == nil:
             guard let key = try rows.locationKey(LocationID(unchecked: document.text))
             else { return }
             terms.append(IndexTerm(key))
-        case .upsertItem, .upsertLocation: return
+        case .setsItem, .setsLocation: return
         case _ where row.kind.isOfStore: return
-        case .reserve:
+        case .makesDocument where row.kind == .reserve:
             let id = ReservationID(unchecked: document.text)
             terms.append(IndexTerm(hash: hasher.hash(id)))
-        default: terms.append(IndexTerm(hash: hasher.hash(document)))
+        case .makesDocument, .changesSale, .changesTransfer, .setsOffer, .other:
+            terms.append(IndexTerm(hash: hasher.hash(document)))
         }
     }
 }

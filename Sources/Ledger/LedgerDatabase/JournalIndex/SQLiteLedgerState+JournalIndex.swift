@@ -26,16 +26,17 @@ extension SQLiteLedgerState {
         case .request, .expiry, .fact, .cure: break
         }
         try indexStore(of: row)
-        switch row.kind {
-        case .returnGoods:
+        switch row.kind.effect {
+        case .changesSale:
             if let sale = row.changedSale {
                 addTerm(IndexTerm(hash: hasher.hash(sale.id)), sequence)
             }
-        case .shipTransfer, .receiveTransfer, .cancelTransfer:
+        case .changesTransfer:
             guard let transfer = row.transfer else { break }
             addTerm(IndexTerm(hash: hasher.hash(transfer.id)), sequence)
-        case .setOffer, .resolveConflict: try indexOffer(row.offer, sequence)
-        default: break
+        case .setsOffer: try indexOffer(row.offer, sequence)
+        // A new document is found by its identity; items and locations follow below.
+        case .makesDocument, .setsItem, .setsLocation, .other: break
         }
         if let document = row.document { index(document, row.kind, isRefused, sequence) }
     }
@@ -47,21 +48,21 @@ extension SQLiteLedgerState {
         _ isRefused: Bool,
         _ sequence: UInt64
     ) {
-        switch kind {
-        case .upsertItem:
+        switch kind.effect {
+        case .setsItem:
             // What was refused may name an item that isn't there; what was not was written just now.
             guard !isRefused, let key = itemKeys.find(SKU(unchecked: document.text))
             else { return }
             addTerm(IndexTerm(key), sequence)
-        case .upsertLocation:
+        case .setsLocation:
             guard !isRefused, let key = locationKeys.find(LocationID(unchecked: document.text))
             else { return }
             addTerm(IndexTerm(key), sequence)
-        case .reserve:
+        case .makesDocument where kind == .reserve:
             let replaced = ReservationID(unchecked: document.text)
             addTerm(IndexTerm(hash: hasher.hash(replaced)), sequence)
         case _ where kind.isOfStore: break
-        default:
+        case .makesDocument, .changesSale, .changesTransfer, .setsOffer, .other:
             addTerm(IndexTerm(hash: hasher.hash(document)), sequence)
         }
     }

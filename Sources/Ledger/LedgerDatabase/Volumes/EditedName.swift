@@ -9,7 +9,6 @@ package struct EditedName {
         self.sku = sku
         self.location = location
     }
-
 }
 
 extension Item {
@@ -27,12 +26,11 @@ extension Offer {
 extension JournalRow {
     /// What the row has made a version of in the catalogue.
     package var edited: EditedName? {
-        switch kind {
-        case .upsertItem where refusal == nil: document.map { EditedName(sku: $0.text) }
-        case .upsertLocation where refusal == nil: document.map { EditedName(location: $0.text) }
-        case .setOffer, .resolveConflict: offer?.editedName
-        default: nil
+        switch kind.effect {
+        case .setsItem: refusal == nil ? document.map { EditedName(sku: $0.text) } : nil
+        case .setsLocation: refusal == nil ? document.map { EditedName(location: $0.text) } : nil
+        case .setsOffer: offer?.editedName
+        case .makesDocument, .changesSale, .changesTransfer, .other: nil
         }
     }
-
 }
