@@ -1,11 +1,12 @@
 import JournalFeed
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import LedgerVerify
 import NIOCore
 import Node
 import NodeInterface
+
+@testable import LedgerQueries
 
 /// The books of a node that keeps its ledger in memory: its journal, and what tests put in the lists.
 extension LedgerBackedNode: LedgerQueryService {

@@ -2,10 +2,11 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import LedgerDatabase
-import LedgerQueries
 import SwiftProtobuf
 import Synchronization
 import Testing
+
+@testable import LedgerQueries
 
 /// What is known of stores, and what changes at one, through gRPC.
 @Suite struct `Lists of stores through gRPC` {

@@ -49,8 +49,8 @@ extension DatabaseReader {
     /// A row with the names of what moved, of which some may be known elsewhere already.
     package func entry(
         _ row: JournalRow,
-        skus: [ItemKey: SKU],
-        locations: [LocationKey: LocationID]
+        skus: [ItemKey: SKU] = [:],
+        locations: [LocationKey: LocationID] = [:]
     ) throws(DatabaseError) -> HistoryEntry {
         var movements: [NamedMovement] = []
         movements.reserveCapacity(row.movements.count)
@@ -78,10 +78,4 @@ extension DatabaseReader {
         if let id = fresh[key] { return id }
         return try locationID(key)
     }
-
-    /// A row with the names of what moved.
-    package func entry(_ row: JournalRow) throws(DatabaseError) -> HistoryEntry {
-        try entry(row, skus: [:], locations: [:])
-    }
-
 }

@@ -10,4 +10,10 @@ package enum LedgerQueryError: Error, Equatable, Sendable {
     case ahead(stored: Position)
     /// The database could not read.
     case database(DatabaseError)
+
+    static func checkPageSize(_ size: Int, max: Int) throws(Self) {
+        guard (1...max).contains(size) else {
+            throw .malformed(field: "page_size", reason: "must be 1 to \(max)")
+        }
+    }
 }

@@ -67,23 +67,17 @@ struct DamageSearch: VerifyVisitor {
         var sequence: UInt64
     }
 
-    init(
-        _ check: LedgerCheck,
-        hasher: IdentityHasher,
-        forgotten: UInt64,
-        extractor: IndexTermExtractor,
-        describe: @escaping (LevelKey) -> String
-    ) {
+    init(_ check: LedgerCheck) {
         chain = Parts(check.chain)
         promised = Parts(check.promised)
         versions = Parts(check.versions)
         edits = Parts(check.edits)
         identities = Parts(check.identities)
         indexEntries = Parts(check.indexEntries)
-        self.hasher = hasher
-        self.forgotten = forgotten
-        self.extractor = extractor
-        self.describe = describe
+        hasher = check.hasher
+        forgotten = check.forgotten
+        extractor = check.extractor
+        describe = check.describe
     }
 
     /// Whether there is anything to look for.

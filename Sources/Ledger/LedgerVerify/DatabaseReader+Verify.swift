@@ -51,13 +51,7 @@ extension DatabaseReader {
                     "rows 1 to \(walk.cut), which are in volumes: the books are checked from what those left"
                 )
             }
-            var search = DamageSearch(
-                check,
-                hasher: reader.hasher,
-                forgotten: forgotten,
-                extractor: extractor,
-                describe: { walk.describe($0) }
-            )
+            var search = DamageSearch(check)
             guard search.isNeeded else { return report }
             try walk.walk(header, "journal, for what differs", &search)
             try index.identities(&search)

@@ -37,22 +37,33 @@ struct IndexCheck {
         _ check: inout some VerifyVisitor
     ) throws(DatabaseError) -> [IdentityEntry] {
         let first = leaves.unsigned(0)
-        var entries: [IdentityEntry] = []
-        do throws(DatabaseError) {
-            try leaves.withBytes(1) { bytes throws(DatabaseError) in
-                for index in 0..<(try IdentityLeaf.count(bytes)) {
-                    entries.append(IdentityLeaf.entry(bytes, at: index))
-                }
-            }
-        } catch {
-            try walk.survive(error, "the leaf \(first) of the index of identities", &check)
-        }
+        let entries = try identities(
+            in: leaves,
+            "the leaf \(first) of the index of identities",
+            &check
+        )
         for (index, entry) in entries.enumerated()
         where entry.hash < first || index > 0 && entries[index - 1] >= entry {
             check.fault(8, "the leaf \(first) of the index of identities is out of order")
             return entries.sorted()
         }
         return entries
+    }
+
+    /// Decodes the entries in column 1; `what` names the row if it is damaged.
+    private func identities(
+        in row: Statement,
+        _ what: @autoclosure () -> String,
+        _ check: inout some VerifyVisitor
+    ) throws(DatabaseError) -> [IdentityEntry] {
+        do throws(DatabaseError) {
+            return try row.withBytes(1) { bytes throws(DatabaseError) in
+                (0..<(try IdentityLeaf.count(bytes))).map { IdentityLeaf.entry(bytes, at: $0) }
+            }
+        } catch {
+            try walk.survive(error, what(), &check)
+            return []
+        }
     }
 
     /// Those not merged yet; their number is bounded by a share of all.
@@ -64,17 +75,11 @@ struct IndexCheck {
             "SELECT number, entries FROM identity_pending ORDER BY number"
         )
         while try rows.step() {
-            var entries: [IdentityEntry] = []
-            do throws(DatabaseError) {
-                try rows.withBytes(1) { bytes throws(DatabaseError) in
-                    for index in 0..<(try IdentityLeaf.count(bytes)) {
-                        entries.append(IdentityLeaf.entry(bytes, at: index))
-                    }
-                }
-            } catch {
-                try walk.survive(error, "identities that wait, row \(rows.unsigned(0))", &check)
-            }
-            pending += entries
+            pending += try identities(
+                in: rows,
+                "identities that wait, row \(rows.unsigned(0))",
+                &check
+            )
         }
         return pending.sorted()
     }

@@ -28,14 +28,14 @@ struct LedgerCheck: VerifyVisitor {
     private(set) var identities = BalanceSheet()
     private(set) var indexEntries = BalanceSheet()
 
-    private let hasher: IdentityHasher
+    let hasher: IdentityHasher
     private let header: LedgerHeader
     /// Answers in rows up to here are forgotten.
-    private let forgotten: UInt64
+    let forgotten: UInt64
     /// What is before it is checked while it is here, and is no part of the digest.
     private let horizon: LogTime
-    private let describe: (LevelKey) -> String
-    private let extractor: IndexTermExtractor
+    let describe: (LevelKey) -> String
+    let extractor: IndexTermExtractor
 
     private var settings = LevelSettings()
     private var stores = StoreRecordCheck()

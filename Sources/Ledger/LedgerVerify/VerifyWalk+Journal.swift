@@ -7,24 +7,28 @@ import SQLiteSupport
 extension VerifyWalk {
     /// Rows of a table by ascending sequences, one of them at hand.
     private struct SideRows<Row> {
+        /// What a row is called in a fault.
+        private let noun: String
         private let next: () throws(DatabaseError) -> (key: UInt64, row: Row)?
-        private(set) var first: (key: UInt64, row: Row)?
+        private var first: (key: UInt64, row: Row)?
 
         init(
+            _ noun: String,
             _ next: @escaping () throws(DatabaseError) -> (key: UInt64, row: Row)?
         ) throws(DatabaseError) {
+            self.noun = noun
             self.next = next
             first = try next()
         }
 
-        /// The row under a key, if there is one; `stray` is told of those before it.
+        /// Returns the row under a key, if there is one, and reports those before it as faults.
         mutating func take(
             _ key: UInt64,
-            stray: (UInt64) -> Void
+            _ visitor: inout some VerifyVisitor
         ) throws(DatabaseError) -> Row? {
             while let first, first.key < key {
-                stray(first.key)
                 self.first = try next()
+                visitor.fault(10, "\(noun) under \(first.key), a row that made none")
             }
             guard let first, first.key == key else { return nil }
             self.first = try next()
@@ -68,10 +72,7 @@ extension VerifyWalk {
             }
             expected = max(expected, sequence + 1)
             do throws(DatabaseError) {
-                let row = try statement.withBytes(4) { bytes throws(DatabaseError) in
-                    let row = try bytes.bytes.journalRow(sequence)
-                    return row
-                }
+                let row = try statement.journalRow(sequence, in: 4)
                 if row.position.rawValue != statement.unsigned(1)
                     || row.logTime.microseconds != statement.unsigned(2)
                     || Int64(row.kind.rawValue) != statement.integer(3)
@@ -96,7 +97,10 @@ extension VerifyWalk {
                     + "\(header.journalSequence)"
             )
         }
-        try finish(&sides, &visitor)
+        let end = UInt64(Int64.max)
+        _ = try sides.reservations.take(end, &visitor)
+        _ = try sides.documents.take(end, &visitor)
+        _ = try sides.holds.take(end, &visitor)
         for chunk in damagedChunks {
             visitor.fault(
                 10,
@@ -115,26 +119,8 @@ extension VerifyWalk {
         if case .reservation(let created) = made {
             return try visitMade(created, row, &sides, &visitor)
         }
-        let (carrier, strays) = try Self.take(row.sequence, &sides.documents)
-        name(strays, "a changed sale or transfer", &visitor)
+        let carrier = try sides.documents.take(row.sequence, &visitor)
         try visit(made, row, carrier, &visitor)
-    }
-
-    private static func take<Row>(
-        _ key: UInt64,
-        _ rows: inout SideRows<Row>
-    ) throws(DatabaseError) -> (Row?, strays: [UInt64]) {
-        var strays: [UInt64] = []
-        let row = try rows.take(key) { strays.append($0) }
-        return (row, strays)
-    }
-
-    private func name(
-        _ strays: [UInt64],
-        _ what: String,
-        _ visitor: inout some VerifyVisitor
-    ) {
-        for key in strays { visitor.fault(10, "\(what) under \(key), a row that made none") }
     }
 
     private func visitMade(
@@ -144,10 +130,8 @@ extension VerifyWalk {
         _ visitor: inout some VerifyVisitor
     ) throws(DatabaseError) {
         let key = row.sequence
-        let (source, strays) = try Self.take(key, &sides.reservations)
-        name(strays, "a changed reservation", &visitor)
-        let (hold, strayHolds) = try Self.take(key, &sides.holds)
-        name(strayHolds, "an open hold", &visitor)
+        let source = try sides.reservations.take(key, &visitor)
+        let hold = try sides.holds.take(key, &visitor)
         var newest = created
         var last: (carrier: UInt64?, time: LogTime) = (key, row.logTime)
         switch source {
@@ -230,18 +214,6 @@ extension VerifyWalk {
         visitor.visit(now)
     }
 
-    private func finish(
-        _ sides: inout Sides,
-        _ visitor: inout some VerifyVisitor
-    ) throws(DatabaseError) {
-        let (_, reservations) = try Self.take(UInt64(Int64.max), &sides.reservations)
-        name(reservations, "a changed reservation", &visitor)
-        let (_, documents) = try Self.take(UInt64(Int64.max), &sides.documents)
-        name(documents, "a changed sale or transfer", &visitor)
-        let (_, holds) = try Self.take(UInt64(Int64.max), &sides.holds)
-        name(holds, "an open hold", &visitor)
-    }
-
     /// Shows the reservations whose newest states are in no row of the journal.
     func visitUncarried(_ body: (Reservation) -> Void) throws(DatabaseError) {
         let statement = try connection.prepare(
@@ -267,7 +239,7 @@ extension VerifyWalk {
         let statement = try connection.prepare(
             "SELECT key, carrier, body FROM reservation ORDER BY key"
         )
-        return try SideRows { () throws(DatabaseError) in
+        return try SideRows("a changed reservation") { () throws(DatabaseError) in
             guard try statement.step() else { return nil }
             let key = statement.unsigned(0)
             do throws(DatabaseError) {
@@ -282,7 +254,7 @@ extension VerifyWalk {
 
     private func documents() throws(DatabaseError) -> SideRows<UInt64> {
         let statement = try connection.prepare("SELECT key, carrier FROM document ORDER BY key")
-        return try SideRows { () throws(DatabaseError) in
+        return try SideRows("a changed sale or transfer") { () throws(DatabaseError) in
             try statement.step() ? (statement.unsigned(0), statement.unsigned(1)) : nil
         }
     }
@@ -292,7 +264,7 @@ extension VerifyWalk {
     ) throws(DatabaseError) -> SideRows<Hold> {
         let statement = try connection.prepare("SELECT chunk, entries FROM hold ORDER BY chunk")
         var waiting: [(key: UInt64, row: Hold)] = []
-        return try SideRows { () throws(DatabaseError) in
+        return try SideRows("an open hold") { () throws(DatabaseError) in
             while waiting.isEmpty {
                 guard try statement.step() else { return nil }
                 let chunk = statement.unsigned(0)

@@ -1,3 +1,4 @@
+import Bytes
 import NIOHPACK
 
 /// The headers or trailers of a call that belong to its users, in the order in which they travel.

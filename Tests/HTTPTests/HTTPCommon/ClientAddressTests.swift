@@ -1,11 +1,11 @@
 import LedgerDatabase
-import LedgerQueries
 import NIOHTTP1
 import TestSupport
 import Testing
 
 @testable import Access
 @testable import HTTPCommon
+@testable import LedgerQueries
 @testable import Node
 @testable import NodeHTTP
 

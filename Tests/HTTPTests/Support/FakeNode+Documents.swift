@@ -1,9 +1,9 @@
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import Node
 import NodeInterface
 
+@testable import LedgerQueries
 @testable import NodeHTTP
 
 extension FakeNode {

@@ -1,10 +1,11 @@
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import LedgerVerify
 import NIOCore
 import Node
 import NodeInterface
+
+@testable import LedgerQueries
 
 /// The data that the fake node's queries return, and a record of the queries that it has received.
 struct FakeQueries: Sendable {

@@ -1,9 +1,10 @@
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import NIOCore
 import Node
 import NodeInterface
+
+@testable import LedgerQueries
 
 extension FakeNode {
     /// A fact of which everything is said.

@@ -12,9 +12,7 @@ extension [UInt8] {
 
     mutating func append(priceIfAny price: Money?) {
         append(bool: price != nil)
-        guard let price else { return }
-        append(signed: price.amount)
-        append(text: price.currency)
+        if let price { append(money: price) }
     }
 
     mutating func append(signedIfAny value: Int64?) {
@@ -64,8 +62,7 @@ extension ByteCursor {
     }
 
     mutating func priceIfAny(_ bytes: RawSpan) throws(LedgerCodecError) -> Money? {
-        guard try bool(bytes) else { return nil }
-        return Money(amount: try signed(bytes), currency: try text(bytes))
+        try bool(bytes) ? try money(bytes) : nil
     }
 
     mutating func signedIfAny(_ bytes: RawSpan) throws(LedgerCodecError) -> Int64? {

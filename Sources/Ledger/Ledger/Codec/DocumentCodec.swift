@@ -41,20 +41,17 @@ extension [UInt8] {
 extension ByteCursor {
     mutating func sale(_ bytes: RawSpan) throws(LedgerCodecError) -> Sale {
         let id: SaleID = try identifier(bytes)
-        let count = try count(ofAtLeast: 6, bytes)
-        var lines: [SaleLine] = []
-        lines.reserveCapacity(count)
-        for _ in 0..<count {
+        let lines = try list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
             let line = SaleLine(
-                sku: try identifier(bytes),
-                location: try identifier(bytes),
-                sold: try signed(bytes),
-                returned: try signed(bytes)
+                sku: try cursor.identifier(bytes),
+                location: try cursor.identifier(bytes),
+                sold: try cursor.signed(bytes),
+                returned: try cursor.signed(bytes)
             )
             guard (0...LedgerLimits.bucketMax).contains(line.sold),
                 (0...line.sold).contains(line.returned)
             else { throw .outOfRange }
-            lines.append(line)
+            return line
         }
         return Sale(id: id, lines: lines, version: try varint(bytes))
     }
@@ -74,19 +71,18 @@ extension ByteCursor {
     private mutating func transferLines(
         _ bytes: RawSpan
     ) throws(LedgerCodecError) -> [TransferLine] {
-        let count = try count(ofAtLeast: 7, bytes)
-        var lines: [TransferLine] = []
-        lines.reserveCapacity(count)
-        for _ in 0..<count {
-            var line = TransferLine(sku: try identifier(bytes), requested: try signed(bytes))
-            line.shipped = try signed(bytes)
-            line.received = try signed(bytes)
-            line.rejected = try signed(bytes)
-            line.lost = try signed(bytes)
+        try list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
+            var line = TransferLine(
+                sku: try cursor.identifier(bytes),
+                requested: try cursor.signed(bytes)
+            )
+            line.shipped = try cursor.signed(bytes)
+            line.received = try cursor.signed(bytes)
+            line.rejected = try cursor.signed(bytes)
+            line.lost = try cursor.signed(bytes)
             guard line.isInBounds else { throw .outOfRange }
-            lines.append(line)
+            return line
         }
-        return lines
     }
 
     mutating func offer(_ bytes: RawSpan) throws(LedgerCodecError) -> Offer {

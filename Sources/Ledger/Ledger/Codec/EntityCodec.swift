@@ -69,9 +69,7 @@ extension FieldOwner {
             bytes.append(count: self[path].count)
             for code in self[path] { bytes.append(text: code) }
         case .attributes(let path): bytes.append(attributes: self[path])
-        case .price(let path):
-            bytes.append(signed: self[path].amount)
-            bytes.append(text: self[path].currency)
+        case .price(let path): bytes.append(money: self[path])
         case .ownPrice(let path): bytes.append(priceIfAny: self[path])
         case .number(let path): bytes.append(signed: Int64(self[path]))
         case .flag(let path): bytes.append(bool: self[path])
@@ -87,17 +85,11 @@ extension FieldOwner {
         switch field.shape {
         case .text(let path): self[path] = try cursor.text(bytes)
         case .codes(let path):
-            var codes: [String] = []
-            for _ in 0..<(try cursor.count(ofAtLeast: 1, bytes)) {
-                codes.append(try cursor.text(bytes))
+            self[path] = try cursor.list(ofAtLeast: 1, bytes) { cursor throws(LedgerCodecError) in
+                try cursor.text(bytes)
             }
-            self[path] = codes
         case .attributes(let path): self[path] = try cursor.attributes(bytes)
-        case .price(let path):
-            self[path] = Money(
-                amount: try cursor.signed(bytes),
-                currency: try cursor.text(bytes)
-            )
+        case .price(let path): self[path] = try cursor.money(bytes)
         case .ownPrice(let path): self[path] = try cursor.priceIfAny(bytes)
         case .number(let path): self[path] = try cursor.signed32(bytes)
         case .flag(let path): self[path] = try cursor.bool(bytes)

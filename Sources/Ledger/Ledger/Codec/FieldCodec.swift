@@ -72,13 +72,9 @@ extension ByteCursor {
     }
 
     mutating func attributes(_ bytes: RawSpan) throws(LedgerCodecError) -> [Attribute] {
-        let count = try count(ofAtLeast: 2, bytes)
-        var attributes: [Attribute] = []
-        attributes.reserveCapacity(count)
-        for _ in 0..<count {
-            attributes.append(Attribute(name: try text(bytes), value: try text(bytes)))
+        try list(ofAtLeast: 2, bytes) { cursor throws(LedgerCodecError) in
+            Attribute(name: try cursor.text(bytes), value: try cursor.text(bytes))
         }
-        return attributes
     }
 
     mutating func owner(_ bytes: RawSpan) throws(LedgerCodecError) -> Owner {

@@ -143,19 +143,13 @@ extension ByteCursor {
     }
 
     mutating func levelViews(_ bytes: RawSpan) throws(LedgerCodecError) -> [LevelView] {
-        let count = try count(ofAtLeast: 5, bytes)
-        var views: [LevelView] = []
-        views.reserveCapacity(count)
-        for _ in 0..<count {
-            views.append(
-                LevelView(
-                    sku: try identifier(bytes),
-                    location: try identifier(bytes),
-                    level: try level(bytes)
-                )
+        try list(ofAtLeast: 5, bytes) { cursor throws(LedgerCodecError) in
+            LevelView(
+                sku: try cursor.identifier(bytes),
+                location: try cursor.identifier(bytes),
+                level: try cursor.level(bytes)
             )
         }
-        return views
     }
 
     private mutating func movedLevelViews(

@@ -13,7 +13,7 @@ public struct PackedUUID: Hashable, Sendable {
     /// The last sixteen digits.
     public let low: UInt64
 
-    init(high: UInt64, low: UInt64) {
+    package init(high: UInt64, low: UInt64) {
         self.high = high
         self.low = low
     }

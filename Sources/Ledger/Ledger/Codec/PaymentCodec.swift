@@ -30,11 +30,9 @@ extension ByteCursor {
     }
 
     private mutating func parts(_ bytes: RawSpan) throws(LedgerCodecError) -> [Payment.Part] {
-        var parts: [Payment.Part] = []
-        for _ in 0..<(try count(ofAtLeast: 3, bytes)) {
-            parts.append(Payment.Part(label: try identifier(bytes), amount: try signed(bytes)))
+        try list(ofAtLeast: 3, bytes) { cursor throws(LedgerCodecError) in
+            Payment.Part(label: try cursor.identifier(bytes), amount: try cursor.signed(bytes))
         }
-        return parts
     }
 }
 

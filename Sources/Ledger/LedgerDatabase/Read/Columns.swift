@@ -165,3 +165,15 @@ package enum LevelColumns {
         statement.bind(first + 7, level.version)
     }
 }
+
+extension Statement {
+    /// Decodes the journal row whose body is in a column.
+    package func journalRow(
+        _ sequence: UInt64,
+        in column: Int32
+    ) throws(DatabaseError) -> JournalRow {
+        try withBytes(column) { bytes throws(DatabaseError) in
+            try bytes.bytes.journalRow(sequence)
+        }
+    }
+}

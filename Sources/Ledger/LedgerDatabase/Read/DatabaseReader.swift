@@ -227,9 +227,7 @@ package final class DatabaseReader {
         var found: [JournalRow] = []
         while try statement.step() {
             let sequence = statement.unsigned(0)
-            let row = try statement.withBytes(1) { bytes throws(DatabaseError) in
-                try bytes.bytes.journalRow(sequence)
-            }
+            let row = try statement.journalRow(sequence, in: 1)
             found.append(row)
             if isLast(row) { break }
         }

@@ -124,9 +124,7 @@ struct LedgerWalk {
         while try statement.step() {
             try checkCancelled()
             let sequence = statement.unsigned(0)
-            let row = try statement.withBytes(1) { bytes throws(DatabaseError) in
-                try bytes.bytes.journalRow(sequence)
-            }
+            let row = try statement.journalRow(sequence, in: 1)
             guard let now = try rows.newest(madeBy: row), !now.isRetired(by: horizon) else {
                 continue
             }

@@ -253,9 +253,7 @@ package final class RowReader {
         journalBySequence.bind(1, sequence)
         defer { journalBySequence.reset() }
         guard try journalBySequence.step() else { return nil }
-        return try journalBySequence.withBytes(0) { bytes throws(DatabaseError) in
-            try bytes.bytes.journalRow(sequence)
-        }
+        return try journalBySequence.journalRow(sequence, in: 0)
     }
 
     func journalPoint(

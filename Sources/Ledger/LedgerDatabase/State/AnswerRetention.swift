@@ -11,8 +11,6 @@ struct AnswerRetention {
     var horizon = LogTime(microseconds: 0)
     /// So many rows are looked at when a write batch is closed.
     static let strides = 8
-
-    init(forgottenRows: UInt64) { self.forgottenRows = forgottenRows }
 }
 
 /// The answers that a database remembers, for metrics.

@@ -10,15 +10,9 @@ package struct AppendedRows: Sendable {
     /// Where each row ends in ``bytes``.
     let ends: [Int]
     let bytes: [UInt8]
+}
 
-    /// Takes what is there already.
-    init(firstSequence: UInt64, positions: [Position], ends: [Int], bytes: [UInt8]) {
-        self.firstSequence = firstSequence
-        self.positions = positions
-        self.ends = ends
-        self.bytes = bytes
-    }
-
+extension AppendedRows {
     /// Neighbouring rows, at least one, as their bytes.
     package init(_ rows: [JournalRow]) {
         precondition(!rows.isEmpty, "there are rows")

@@ -24,10 +24,6 @@ struct OpenWriteBatch {
     /// The offers among `offers` that SQLite may not have yet.
     var newOffers: [LevelKey] = []
 
-    init(number: UInt64) {
-        self.number = number
-    }
-
     /// What it would cost to write it now; the bytes are of the journal, and a guess for the rest.
     var size: WriteBatchSize {
         var size = WriteBatchSize()

@@ -90,11 +90,6 @@ package struct HistoryEntry: Equatable, Sendable {
     package var row: JournalRow
     /// The row's movements, in their order.
     package var movements: [NamedMovement]
-
-    package init(row: JournalRow, movements: [NamedMovement]) {
-        self.row = row
-        self.movements = movements
-    }
 }
 
 /// The change of one level, named by text.
@@ -102,12 +97,6 @@ package struct NamedMovement: Equatable, Sendable {
     package var sku: SKU
     package var location: LocationID
     package var movement: Movement
-
-    package init(sku: SKU, location: LocationID, movement: Movement) {
-        self.sku = sku
-        self.location = location
-        self.movement = movement
-    }
 }
 
 /// A page of history.
@@ -115,11 +104,6 @@ package struct HistoryPage: Equatable, Sendable {
     package var entries: [HistoryEntry]
     /// Nil when there is nothing behind this page.
     package var nextPageToken: String?
-
-    package init(entries: [HistoryEntry], nextPageToken: String?) {
-        self.entries = entries
-        self.nextPageToken = nextPageToken
-    }
 }
 
 extension JournalRow {

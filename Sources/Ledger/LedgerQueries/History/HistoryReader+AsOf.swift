@@ -16,11 +16,6 @@ package struct LevelsAsOf: Equatable, Sendable {
     package var levels: [LevelView]
     /// The position of the last journal row that they include.
     package var position: Position
-
-    package init(levels: [LevelView], position: Position) {
-        self.levels = levels
-        self.position = position
-    }
 }
 
 /// Levels of the past, from what the journal says they were after each movement.

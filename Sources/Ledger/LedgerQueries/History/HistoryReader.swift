@@ -13,12 +13,7 @@ package struct HistoryReader {
     package func history(
         _ query: HistoryQuery
     ) throws(LedgerQueryError) -> (page: HistoryPage, position: Position) {
-        guard (1...HistoryQuery.pageSizeMax).contains(query.pageSize) else {
-            throw .malformed(
-                field: "page_size",
-                reason: "must be 1 to \(HistoryQuery.pageSizeMax)"
-            )
-        }
+        try LedgerQueryError.checkPageSize(query.pageSize, max: HistoryQuery.pageSizeMax)
         return try reader.runQuery {
             let header = try reader.header().ledger
             let page = try page(query, through: header.journalSequence)

@@ -29,9 +29,4 @@ package struct LedgerTablePage: Equatable, Sendable {
     package var seen: [LocationID: LogTime] = [:]
     /// The ledger's time: how long an agent is silent is told by it.
     package var logTime = LogTime(microseconds: 0)
-
-    package init(rows: LedgerTableRows, nextPageToken: String?) {
-        self.rows = rows
-        self.nextPageToken = nextPageToken
-    }
 }

@@ -7,9 +7,9 @@ extension StoreLister {
     /// Open holds, or transfers ever made, that one page looks at.
     private static let scannedMax = 8_192
 
-    /// Levels by their keys, which begin with the location.
+    /// The levels of one location or of all, by their keys, which begin with the location.
     func levels(
-        at location: LocationKey,
+        at location: LocationKey?,
         from first: UInt64?,
         _ limit: Int
     ) throws(DatabaseError) -> ([LevelView], UInt64?) {
@@ -39,9 +39,9 @@ extension StoreLister {
         return (rows, nil)
     }
 
-    /// Offers by their keys, which begin with the location.
+    /// The offers of one location or of all, by their keys, which begin with the location.
     func offers(
-        at location: LocationKey,
+        at location: LocationKey?,
         from first: UInt64?,
         _ limit: Int
     ) throws(DatabaseError) -> ([Offer], UInt64?) {
@@ -121,9 +121,7 @@ extension StoreLister {
             let key = statement.unsigned(0)
             guard !page.isFull, scanned < Self.scannedMax else { return (page.rows, key) }
             scanned += 1
-            let row = try statement.withBytes(1) { bytes throws(DatabaseError) in
-                try bytes.bytes.journalRow(key)
-            }
+            let row = try statement.journalRow(key, in: 1)
             guard let made = row.transfer, made.from == location || made.to == location
             else { continue }
             var newest = made

@@ -17,23 +17,14 @@ package struct StoreLister {
         pageSize: Int,
         pageToken: String?
     ) throws(LedgerQueryError) -> (list: StoreList, position: Position) {
-        guard (1...HistoryQuery.pageSizeMax).contains(pageSize) else {
-            throw .malformed(
-                field: "page_size",
-                reason: "must be 1 to \(HistoryQuery.pageSizeMax)"
-            )
-        }
+        try LedgerQueryError.checkPageSize(pageSize, max: HistoryQuery.pageSizeMax)
         let fingerprint = table.fingerprint
         let first = try pageToken.map { (text) throws(LedgerQueryError) in
             try PageToken.key(text, fingerprint)
         }
         return try reader.runQuery {
             let header = try reader.header().ledger
-            var location: LocationKey?
-            if let id = table.location {
-                location = try reader.locationKey(id)
-                if location == nil { throw LedgerQueryError.locationNotFound(id) }
-            }
+            let location = try table.location.map(reader.knownLocation)
             let page = try rows(table, location, from: first, limit: pageSize, header)
             let token = page.next.map { PageToken(fingerprint: fingerprint, key: $0).text }
             let list = StoreList(rows: page.rows, nextPageToken: token, logTime: header.logTime)
@@ -269,24 +260,11 @@ extension PageToken {
         _ text: String,
         _ fingerprint: UInt64
     ) throws(LedgerQueryError) -> StoreRecordKey {
-        let flaw = "is no page token of this service"
-        do throws(Flaw) {
-            let cursor = try PageToken(text, fingerprint: fingerprint).cursor
-            guard cursor.count == 25, let kind = StoreRecordKey.Kind(rawValue: cursor[0]) else {
-                throw Flaw(reason: flaw)
-            }
-            let numbers = [1, 9, 17].map { start in
-                cursor[start..<start + 8].reversed().reduce(0 as UInt64) { $0 << 8 | UInt64($1) }
-            }
-            guard let line = UInt16(exactly: numbers[2]) else { throw Flaw(reason: flaw) }
-            return StoreRecordKey(
-                kind: kind,
-                place: numbers[0],
-                sequence: numbers[1],
-                line: line
-            )
-        } catch {
-            throw .malformed(field: "page_token", reason: error.reason)
-        }
+        let cursor = try cursor(text, fingerprint)
+        guard cursor.count == 25, let kind = StoreRecordKey.Kind(rawValue: cursor[0]),
+            let line = UInt16(exactly: number(in: cursor[17...]))
+        else { throw foreignToken }
+        let (place, sequence) = (number(in: cursor[1..<9]), number(in: cursor[9..<17]))
+        return StoreRecordKey(kind: kind, place: place, sequence: sequence, line: line)
     }
 }

@@ -36,10 +36,6 @@ package struct StoreSummary: Equatable, Sendable {
     package struct OpenConflicts: Equatable, Sendable {
         package var kind: StoreRecordKey.Kind
         package var count: Int
-        package init(kind: StoreRecordKey.Kind, count: Int) {
-            self.kind = kind
-            self.count = count
-        }
     }
 
     package init() {}

@@ -70,17 +70,7 @@ package struct StoreList: Equatable, Sendable {
     /// none, and still not be the last.
     package var nextPageToken: String?
     /// The ledger's time: ages are told by it.
-    package var logTime: LogTime
-
-    package init(
-        rows: StoreRows,
-        nextPageToken: String?,
-        logTime: LogTime = LogTime(microseconds: 0)
-    ) {
-        self.rows = rows
-        self.nextPageToken = nextPageToken
-        self.logTime = logTime
-    }
+    package var logTime = LogTime(microseconds: 0)
 }
 
 /// A store's agent, with what waits there for a person.
@@ -105,9 +95,4 @@ package struct StoreReport: Equatable, Sendable {
 package struct ConflictRow: Equatable, Sendable {
     package var key: StoreRecordKey
     package var conflict: Conflict
-
-    package init(key: StoreRecordKey, conflict: Conflict) {
-        self.key = key
-        self.conflict = conflict
-    }
 }

@@ -117,9 +117,7 @@ extension TableLister {
         while try statement.step() {
             let key = statement.unsigned(0)
             guard !page.isFull else { return (page.rows, key) }
-            let made = try statement.withBytes(1) { bytes throws(DatabaseError) in
-                try bytes.bytes.journalRow(key)
-            }
+            let made = try statement.journalRow(key, in: 1)
             guard made.changedSale == nil, let now = try reader.rows.newest(madeBy: made) else {
                 continue
             }

@@ -14,12 +14,7 @@ package struct TableLister {
         pageSize: Int,
         pageToken: String?
     ) throws(LedgerQueryError) -> (list: LedgerTablePage, position: Position) {
-        guard (1...HistoryQuery.pageSizeMax).contains(pageSize) else {
-            throw .malformed(
-                field: "page_size",
-                reason: "must be 1 to \(HistoryQuery.pageSizeMax)"
-            )
-        }
+        try LedgerQueryError.checkPageSize(pageSize, max: HistoryQuery.pageSizeMax)
         var hash = QueryFingerprint(kind: 2)
         hash.add(UInt64(table.rawValue))
         let fingerprint = hash.value
@@ -48,10 +43,10 @@ package struct TableLister {
             let (rows, next) = try locations(from: first, limit: limit)
             return (.locations(rows), next)
         case .levels:
-            let (rows, next) = try levels(from: first, limit: limit)
+            let (rows, next) = try StoreLister(reader).levels(at: nil, from: first, limit)
             return (.levels(rows), next)
         case .offers:
-            let (rows, next) = try offers(from: first, limit: limit)
+            let (rows, next) = try StoreLister(reader).offers(at: nil, from: first, limit)
             return (.offers(rows), next)
         case .reservations:
             let (found, next) = try documents(.reservations, from: first, limit, header)
@@ -76,23 +71,6 @@ package struct TableLister {
         return seen
     }
 
-    private func offers(
-        from first: UInt64,
-        limit: Int
-    ) throws(DatabaseError) -> ([Offer], UInt64?) {
-        let statement = try reader.prepare(
-            "SELECT key, body FROM offer WHERE key >= ?1 ORDER BY key LIMIT ?2"
-        )
-        statement.bind(1, min(first, UInt64(Int64.max)))
-        statement.bind(2, Int64(limit) + 1)
-        var page = PageRows<Offer>(limit, reader.limits)
-        while try statement.step() {
-            guard !page.isFull else { return (page.rows, statement.unsigned(0)) }
-            page.append(try RowReader.offer(statement, 1))
-        }
-        return (page.rows, nil)
-    }
-
     private func locations(
         from first: UInt64,
         limit: Int
@@ -111,45 +89,5 @@ package struct TableLister {
             rows.append(try LocationColumns.location(statement, reader.rows.locationFields))
         }
         return (rows, nil)
-    }
-
-    private func levels(
-        from first: UInt64,
-        limit: Int
-    ) throws(DatabaseError) -> ([LevelView], UInt64?) {
-        let statement = try reader.prepare(
-            "SELECT \(LevelColumns.names), key FROM level WHERE key >= ?1 ORDER BY key LIMIT ?2"
-        )
-        statement.bind(1, min(first, UInt64(Int64.max)))
-        statement.bind(2, Int64(limit) + 1)
-        let overlay = try reader.overlay()
-        var rows: [LevelView] = []
-        while try statement.step() {
-            let key = LevelKey(rawValue: statement.unsigned(LevelColumns.count))
-            guard rows.count < limit else { return (rows, key.rawValue) }
-            guard let sku = try reader.sku(key.item),
-                let location = try reader.locationID(key.location)
-            else {
-                throw DatabaseError(.corrupt, "a level of an item or location that is not there")
-            }
-            let level = overlay.newest(key) ?? LevelColumns.level(statement)
-            rows.append(LevelView(sku: sku, location: location, level: level))
-        }
-        return (rows, nil)
-    }
-
-}
-
-extension PageToken {
-    /// The number in a token of a question.
-    static func number(
-        _ text: String,
-        _ fingerprint: UInt64
-    ) throws(LedgerQueryError) -> UInt64 {
-        do throws(Flaw) {
-            return try PageToken(text, fingerprint: fingerprint).number
-        } catch {
-            throw .malformed(field: "page_token", reason: error.reason)
-        }
     }
 }

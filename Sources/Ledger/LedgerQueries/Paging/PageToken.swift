@@ -42,10 +42,7 @@ package struct PageToken: Equatable {
         guard bytes[0] == Self.version else {
             throw Flaw(reason: "was made by another version; begin again without one")
         }
-        let found = content.dropFirst().prefix(8).reversed().reduce(0 as UInt64) {
-            $0 << 8 | UInt64($1)
-        }
-        guard found == fingerprint else {
+        guard Self.number(in: content.dropFirst().prefix(8)) == fingerprint else {
             throw Flaw(reason: "belongs to another question: only the page size may change")
         }
         self.init(fingerprint: fingerprint, cursor: Array(content.dropFirst(Self.headBytes)))
@@ -74,12 +71,28 @@ extension PageToken {
         )
     }
 
-    /// The number that the place is.
-    var number: UInt64 {
-        get throws(Flaw) {
-            guard cursor.count == 8 else { throw Flaw(reason: "is no page token of this service") }
-            return cursor.reversed().reduce(0) { $0 << 8 | UInt64($1) }
+    /// Returns the number in a query's token.
+    static func number(_ text: String, _ fingerprint: UInt64) throws(LedgerQueryError) -> UInt64 {
+        let cursor = try cursor(text, fingerprint)
+        guard cursor.count == 8 else { throw foreignToken }
+        return number(in: cursor[...])
+    }
+
+    /// Returns the cursor in a query's token.
+    static func cursor(_ text: String, _ fingerprint: UInt64) throws(LedgerQueryError) -> [UInt8] {
+        do throws(Flaw) {
+            return try PageToken(text, fingerprint: fingerprint).cursor
+        } catch {
+            throw .malformed(field: "page_token", reason: error.reason)
         }
+    }
+
+    static var foreignToken: LedgerQueryError {
+        .malformed(field: "page_token", reason: "is no page token of this service")
+    }
+
+    static func number(in littleEndian: ArraySlice<UInt8>) -> UInt64 {
+        littleEndian.reversed().reduce(0) { $0 << 8 | UInt64($1) }
     }
 }
 

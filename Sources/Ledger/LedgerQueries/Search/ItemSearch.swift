@@ -108,9 +108,4 @@ package struct ItemPage: Equatable, Sendable {
     package var nextPageToken: String?
     /// The attributes to choose from among all that was found, by name and value; nil unless asked for.
     package var facets: [Attribute]?
-
-    package init(items: [Item], nextPageToken: String?) {
-        self.items = items
-        self.nextPageToken = nextPageToken
-    }
 }

@@ -16,12 +16,7 @@ package struct ItemSearcher {
     package func search(
         _ query: ItemSearch
     ) throws(LedgerQueryError) -> (page: ItemPage, position: Position) {
-        guard (1...ItemSearch.pageSizeMax).contains(query.pageSize) else {
-            throw .malformed(
-                field: "page_size",
-                reason: "must be 1 to \(ItemSearch.pageSizeMax)"
-            )
-        }
+        try LedgerQueryError.checkPageSize(query.pageSize, max: ItemSearch.pageSizeMax)
         let words = try query.words()
         let prefix = query.skuPrefix ?? ""
         // A letter more, since a SKU can go on where it can't end: after a blank.
@@ -90,15 +85,8 @@ package struct ItemSearcher {
 
     private func pageBySKU(_ query: ItemSearch, _ prefix: String) throws -> ItemPage {
         let fingerprint = query.fingerprint
-        var after = ""
-        if let text = query.pageToken {
-            do throws(PageToken.Flaw) {
-                let token = try PageToken(text, fingerprint: fingerprint)
-                after = String(decoding: token.cursor, as: UTF8.self)
-            } catch {
-                throw LedgerQueryError.malformed(field: "page_token", reason: error.reason)
-            }
-        }
+        let cursor = try query.pageToken.map { try PageToken.cursor($0, fingerprint) }
+        let after = String(decoding: cursor ?? [], as: UTF8.self)
         let statement = try reader.prepare(
             """
             SELECT \(ItemColumns.names), key FROM item

@@ -1,3 +1,4 @@
+import Bytes
 import NIOHPACK
 
 /// The header blocks of answers, and how a status travels in them.

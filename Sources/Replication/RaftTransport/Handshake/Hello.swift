@@ -4,7 +4,7 @@ import Raft
 /// The dialler's first frame: who it is and whom it expects to meet.
 struct Hello: Equatable {
     var versions: ClosedRange<UInt16>
-    var group: UInt32
+    var group = HandshakeFormat.group
     var incarnation: Incarnation
     var cluster: ClusterIdentity
     var node: NodeID
@@ -15,26 +15,6 @@ struct Hello: Equatable {
     var ledger: LedgerID?
 
     private static let fixedByteCount = 36
-
-    init(
-        versions: ClosedRange<UInt16>,
-        group: UInt32 = HandshakeFormat.group,
-        incarnation: Incarnation,
-        cluster: ClusterIdentity,
-        node: NodeID,
-        expected: NodeID,
-        returnAddress: PeerAddress? = nil,
-        ledger: LedgerID? = nil
-    ) {
-        self.versions = versions
-        self.group = group
-        self.incarnation = incarnation
-        self.cluster = cluster
-        self.node = node
-        self.expected = expected
-        self.returnAddress = returnAddress
-        self.ledger = ledger
-    }
 
     func write(to buffer: inout ByteBuffer) {
         buffer.writeInteger(HandshakeFormat.magic, endianness: .little)
@@ -51,7 +31,9 @@ struct Hello: Equatable {
         HandshakeFormat.write(returnAddress, to: &buffer)
         HandshakeFormat.write(ledger, to: &buffer)
     }
+}
 
+extension Hello {
     /// Reads a hello; throws ``Refusal/Reason/malformed`` when it isn't one.
     init(reading bytes: RawSpan) throws(Refusal) {
         guard bytes.byteCount >= Self.fixedByteCount,

@@ -4,26 +4,12 @@ import Raft
 /// The acceptor's first frame: who it is and which version of the messages will be spoken.
 struct Welcome: Equatable {
     var version: UInt16
-    var group: UInt32
+    var group = HandshakeFormat.group
     var incarnation: Incarnation
     var cluster: ClusterIdentity
     var node: NodeID
 
     private static let fixedByteCount = 36
-
-    init(
-        version: UInt16,
-        group: UInt32 = HandshakeFormat.group,
-        incarnation: Incarnation,
-        cluster: ClusterIdentity,
-        node: NodeID
-    ) {
-        self.version = version
-        self.group = group
-        self.incarnation = incarnation
-        self.cluster = cluster
-        self.node = node
-    }
 
     func write(to buffer: inout ByteBuffer) {
         buffer.writeInteger(HandshakeFormat.magic, endianness: .little)
@@ -37,7 +23,9 @@ struct Welcome: Equatable {
         HandshakeFormat.write(cluster, to: &buffer)
         HandshakeFormat.write(node, to: &buffer)
     }
+}
 
+extension Welcome {
     /// Reads a welcome; throws ``Refusal/Reason/malformed`` when it isn't one.
     init(reading bytes: RawSpan) throws(Refusal) {
         guard bytes.byteCount >= Self.fixedByteCount,

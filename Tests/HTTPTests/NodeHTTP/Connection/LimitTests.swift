@@ -1,11 +1,12 @@
 import LedgerDatabase
-import LedgerQueries
 import NIOCore
 import Node
 import NodeHTTP
 import NodeInterface
 import TestSupport
 import Testing
+
+@testable import LedgerQueries
 
 @Suite struct `limits on clients` {
     @Test func `beyond the connections that are served, only the node's health is told`()

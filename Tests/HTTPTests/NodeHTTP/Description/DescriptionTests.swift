@@ -4,12 +4,12 @@ import JSON
 import Ledger
 import LedgerAPI
 import LedgerDatabase
-import LedgerQueries
 import NIOCore
 import Node
 import NodeInterface
 import Testing
 
+@testable import LedgerQueries
 @testable import NodeHTTP
 
 @Suite struct `the description of the API` {

@@ -1,11 +1,11 @@
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import NIOCore
 import Node
 import NodeInterface
 import Testing
 
+@testable import LedgerQueries
 @testable import NodeHTTP
 
 @Suite struct `metrics of stores` {

@@ -1,9 +1,9 @@
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import Node
 import Testing
 
+@testable import LedgerQueries
 @testable import NodeHTTP
 
 @Suite struct `locations` {

@@ -1,11 +1,11 @@
 import HTTPCommon
 import Ledger
 import LedgerDatabase
-import LedgerQueries
 import Node
 import NodeInterface
 import Testing
 
+@testable import LedgerQueries
 @testable import NodeHTTP
 
 @Suite struct `the endpoints of the books` {
