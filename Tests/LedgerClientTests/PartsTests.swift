@@ -49,7 +49,7 @@ import Testing
         (.overloaded(retryDelay: .init(1)), .later, false),
         (.outcomeUnknown, .elsewhere, true),
         (.noAnswerInTime, .elsewhere, true),
-        (.role(method: "m"), .final, false),
+        (Problem(reason: .role, message: "not allowed"), .final, false),
         (.notAMessage, .final, false),
         (.unreadableAnswer, .final, true),
         (Problem(.reasonRequired), .final, false),

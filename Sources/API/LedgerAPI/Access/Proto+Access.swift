@@ -25,7 +25,7 @@ extension ProtoSetAccessRequest: CommandMessage {
     init(_ command: SetAccess) {
         self.init()
         name = command.name.text
-        role = command.role.map(ProtoAccessRole.init) ?? .unspecified
+        role = command.role.map(ProtoAccessRole.init(matching:)) ?? .unspecified
         locationIds = command.locations.map(\.text)
         if let token = command.token { tokenDigest.append(contentsOf: token.bytes) }
     }
@@ -38,17 +38,12 @@ extension AccessRole {
     }
 }
 
-extension ProtoAccessRole {
-    /// The numbers are those of the ledger.
-    package init(_ role: AccessRole) { self = Self(rawValue: Int(role.rawValue)) ?? .unspecified }
-}
-
 extension ProtoAccessGrant {
     /// Without the tokens' digests, which are nobody's business.
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
-        role = ProtoAccessRole(grant.role)
+        role = .init(matching: grant.role)
         locationIds = grant.locations.map(\.text)
         tokens = UInt32(clamping: grant.tokens.count)
     }
@@ -59,7 +54,7 @@ extension ProtoStoreAccessGrant {
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
-        role = ProtoAccessRole(grant.role)
+        role = .init(matching: grant.role)
         tokenDigests = grant.tokens.map { Data($0.bytes) }
     }
 }

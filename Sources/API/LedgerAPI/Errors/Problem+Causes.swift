@@ -126,24 +126,6 @@ extension Problem {
             metadata: [MetadataName.sku: sku.text, MetadataName.location: location.text]
         )
     }
-
-    /// The caller may write only its own location.
-    package static func storeScope(_ location: LocationID) -> Problem {
-        Problem(
-            reason: .storeScope,
-            message: "the caller may not write stock at \(location)",
-            metadata: [MetadataName.location: location.text]
-        )
-    }
-
-    /// The caller's role may not use the method.
-    package static func role(method: String) -> Problem {
-        Problem(
-            reason: .role,
-            message: "the caller may not use \(method)",
-            metadata: [MetadataName.method: method]
-        )
-    }
 }
 
 /// The names in ``Problem/metadata``.
@@ -170,7 +152,6 @@ package enum MetadataName {
     package static let conflict = "conflict_id"
     package static let leader = "leader"
     package static let room = "room"
-    package static let method = "method"
     package static let stalenessMilliseconds = "staleness_ms"
     package static let appliedPosition = "applied_position"
     package static let position = "position"

@@ -1,6 +1,20 @@
 package import Ledger
 
-extension Reservation.State {
+/// An enum whose cases travel as words in a problem's metadata.
+package protocol NamedByWord: RawRepresentable where RawValue == UInt8 {
+    var word: String { get }
+}
+
+extension NamedByWord {
+    /// Finds the case with that word.
+    package init?(word: String) {
+        let cases = (0...UInt8.max).lazy.compactMap(Self.init(rawValue:))
+        guard let found = cases.first(where: { $0.word == word }) else { return nil }
+        self = found
+    }
+}
+
+extension Reservation.State: NamedByWord {
     /// The state in capitals, as people and programs get to see it.
     package var word: String {
         switch self {
@@ -11,21 +25,9 @@ extension Reservation.State {
         case .expired: "EXPIRED"
         }
     }
-
-    /// The state of that name, if there is one.
-    package init?(word: String) {
-        switch word {
-        case "HELD": self = .held
-        case "CONFIRMED": self = .confirmed
-        case "FULFILLED": self = .fulfilled
-        case "RELEASED": self = .released
-        case "EXPIRED": self = .expired
-        default: return nil
-        }
-    }
 }
 
-extension Transfer.State {
+extension Transfer.State: NamedByWord {
     /// The state in capitals, as people and programs get to see it.
     package var word: String {
         switch self {
@@ -33,17 +35,6 @@ extension Transfer.State {
         case .inTransit: "IN_TRANSIT"
         case .closed: "CLOSED"
         case .cancelled: "CANCELLED"
-        }
-    }
-
-    /// The state of that name, if there is one.
-    package init?(word: String) {
-        switch word {
-        case "DRAFT": self = .draft
-        case "IN_TRANSIT": self = .inTransit
-        case "CLOSED": self = .closed
-        case "CANCELLED": self = .cancelled
-        default: return nil
         }
     }
 }
@@ -57,23 +48,13 @@ extension JournalRow.Kind {
     }
 }
 
-extension Owner.Kind {
+extension Owner.Kind: NamedByWord {
     /// The kind in capitals, as people and programs get to see it.
     package var word: String {
         switch self {
         case .customer: "CUSTOMER"
         case .store: "STORE"
         case .order: "ORDER"
-        }
-    }
-
-    /// The kind of that name, if there is one.
-    package init?(word: String) {
-        switch word {
-        case "CUSTOMER": self = .customer
-        case "STORE": self = .store
-        case "ORDER": self = .order
-        default: return nil
         }
     }
 }

@@ -68,7 +68,7 @@ public enum FactPayload {
             command: command,
             rightsEpoch: proto.rightsEpoch,
             rights: proto.rights,
-            prices: proto.prices.map { Money(amount: $0.amount, currency: $0.currency) },
+            prices: proto.prices.map(Money.init),
             payment: Payment(proto.payment)
         )
     }

@@ -99,14 +99,14 @@ extension Outcome {
         switch proto {
         case .version(let number): self = .version(number)
         case .levels(let levels):
-            guard let views = [LevelView](levels.levels) else { return nil }
+            guard let views = levels.levels.mapAll(LevelView.init) else { return nil }
             self = .levels(views)
         case .reservation(let reservation):
             guard let reservation = Reservation(reservation) else { return nil }
             self = .reservation(reservation)
         case .counted(let counted):
-            guard let applied = [LevelView](counted.applied),
-                let outdated = [LevelView](counted.outdated)
+            guard let applied = counted.applied.mapAll(LevelView.init),
+                let outdated = counted.outdated.mapAll(LevelView.init)
             else { return nil }
             self = .counted(applied: applied, outdated: outdated)
         case .sale(let sale):
@@ -125,8 +125,7 @@ extension Outcome {
             guard let receipt = FactsReceipt(receipt) else { return nil }
             self = .facts(receipt)
         case .allotments(let list):
-            let views = list.allotments.compactMap(AllotmentView.init)
-            guard views.count == list.allotments.count else { return nil }
+            guard let views = list.allotments.mapAll(AllotmentView.init) else { return nil }
             self = .allotments(epoch: list.epoch, views)
         case .done: self = .done
         case .batch(let batch):
@@ -139,15 +138,6 @@ extension Outcome {
             }
             self = .batch(outcomes)
         }
-    }
-}
-
-extension [LevelView] {
-    /// Nil unless every one makes sense.
-    init?(_ protos: [ProtoStockLevel]) {
-        let views = protos.compactMap(LevelView.init)
-        guard views.count == protos.count else { return nil }
-        self = views
     }
 }
 

@@ -33,14 +33,9 @@ extension Reservation {
     package init?(_ proto: ProtoReservation) {
         guard let id = ReservationID(proto.reservationID),
             let owner = Owner(proto.owner),
-            let state = State(number: proto.state.rawValue)
+            let state = State(number: proto.state.rawValue),
+            let lines = proto.lines.mapAll(ReservationLine.init)
         else { return nil }
-        var lines: [ReservationLine] = []
-        lines.reserveCapacity(proto.lines.count)
-        for line in proto.lines {
-            guard let line = ReservationLine(line) else { return nil }
-            lines.append(line)
-        }
         let order = Reference(proto.orderReference)
         guard order != nil || proto.orderReference.isEmpty else { return nil }
         self.init(
@@ -75,6 +70,10 @@ extension ReservationLine {
     }
 }
 
+extension Money {
+    init(_ proto: ProtoMoney) { self.init(amount: proto.amount, currency: proto.currency) }
+}
+
 extension Offer {
     package init?(_ proto: ProtoOffer) {
         guard let sku = SKU(proto.sku), let location = LocationID(proto.locationID) else {
@@ -83,8 +82,7 @@ extension Offer {
         self.init(
             sku: sku,
             location: location,
-            price: proto.hasPrice
-                ? Money(amount: proto.price.amount, currency: proto.price.currency) : nil,
+            price: proto.hasPrice ? Money(proto.price) : nil,
             attributes: [Attribute](map: proto.attributes),
             version: proto.version
         )
@@ -93,22 +91,13 @@ extension Offer {
 
 extension Sale {
     package init?(_ proto: ProtoSale) {
-        guard let id = SaleID(proto.saleID) else { return nil }
-        var lines: [SaleLine] = []
-        lines.reserveCapacity(proto.lines.count)
-        for line in proto.lines {
+        let lines = proto.lines.mapAll { line -> SaleLine? in
             guard let sku = SKU(line.sku), let location = LocationID(line.locationID) else {
                 return nil
             }
-            lines.append(
-                SaleLine(
-                    sku: sku,
-                    location: location,
-                    sold: line.sold,
-                    returned: line.returned
-                )
-            )
+            return SaleLine(sku: sku, location: location, sold: line.sold, returned: line.returned)
         }
+        guard let id = SaleID(proto.saleID), let lines else { return nil }
         self.init(id: id, lines: lines, version: proto.version)
     }
 }

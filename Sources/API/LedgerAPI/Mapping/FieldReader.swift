@@ -134,10 +134,7 @@ extension FieldReader {
     }
 
     mutating func lines(_ protos: [ProtoStockLine]) -> [StockLine] {
-        var lines: [StockLine] = []
-        lines.reserveCapacity(protos.count)
-        for (index, proto) in protos.enumerated() { lines.append(line(proto, index)) }
-        return lines
+        protos.enumerated().map { line($1, $0) }
     }
 
     /// Lines of which those without a location are the ledger's to place.

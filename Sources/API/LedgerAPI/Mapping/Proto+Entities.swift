@@ -1,36 +1,16 @@
 package import Ledger
+import SwiftProtobuf
 
-extension ProtoItem.State {
-    package init(_ state: Item.State) {
-        switch state {
-        case .active: self = .active
-        case .archived: self = .archived
-        }
+extension SwiftProtobuf.Enum {
+    /// Converts a case of the ledger's, whose enums have the numbers of the messages' enums.
+    init(matching value: some RawRepresentable<UInt8>) {
+        self = Self(rawValue: Int(value.rawValue)) ?? Self()
     }
 }
 
 extension [String: String] {
     init(attributes: [Attribute]) {
         self.init(attributes.map { ($0.name, $0.value) }) { _, last in last }
-    }
-}
-
-extension ProtoLocation.Kind {
-    package init(_ kind: Location.Kind) {
-        switch kind {
-        case .store: self = .store
-        case .warehouse: self = .warehouse
-        }
-    }
-}
-
-extension ProtoLocation.State {
-    package init(_ state: Location.State) {
-        switch state {
-        case .active: self = .active
-        case .draining: self = .draining
-        case .closed: self = .closed
-        }
     }
 }
 
@@ -59,12 +39,7 @@ extension ProtoStockLevel {
 extension ProtoOwner {
     package init(_ owner: Owner) {
         self.init()
-        kind =
-            switch owner.kind {
-            case .customer: .customer
-            case .store: .store
-            case .order: .order
-            }
+        kind = .init(matching: owner.kind)
         reference = owner.reference.text
     }
 }
@@ -74,14 +49,7 @@ extension ProtoReservation {
         self.init()
         reservationID = reservation.id.text
         owner = ProtoOwner(reservation.owner)
-        state =
-            switch reservation.state {
-            case .held: .held
-            case .confirmed: .confirmed
-            case .fulfilled: .fulfilled
-            case .released: .released
-            case .expired: .expired
-            }
+        state = .init(matching: reservation.state)
         lines = reservation.lines.map(ProtoReservationLine.init)
         expireTimeUs = reservation.expireTime.microseconds
         maxExpireTimeUs = reservation.maxExpireTime.microseconds
@@ -157,13 +125,7 @@ extension ProtoTransfer {
             proto.lost = line.lost
             return proto
         }
-        state =
-            switch transfer.state {
-            case .draft: .draft
-            case .inTransit: .inTransit
-            case .closed: .closed
-            case .cancelled: .cancelled
-            }
+        state = .init(matching: transfer.state)
         document = transfer.document?.text ?? ""
         version = transfer.version
     }

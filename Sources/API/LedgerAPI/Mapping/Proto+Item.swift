@@ -24,7 +24,7 @@ extension ItemMessage {
         barcodes = item.barcodes
         image = item.image
         cases = item.cases
-        state = ProtoItem.State(item.state)
+        state = .init(matching: item.state)
     }
 
     /// What a mask doesn't name may be left out.

@@ -16,11 +16,11 @@ extension LocationMessage {
     fileprivate mutating func take(_ location: Location) {
         locationID = location.id.text
         name = location.name
-        kind = ProtoLocation.Kind(location.kind)
+        kind = .init(matching: location.kind)
         priority = location.priority
         sellsOnline = location.sellsOnline
         quantityBound = location.quantityBound
-        state = ProtoLocation.State(location.state)
+        state = .init(matching: location.state)
     }
 
     /// What a mask doesn't name may be left out.

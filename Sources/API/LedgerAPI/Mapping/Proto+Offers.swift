@@ -3,14 +3,16 @@ import SwiftProtobuf
 
 extension ProtoSetOfferRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> SetOffer {
-        SetOffer(
+        let base: SetOffer.BasePrice =
+            basePrice.hasPrice ? .price(Money(basePrice.price)) : .nothing
+        return SetOffer(
             sku: reader.identifier(sku, "sku"),
             location: reader.identifier(locationID, "location_id"),
-            price: hasPrice ? Money(amount: price.amount, currency: price.currency) : nil,
+            price: hasPrice ? Money(price) : nil,
             attributes: [Attribute](map: attributes),
             fields: reader.mask(hasUpdateMask ? updateMask : nil),
             expectedVersion: hasExpectedVersion ? expectedVersion : nil,
-            basePrice: hasBasePrice ? SetOffer.BasePrice(basePrice) : nil
+            basePrice: hasBasePrice ? base : nil
         )
     }
 
@@ -26,13 +28,5 @@ extension ProtoSetOfferRequest: CommandMessage {
             basePrice = ProtoBasePrice()
             if let price = base.money { basePrice.price = ProtoMoney(price) }
         }
-    }
-}
-
-extension SetOffer.BasePrice {
-    init(_ proto: ProtoBasePrice) {
-        self =
-            proto.hasPrice
-            ? .price(Money(amount: proto.price.amount, currency: proto.price.currency)) : .nothing
     }
 }

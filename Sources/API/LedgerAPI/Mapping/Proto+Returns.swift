@@ -9,21 +9,17 @@ extension ProtoReturnRequest: CommandMessage {
             case .reservationID(let id): .reservation(reader.identifier(id, "reservation_id"))
             case nil: .sale(reader.identifier("", "sale_id"))
             }
-        var lines: [ReturnLine] = []
-        lines.reserveCapacity(self.lines.count)
-        for (index, line) in self.lines.enumerated() {
-            lines.append(
-                ReturnLine(
-                    sku: reader.identifier(line.sku, "lines[\(index)].sku"),
-                    soldAt: reader.identifier(
-                        line.soldAtLocationID,
-                        "lines[\(index)].sold_at_location_id"
-                    ),
-                    quantity: line.quantity,
-                    location: reader.optionalIdentifier(
-                        line.locationID,
-                        "lines[\(index)].location_id"
-                    )
+        let lines = self.lines.enumerated().map { index, line in
+            ReturnLine(
+                sku: reader.identifier(line.sku, "lines[\(index)].sku"),
+                soldAt: reader.identifier(
+                    line.soldAtLocationID,
+                    "lines[\(index)].sold_at_location_id"
+                ),
+                quantity: line.quantity,
+                location: reader.optionalIdentifier(
+                    line.locationID,
+                    "lines[\(index)].location_id"
                 )
             )
         }
@@ -54,11 +50,7 @@ extension ProtoReturnRequest: CommandMessage {
             proto.locationID = line.location?.text ?? ""
             return proto
         }
-        disposition =
-            switch command.disposition {
-            case .restock: .restock
-            case .damaged: .damaged
-            }
+        disposition = .init(matching: command.disposition)
         reason = command.reason?.text ?? ""
         document = command.document?.text ?? ""
     }
@@ -66,20 +58,16 @@ extension ProtoReturnRequest: CommandMessage {
 
 extension ProtoCountRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> Count {
-        var lines: [CountLine] = []
-        lines.reserveCapacity(self.lines.count)
-        for (index, line) in self.lines.enumerated() {
-            lines.append(
-                CountLine(
-                    sku: reader.identifier(line.sku, "lines[\(index)].sku"),
-                    location: reader.identifier(
-                        line.locationID,
-                        "lines[\(index)].location_id"
-                    ),
-                    counted: line.counted,
-                    book: line.book,
-                    bookVersion: line.hasBookVersion ? line.bookVersion : nil
-                )
+        let lines = self.lines.enumerated().map { index, line in
+            CountLine(
+                sku: reader.identifier(line.sku, "lines[\(index)].sku"),
+                location: reader.identifier(
+                    line.locationID,
+                    "lines[\(index)].location_id"
+                ),
+                counted: line.counted,
+                book: line.book,
+                bookVersion: line.hasBookVersion ? line.bookVersion : nil
             )
         }
         return Count(

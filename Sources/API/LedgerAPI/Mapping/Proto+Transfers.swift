@@ -41,16 +41,12 @@ extension ProtoShipTransferRequest: CommandMessage {
 
 extension ProtoReceiveTransferRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> ReceiveTransfer {
-        var lines: [ArrivalLine] = []
-        lines.reserveCapacity(self.lines.count)
-        for (index, line) in self.lines.enumerated() {
-            lines.append(
-                ArrivalLine(
-                    sku: reader.identifier(line.sku, "lines[\(index)].sku"),
-                    ok: line.ok,
-                    rejected: line.rejected,
-                    lost: line.lost
-                )
+        let lines = self.lines.enumerated().map { index, line in
+            ArrivalLine(
+                sku: reader.identifier(line.sku, "lines[\(index)].sku"),
+                ok: line.ok,
+                rejected: line.rejected,
+                lost: line.lost
             )
         }
         return ReceiveTransfer(
@@ -100,16 +96,8 @@ extension ProtoItemLine {
 
 extension FieldReader {
     mutating func items(_ protos: [ProtoItemLine]) -> [ItemLine] {
-        var lines: [ItemLine] = []
-        lines.reserveCapacity(protos.count)
-        for (index, proto) in protos.enumerated() {
-            lines.append(
-                ItemLine(
-                    sku: identifier(proto.sku, "lines[\(index)].sku"),
-                    quantity: proto.quantity
-                )
-            )
+        protos.enumerated().map { index, proto in
+            ItemLine(sku: identifier(proto.sku, "lines[\(index)].sku"), quantity: proto.quantity)
         }
-        return lines
     }
 }

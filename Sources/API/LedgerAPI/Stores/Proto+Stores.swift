@@ -94,11 +94,7 @@ extension ProtoResolveConflictRequest: CommandMessage {
     init(_ command: ResolveConflict) {
         self.init()
         conflictID = command.conflict.description
-        decision =
-            switch command.decision {
-            case .dismiss: .dismiss
-            case .apply: .apply
-            }
+        decision = .init(matching: command.decision)
         reason = command.reason?.text ?? ""
     }
 }

@@ -16,11 +16,7 @@ extension ProtoStoreAgent {
         locationID = agent.location.text
         epoch = agent.epoch
         instance = agent.instance.text
-        state =
-            switch agent.state {
-            case .active: .active
-            case .frozen: .frozen
-            }
+        state = .init(matching: agent.state)
         settings = ProtoStoreSettings(agent.settings)
         lastSequence = agent.lastSequence
         lastHash = Data(agent.lastHash.bytes)
@@ -84,7 +80,7 @@ extension ProtoConflict {
     package init(_ key: StoreRecordKey, _ conflict: Conflict) {
         self.init()
         conflictID = key.description
-        kind = Kind(rawValue: Int(conflict.kind.rawValue)) ?? .unspecified
+        kind = .init(matching: conflict.kind)
         locationID = conflict.location.text
         sku = conflict.sku?.text ?? ""
         openedPosition = conflict.openedAt.rawValue

@@ -90,7 +90,7 @@ extension FactTrace {
             mark: mark,
             hash: hash,
             claimedTime: LogTime(microseconds: proto.claimedTimeUs),
-            prices: proto.prices.map { Money(amount: $0.amount, currency: $0.currency) },
+            prices: proto.prices.map(Money.init),
             fate: FactFate(proto.fate),
             payment: Payment(proto.payment)
         )
@@ -119,9 +119,7 @@ extension Conflict {
         )
         self.promises = promises
         mismatch = Refusal.Reason(word: proto.mismatch)
-        wanted =
-            proto.hasWanted
-            ? Money(amount: proto.wanted.amount, currency: proto.wanted.currency) : nil
+        wanted = proto.hasWanted ? Money(proto.wanted) : nil
     }
 }
 

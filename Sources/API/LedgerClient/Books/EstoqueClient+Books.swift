@@ -9,18 +9,14 @@ extension EstoqueClient {
         _ query: HistoryQuestion,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Page<JournalEntry>> {
-        let answer: ProtoListHistoryResponse = try await ask(
-            ServicePath.listHistory,
-            ProtoListHistoryRequest(query),
+        let page = PageRequest(
+            size: query.pageSize,
+            token: query.pageToken,
+            minPosition: query.minPosition,
             timeout: timeout
         )
-        return ReadResult(
-            Page(
-                rows: try readable(answer.entries, JournalEntry.init),
-                nextPageToken: token(answer.nextPageToken)
-            ),
-            answer.stamp
-        )
+        let (request, rows) = (ProtoListHistoryRequest(query), \ProtoListHistoryResponse.entries)
+        return try await list(ServicePath.listHistory, request, page, rows, JournalEntry.init)
     }
 
     /// What there was of an item, at one location or everywhere.
@@ -39,13 +35,9 @@ extension EstoqueClient {
         }
         let answer: ProtoGetStockAsOfResponse =
             try await ask(ServicePath.getStockAsOf, query, timeout: timeout)
-        return ReadResult(
-            PastLevels(
-                levels: try readable(answer.levels, LevelView.init),
-                position: Position(answer.position)
-            ),
-            answer.stamp
-        )
+        let levels = try readable(answer.levels.mapAll(LevelView.init))
+        let past = PastLevels(levels: levels, position: Position(answer.position))
+        return ReadResult(past, answer.stamp)
     }
 
     /// Items by words of their titles, or by the beginning of their SKU.
@@ -58,22 +50,32 @@ extension EstoqueClient {
         minPosition: Position? = nil,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Page<Item>> {
+        let page = PageRequest(
+            size: pageSize,
+            token: pageToken,
+            minPosition: minPosition,
+            timeout: timeout
+        )
+        return try await searchItems(
+            text,
+            skuPrefix: skuPrefix,
+            includeArchived: includeArchived,
+            page: page
+        )
+    }
+
+    package func searchItems(
+        _ text: String? = nil,
+        skuPrefix: String? = nil,
+        includeArchived: Bool,
+        page: PageRequest
+    ) async throws(EstoqueError) -> ReadResult<Page<Item>> {
         var query = ProtoSearchItemsRequest()
         query.text = text ?? ""
         query.skuPrefix = skuPrefix ?? ""
         query.includeArchived = includeArchived
-        query.pageSize = UInt32(clamping: pageSize ?? 0)
-        query.pageToken = pageToken ?? ""
-        query.minPosition = minPosition?.rawValue ?? 0
-        let answer: ProtoSearchItemsResponse =
-            try await ask(ServicePath.searchItems, query, timeout: timeout)
-        return ReadResult(
-            Page(
-                rows: try readable(answer.items, Item.init),
-                nextPageToken: token(answer.nextPageToken)
-            ),
-            answer.stamp
-        )
+        let rows = \ProtoSearchItemsResponse.items
+        return try await list(ServicePath.searchItems, query, page, rows, Item.init)
     }
 
     /// A page of all locations.
@@ -121,34 +123,8 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<Row>> {
         var query = ProtoListTableRequest()
         query.table = table
-        query.pageSize = UInt32(clamping: page.size ?? 0)
-        query.pageToken = page.token ?? ""
-        query.minPosition = page.minPosition?.rawValue ?? 0
-        let answer: ProtoListTableResponse =
-            try await ask(ServicePath.listTable, query, timeout: page.timeout)
-        return ReadResult(
-            Page(
-                rows: try readable(answer[keyPath: rows], read),
-                nextPageToken: token(answer.nextPageToken)
-            ),
-            answer.stamp
-        )
+        return try await list(ServicePath.listTable, query, page, rows, read)
     }
-
-    func readable<Proto, Row>(
-        _ protos: [Proto],
-        _ read: (Proto) -> Row?
-    ) throws(EstoqueError) -> [Row] {
-        var rows: [Row] = []
-        rows.reserveCapacity(protos.count)
-        for proto in protos {
-            guard let row = read(proto) else { throw EstoqueError(.unreadableAnswer) }
-            rows.append(row)
-        }
-        return rows
-    }
-
-    func token(_ text: String) -> String? { text.isEmpty ? nil : text }
 }
 
 /// Which page of a table.
@@ -195,8 +171,5 @@ extension ProtoListHistoryRequest {
         oldestFirst = query.oldestFirst
         fromTimeUs = query.from?.microseconds ?? 0
         untilTimeUs = query.until?.microseconds ?? 0
-        pageSize = UInt32(clamping: query.pageSize ?? 0)
-        pageToken = query.pageToken ?? ""
-        minPosition = query.minPosition?.rawValue ?? 0
     }
 }

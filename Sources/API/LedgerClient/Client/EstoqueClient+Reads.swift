@@ -18,10 +18,8 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetItemResponse =
             try await ask(ServicePath.getItem, query, timeout: timeout)
-        let levels = answer.levels.compactMap(LevelView.init)
-        guard let item = Item(answer.item), levels.count == answer.levels.count else {
-            throw EstoqueError(.unreadableAnswer)
-        }
+        let item = try readable(Item(answer.item))
+        let levels = try readable(answer.levels.mapAll(LevelView.init))
         return ReadResult(StockedItem(item: item, levels: levels), answer.stamp)
     }
 
@@ -36,7 +34,7 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoBatchGetItemsResponse =
             try await ask(ServicePath.batchGetItems, query, timeout: timeout)
-        return ReadResult(try readable(answer.items, Item.init), answer.stamp)
+        return ReadResult(try readable(answer.items.mapAll(Item.init)), answer.stamp)
     }
 
     /// A location.
@@ -82,10 +80,7 @@ extension EstoqueClient {
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetAvailabilityResponse =
             try await ask(ServicePath.getAvailability, query, timeout: timeout)
-        let availabilities = answer.availabilities.compactMap(ItemAvailability.init)
-        guard availabilities.count == answer.availabilities.count else {
-            throw EstoqueError(.unreadableAnswer)
-        }
+        let availabilities = try readable(answer.availabilities.mapAll(ItemAvailability.init))
         return ReadResult(availabilities, answer.stamp)
     }
 

@@ -49,15 +49,12 @@ public final class EstoqueClient: CommandSender {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
         try request.checkIsCommand()
-        return try await failover.send(request.id, timeout: timeout) { link, time in
-            await withCheckedContinuation { continuation in
-                link.connection.onLoop { _ in
-                    link.unary.call(request, within: time) {
-                        continuation.resume(returning: $0)
-                    }
-                }
-            }
-        }
+        return try await send(
+            CommandMethod(request.command),
+            request.methodBytes,
+            request.id,
+            timeout
+        )
     }
 
     /// Asks what the answer to a request would be; nothing is done, and the request's id stays free.
@@ -69,10 +66,25 @@ public final class EstoqueClient: CommandSender {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
         try request.checkIsCommand()
-        return try await failover.send(request.id, timeout: timeout) { link, time in
+        return try await send(
+            CommandMethod(request.command),
+            request.validationBytes,
+            request.id,
+            timeout
+        )
+    }
+
+    /// Sends a command's message in unary calls until it is answered.
+    func send(
+        _ method: CommandMethod,
+        _ bytes: [UInt8],
+        _ id: RequestID,
+        _ timeout: Duration?
+    ) async throws(EstoqueError) -> Answer {
+        try await failover.send(id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { _ in
-                    link.unary.validate(request, within: time) {
+                    link.unary.call(method, bytes, within: time) {
                         continuation.resume(returning: $0)
                     }
                 }

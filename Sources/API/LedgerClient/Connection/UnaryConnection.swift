@@ -10,38 +10,6 @@ struct UnaryConnection: Sendable {
     /// What carries the calls.
     let connection: GRPCClientConnection
 
-    /// Sends a command; only on the connection's loop.
-    ///
-    /// `completion` runs once, on the loop.
-    func call(
-        _ request: Request,
-        within time: AttemptTime,
-        completion: @escaping (CommandResult) -> Void
-    ) {
-        call(
-            CommandMethod(request.command),
-            request.methodBytes,
-            within: time,
-            completion: completion
-        )
-    }
-
-    /// Asks what the answer to a command would be; only on the connection's loop.
-    ///
-    /// `completion` runs once, on the loop.
-    func validate(
-        _ request: Request,
-        within time: AttemptTime,
-        completion: @escaping (CommandResult) -> Void
-    ) {
-        call(
-            CommandMethod(request.command),
-            request.validationBytes,
-            within: time,
-            completion: completion
-        )
-    }
-
     /// Submits facts; the completion is told the credit too.
     func submit(
         _ request: Request,
@@ -64,7 +32,7 @@ struct UnaryConnection: Sendable {
         }
     }
 
-    /// Sends a method's message as it is.
+    /// Sends a method's message; only on the connection's loop, where `completion` runs once.
     func call(
         _ method: CommandMethod,
         _ bytes: [UInt8],

@@ -10,16 +10,8 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<StoreReport>> {
         var query = ProtoListStoresRequest()
         query.locationID = location?.text ?? ""
-        query.pageSize = UInt32(clamping: page.size ?? 0)
-        query.pageToken = page.token ?? ""
-        query.minPosition = page.minPosition?.rawValue ?? 0
-        let answer: ProtoListStoresResponse =
-            try await ask(ServicePath.listStores, query, timeout: page.timeout)
-        let rows = try readable(answer.stores, StoreReport.init)
-        return ReadResult(
-            Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
-            answer.stamp
-        )
+        let rows = \ProtoListStoresResponse.stores
+        return try await list(ServicePath.listStores, query, page, rows, StoreReport.init)
     }
 
     /// The conflicts that are open, everywhere or at one store.
@@ -29,16 +21,8 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<OpenConflict>> {
         var query = ProtoListConflictsRequest()
         query.locationID = location?.text ?? ""
-        query.pageSize = UInt32(clamping: page.size ?? 0)
-        query.pageToken = page.token ?? ""
-        query.minPosition = page.minPosition?.rawValue ?? 0
-        let answer: ProtoListConflictsResponse =
-            try await ask(ServicePath.listConflicts, query, timeout: page.timeout)
-        let rows = try readable(answer.conflicts, OpenConflict.init)
-        return ReadResult(
-            Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
-            answer.stamp
-        )
+        let rows = \ProtoListConflictsResponse.conflicts
+        return try await list(ServicePath.listConflicts, query, page, rows, OpenConflict.init)
     }
 
     /// The facts that were put aside, everywhere or at one store.
@@ -48,16 +32,8 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<QuarantinedFact>> {
         var query = ProtoListQuarantinedRequest()
         query.locationID = location?.text ?? ""
-        query.pageSize = UInt32(clamping: page.size ?? 0)
-        query.pageToken = page.token ?? ""
-        query.minPosition = page.minPosition?.rawValue ?? 0
-        let answer: ProtoListQuarantinedResponse =
-            try await ask(ServicePath.listQuarantined, query, timeout: page.timeout)
-        let rows = try readable(answer.facts, QuarantinedFact.init)
-        return ReadResult(
-            Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
-            answer.stamp
-        )
+        let rows = \ProtoListQuarantinedResponse.facts
+        return try await list(ServicePath.listQuarantined, query, page, rows, QuarantinedFact.init)
     }
 
     /// The rights of a store's agent.
@@ -67,16 +43,8 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> ReadResult<Page<AllotmentView>> {
         var query = ProtoListAllotmentsRequest()
         query.locationID = location.text
-        query.pageSize = UInt32(clamping: page.size ?? 0)
-        query.pageToken = page.token ?? ""
-        query.minPosition = page.minPosition?.rawValue ?? 0
-        let answer: ProtoListAllotmentsResponse =
-            try await ask(ServicePath.listAllotments, query, timeout: page.timeout)
-        let rows = try readable(answer.allotments, AllotmentView.init)
-        return ReadResult(
-            Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
-            answer.stamp
-        )
+        let rows = \ProtoListAllotmentsResponse.allotments
+        return try await list(ServicePath.listAllotments, query, page, rows, AllotmentView.init)
     }
 
     /// The levels of one location.
@@ -121,18 +89,7 @@ extension EstoqueClient {
         var query = ProtoListStoreRowsRequest()
         query.locationID = location.text
         query.table = table
-        query.pageSize = UInt32(clamping: page.size ?? 0)
-        query.pageToken = page.token ?? ""
-        query.minPosition = page.minPosition?.rawValue ?? 0
-        let answer: ProtoListStoreRowsResponse =
-            try await ask(ServicePath.listStoreRows, query, timeout: page.timeout)
-        return ReadResult(
-            Page(
-                rows: try readable(answer[keyPath: rows], read),
-                nextPageToken: token(answer.nextPageToken)
-            ),
-            answer.stamp
-        )
+        return try await list(ServicePath.listStoreRows, query, page, rows, read)
     }
 }
 

@@ -88,16 +88,7 @@ extension EstoqueClient {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Applied<FactsReceipt> {
         let message = ProtoReplayFactRequest(mark, drop: drop, reason: reason, id, actor)
-        let bytes = message.wireBytes
-        let answer = try await failover.send(id, timeout: timeout) { link, time in
-            await withCheckedContinuation { continuation in
-                link.connection.onLoop { _ in
-                    link.unary.call(.replayFact, bytes, within: time) {
-                        continuation.resume(returning: $0)
-                    }
-                }
-            }
-        }
+        let answer = try await send(.replayFact, message.wireBytes, id, timeout)
         guard case .facts(let receipt) = answer.outcome else { throw .unreadable(id) }
         return Applied(receipt, answer)
     }
