@@ -25,14 +25,14 @@ let network: [Target] = [
         imports: [.asn1, .crypto, .nioCore, .nioEmbedded, .nioSSL, .nioTLS, .x509]
     ),
     module(
-        "GRPCWire",
-        in: "Sources/Network",
-        imports: ["GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix]
-    ),
-    module(
         "HTTPSupport",
         in: "Sources/Network",
         imports: ["CZlib", "JSON", "NetSupport", .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle]
+    ),
+    module(
+        "GRPCWire",
+        in: "Sources/Network",
+        imports: ["Bytes", "GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix]
     ),
 ]
 
@@ -64,7 +64,7 @@ let ledger: [Target] = [
     module(
         "LedgerQueries",
         in: "Sources/Ledger",
-        imports: ["CChecksum", "Ledger", "LedgerDatabase", "SQLiteSupport"]
+        imports: ["Bytes", "CChecksum", "Ledger", "LedgerDatabase", "SQLiteSupport"]
     ),
     module(
         "LedgerVerify",
@@ -309,8 +309,8 @@ let testing: [Target] = [
     tests(
         "GRPCWireTests",
         imports: [
-            "GRPCWire", "NetSupport", "TestSupport", "Threads", .nioCore, .nioEmbedded, .nioHPACK,
-            .nioPosix,
+            "Bytes", "GRPCWire", "NetSupport", "TestSupport", "Threads", .nioCore, .nioEmbedded,
+            .nioHPACK, .nioPosix,
         ]
     ),
     tests(

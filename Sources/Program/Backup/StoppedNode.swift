@@ -16,7 +16,7 @@ package struct StoppedNode {
         self.data = data
     }
 
-    package static let logger = Logger(label: "estoque") { _ in TextLogHandler(level: .error) }
+    package static let logger = Logger(label: "estoque") { _ in LineLogHandler(level: .error) }
 
     /// The directory that `--volumes` last named, or else the one in the data directory.
     package var volumeArchive: VolumeArchive {

@@ -11,7 +11,6 @@ package struct ConnectionOptions: ParsableArguments {
     package static let nodeVariable = "ESTOQUE_NODE"
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "A node's gRPC address; several with commas between, then the next is asked when one fails.",
             discussion:
@@ -39,7 +38,7 @@ package struct ConnectionOptions: ParsableArguments {
 
     @OptionGroup package var token: TokenOptions
 
-    @Option(name: .long, help: "table for people, json for programs.")
+    @Option(help: "table for people, json for programs.")
     package var output: OutputFormat = .table
 
     package init() {}

@@ -5,69 +5,39 @@ package import LedgerClient
 /// Sales, transfers and rows of the journal as tables.
 extension Table {
     package static func sale(_ sale: Sale) -> Table {
-        var table = Table(
-            ("SALE", .left),
-            ("SKU", .left),
-            ("LOCATION", .left),
-            ("SOLD", .right),
-            ("RETURNED", .right)
+        Table(
+            of: sale.lines,
+            .left("SALE") { _ in Cell(sale.id.text) },
+            .left("SKU") { Cell($0.sku.text) },
+            .left("LOCATION") { Cell($0.location.text) },
+            .right("SOLD") { "\($0.sold)" },
+            .right("RETURNED") { "\($0.returned)" }
         )
-        for line in sale.lines {
-            table.add(
-                Cell(sale.id.text),
-                Cell(line.sku.text),
-                Cell(line.location.text),
-                Cell("\(line.sold)"),
-                Cell("\(line.returned)")
-            )
-        }
-        return table
     }
 
     package static func transfers(_ transfers: [Transfer]) -> Table {
-        var table = Table(
-            ("TRANSFER", .left),
-            ("FROM", .left),
-            ("TO", .left),
-            ("STATE", .left),
-            ("DOCUMENT", .left),
-            ("VERSION", .right)
+        Table(
+            of: transfers,
+            .left("TRANSFER") { Cell($0.id.text) },
+            .left("FROM") { Cell($0.from.text) },
+            .left("TO") { Cell($0.to.text) },
+            .left("STATE") { Cell($0.state.word, $0.state == .inTransit ? .warning : .plain) },
+            .left("DOCUMENT") { Cell($0.document?.text ?? "") },
+            .right("VERSION") { "\($0.version)" }
         )
-        for transfer in transfers {
-            table.add(
-                Cell(transfer.id.text),
-                Cell(transfer.from.text),
-                Cell(transfer.to.text),
-                Cell(transfer.state.word, transfer.state == .inTransit ? .warning : .plain),
-                Cell(transfer.document?.text ?? ""),
-                Cell("\(transfer.version)")
-            )
-        }
-        return table
     }
 
     package static func lines(_ lines: [TransferLine]) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("REQUESTED", .right),
-            ("SHIPPED", .right),
-            ("IN TRANSIT", .right),
-            ("RECEIVED", .right),
-            ("REJECTED", .right),
-            ("LOST", .right)
+        Table(
+            of: lines,
+            .left("SKU") { Cell($0.sku.text) },
+            .right("REQUESTED") { "\($0.requested)" },
+            .right("SHIPPED") { "\($0.shipped)" },
+            .right("IN TRANSIT") { "\($0.inTransit)" },
+            .right("RECEIVED") { "\($0.received)" },
+            .right("REJECTED") { Cell("\($0.rejected)", $0.rejected > 0 ? .warning : .plain) },
+            .right("LOST") { Cell("\($0.lost)", $0.lost > 0 ? .bad : .plain) }
         )
-        for line in lines {
-            table.add(
-                Cell(line.sku.text),
-                Cell("\(line.requested)"),
-                Cell("\(line.shipped)"),
-                Cell("\(line.inTransit)"),
-                Cell("\(line.received)"),
-                Cell("\(line.rejected)", line.rejected > 0 ? .warning : .plain),
-                Cell("\(line.lost)", line.lost > 0 ? .bad : .plain)
-            )
-        }
-        return table
     }
 
     /// A line for each movement, or for the row when nothing moved.

@@ -26,7 +26,7 @@ extension LevelView {
 
 extension Reservation {
     package var json: JSONValue {
-        let plain: JSONValue = [
+        var json: JSONValue = [
             "id": .string(id.text),
             "owner": .string("\(owner.kind.word.lowercased()):\(owner.reference)"),
             "state": .string(state.word),
@@ -36,21 +36,20 @@ extension Reservation {
             "lines": .array(lines.map(\.json)),
             "version": .number(version),
         ]
-        guard case .object(var members) = plain else { return plain }
         if let recipient {
             let value: JSONValue = [
                 "name": .string(recipient.name), "contact": .string(recipient.contact),
                 "address": .string(recipient.address),
             ]
-            members.append(.init(name: "recipient", value: value))
+            json = json + ["recipient": value]
         }
         if let payment {
             let value: JSONValue = [
                 "reference": .string(payment.reference.text), "time": .string(payment.time.text),
             ]
-            members.append(.init(name: "payment", value: value))
+            json = json + ["payment": value]
         }
-        return .object(members)
+        return json
     }
 }
 

@@ -8,31 +8,25 @@ extension Table {
     ///
     /// Buckets that are empty in all rows are left out.
     package static func levels(_ levels: [LevelView]) -> Table {
-        let buckets: [(title: String, units: KeyPath<StockLevel, Quantity>)] = [
-            ("ALLOTTED", \.allotted), ("UNAVAILABLE", \.unavailable),
+        var columns: [Column<LevelView>] = [
+            .left("SKU") { Cell($0.sku.text) },
+            .left("LOCATION") { Cell($0.location.text) },
+            .right("ON HAND") { Cell("\($0.level.onHand)", $0.level.onHand < 0 ? .bad : .plain) },
+            .right("RESERVED") { "\($0.level.reserved)" },
         ]
-        let shown = buckets.filter { bucket in
-            levels.contains { $0.level[keyPath: bucket.units] != 0 }
+        if levels.contains(where: { $0.level.allotted != 0 }) {
+            columns.append(.right("ALLOTTED") { "\($0.level.allotted)" })
         }
-        let numbers = ["ON HAND", "RESERVED"] + shown.map(\.title) + ["AVAILABLE", "VERSION"]
-        var table = Table(
-            columns: [("SKU", .left), ("LOCATION", .left)] + numbers.map { ($0, .right) }
-        )
-        for view in levels {
-            let level = view.level
-            var cells = [
-                Cell(view.sku.text), Cell(view.location.text),
-                Cell("\(level.onHand)", level.onHand < 0 ? .bad : .plain),
-                Cell("\(level.reserved)"),
-            ]
-            cells += shown.map { Cell("\(level[keyPath: $0.units])") }
-            cells += [
-                Cell("\(level.available)", level.available < 0 ? .bad : .plain),
-                Cell("\(level.version)"),
-            ]
-            table.add(row: cells)
+        if levels.contains(where: { $0.level.unavailable != 0 }) {
+            columns.append(.right("UNAVAILABLE") { "\($0.level.unavailable)" })
         }
-        return table
+        columns += [
+            .right("AVAILABLE") {
+                Cell("\($0.level.available)", $0.level.available < 0 ? .bad : .plain)
+            },
+            .right("VERSION") { "\($0.level.version)" },
+        ]
+        return Table(of: levels, columns: columns)
     }
 
     package static func reservation(_ reservation: Reservation) -> Table {
@@ -41,79 +35,52 @@ extension Table {
 
     /// It has columns about payments only if one of the reservations is paid.
     package static func reservations(_ reservations: [Reservation]) -> Table {
-        let hasPaid = reservations.contains { $0.payment != nil }
-        var table = Table(
-            columns: [
-                ("RESERVATION", .left), ("OWNER", .left), ("STATE", .left), ("EXPIRES", .left),
-                ("ORDER", .left), ("VERSION", .right),
-            ] + (hasPaid ? [("PAID", .left), ("PAYMENT", .left)] : [])
-        )
-        for reservation in reservations {
-            var cells = [
-                Cell(reservation.id.text),
-                Cell("\(reservation.owner.kind.word.lowercased()):\(reservation.owner.reference)"),
-                Cell(reservation.state.word, reservation.state.tone),
-                Cell(reservation.state == .held ? reservation.expireTime.text : ""),
-                Cell(reservation.orderReference?.text ?? ""),
-                Cell("\(reservation.version)"),
-            ]
-            if hasPaid {
-                let payment = reservation.payment
-                cells += [Cell(payment?.time.text ?? ""), Cell(payment?.reference.text ?? "")]
-            }
-            table.add(row: cells)
+        var columns: [Column<Reservation>] = [
+            .left("RESERVATION") { Cell($0.id.text) },
+            .left("OWNER") { "\($0.owner.kind.word.lowercased()):\($0.owner.reference)" },
+            .left("STATE") { Cell($0.state.word, $0.state.tone) },
+            .left("EXPIRES") { Cell($0.state == .held ? $0.expireTime.text : "") },
+            .left("ORDER") { Cell($0.orderReference?.text ?? "") },
+            .right("VERSION") { "\($0.version)" },
+        ]
+        if reservations.contains(where: { $0.payment != nil }) {
+            columns.append(.left("PAID") { Cell($0.payment?.time.text ?? "") })
+            columns.append(.left("PAYMENT") { Cell($0.payment?.reference.text ?? "") })
         }
-        return table
+        return Table(of: reservations, columns: columns)
     }
 
     package static func lines(_ lines: [ReservationLine]) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("LOCATION", .left),
-            ("REQUESTED", .right),
-            ("OPEN", .right),
-            ("FULFILLED", .right),
-            ("RELEASED", .right),
-            ("RETURNED", .right)
+        Table(
+            of: lines,
+            .left("SKU") { Cell($0.sku.text) },
+            .left("LOCATION") { Cell($0.location.text) },
+            .right("REQUESTED") { "\($0.requested)" },
+            .right("OPEN") { "\($0.open)" },
+            .right("FULFILLED") { "\($0.fulfilled)" },
+            .right("RELEASED") { "\($0.released)" },
+            .right("RETURNED") { Cell("\($0.returned)", $0.returned > 0 ? .warning : .plain) }
         )
-        for line in lines {
-            table.add(
-                Cell(line.sku.text),
-                Cell(line.location.text),
-                Cell("\(line.requested)"),
-                Cell("\(line.open)"),
-                Cell("\(line.fulfilled)"),
-                Cell("\(line.released)"),
-                Cell("\(line.returned)", line.returned > 0 ? .warning : .plain)
-            )
-        }
-        return table
     }
 
     /// It has columns about stores only if one of them is offline.
     package static func availabilities(_ availabilities: [ItemAvailability]) -> Table {
-        let hasOffline = availabilities.contains { !$0.isConnected }
-        var table = Table(
-            columns: [("SKU", .left), ("STATUS", .left), ("AVAILABLE", .right), ("PRICE", .right)]
-                + (hasOffline ? [("GUARANTEED", .right), ("STORE", .left)] : [])
-        )
-        for entry in availabilities {
-            var cells = [
-                Cell(entry.sku.text),
-                Cell(entry.status.word, entry.status.tone),
-                Cell("\(entry.available)"),
-                Cell(Price(amount: entry.price, currency: entry.currency).text),
-            ]
-            if hasOffline {
-                let since = entry.knownThrough.map { ", sales known through \($0.text)" } ?? ""
-                cells += [
-                    Cell("\(entry.guaranteed)"),
-                    entry.isConnected ? "" : Cell("offline" + since, .warning),
-                ]
-            }
-            table.add(row: cells)
+        var columns: [Column<ItemAvailability>] = [
+            .left("SKU") { Cell($0.sku.text) },
+            .left("STATUS") { Cell($0.status.word, $0.status.tone) },
+            .right("AVAILABLE") { "\($0.available)" },
+            .right("PRICE") { Cell(Price(amount: $0.price, currency: $0.currency).text) },
+        ]
+        if availabilities.contains(where: { !$0.isConnected }) {
+            columns.append(.right("GUARANTEED") { "\($0.guaranteed)" })
+            columns.append(
+                .left("STORE") { entry in
+                    let since = entry.knownThrough.map { ", sales known through \($0.text)" } ?? ""
+                    return entry.isConnected ? "" : Cell("offline" + since, .warning)
+                }
+            )
         }
-        return table
+        return Table(of: availabilities, columns: columns)
     }
 }
 

@@ -86,52 +86,38 @@ extension Field {
 }
 
 extension Table {
-    private typealias Column<Thing> = (title: String, alignment: Alignment, cell: (Thing) -> Cell)
-
     package static func list<Thing: Entity>(_ things: [Thing]) -> Table { table(things, more: []) }
 
     package static func whole<Thing: Entity>(_ thing: Thing) -> Table {
-        let version: Column<Thing> = ("version", .right, { Cell("\($0.version)") })
-        return table(
-            [thing],
-            more: [version] + thing.presentFields.filter { !$0.isBrief }.map(column)
-        )
+        let version: Column<Thing> = .right("VERSION") { "\($0.version)" }
+        let others = thing.presentFields.filter { !$0.isBrief }.map(column)
+        return table([thing], more: [version] + others)
     }
 
     package static func offers(_ offers: [Offer]) -> Table {
-        let levelJSON: [Column<Offer>] = [
-            ("sku", .left, { Cell($0.sku.text) }), ("location", .left, { Cell($0.location.text) }),
+        var columns: [Column<Offer>] = [
+            .left("SKU") { Cell($0.sku.text) },
+            .left("LOCATION") { Cell($0.location.text) },
         ]
-        let version: Column<Offer> = ("version", .right, { Cell("\($0.version)") })
-        let others = Offer.fields.filter { !$0.isBrief }.map(column)
-        return table(
-            offers,
-            columns: levelJSON + Offer.briefFields.map(column) + [version] + others
-        )
+        columns += Offer.briefFields.map(column)
+        columns.append(.right("VERSION") { "\($0.version)" })
+        columns += Offer.fields.filter { !$0.isBrief }.map(column)
+        return Table(of: offers, columns: columns)
     }
 
     private static func table<Thing: Entity>(_ things: [Thing], more: [Column<Thing>]) -> Table {
-        let identity: Column<Thing> = (
-            Thing.identityNames.column, .left, { Cell($0.identity.text) }
-        )
-        return table(things, columns: [identity] + Thing.briefFields.map(column) + more)
-    }
-
-    private static func table<Thing>(_ things: [Thing], columns: [Column<Thing>]) -> Table {
-        var table = Table(columns: columns.map { ($0.title.uppercased(), $0.alignment) })
-        for thing in things { table.add(row: columns.map { $0.cell(thing) }) }
-        return table
+        let title = Thing.identityNames.column.uppercased()
+        let identity: Column<Thing> = .left(title) { Cell($0.identity.text) }
+        return Table(of: things, columns: [identity] + Thing.briefFields.map(column) + more)
     }
 
     private static func column<Thing>(_ field: Field<Thing>) -> Column<Thing> {
-        switch field.shape {
-        case .price, .ownPrice, .number: (field.label, .right, { Cell($0.text(field)) })
+        let title = field.label.uppercased()
+        return switch field.shape {
+        case .price, .ownPrice, .number: .right(title) { Cell($0.text(field)) }
         case .choice(let path, _) where field.name == "state":
-            (
-                field.label, .left,
-                { Cell($0.text(field), $0[path] == 1 ? .plain : .warning) }
-            )
-        default: (field.label, .left, { Cell($0.text(field)) })
+            .left(title) { Cell($0.text(field), $0[path] == 1 ? .plain : .warning) }
+        default: .left(title) { Cell($0.text(field)) }
         }
     }
 }

@@ -105,26 +105,16 @@ extension Table {
     }
 
     private static func counted(_ applied: [LevelView], _ outdated: [LevelView]) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("LOCATION", .left),
-            ("ON HAND", .right),
-            ("VERSION", .right),
-            ("COUNT", .left)
+        let rows: [(view: LevelView, verdict: Cell)] =
+            applied.map { ($0, Cell("applied", .good)) }
+            + outdated.map { ($0, Cell("OUTDATED", .bad)) }
+        return Table(
+            of: rows,
+            .left("SKU") { Cell($0.view.sku.text) },
+            .left("LOCATION") { Cell($0.view.location.text) },
+            .right("ON HAND") { "\($0.view.level.onHand)" },
+            .right("VERSION") { "\($0.view.level.version)" },
+            .left("COUNT") { $0.verdict }
         )
-        for (views, cell) in [
-            (applied, Cell("applied", .good)), (outdated, Cell("OUTDATED", .bad)),
-        ] {
-            for view in views {
-                table.add(
-                    Cell(view.sku.text),
-                    Cell(view.location.text),
-                    Cell("\(view.level.onHand)"),
-                    Cell("\(view.level.version)"),
-                    cell
-                )
-            }
-        }
-        return table
     }
 }

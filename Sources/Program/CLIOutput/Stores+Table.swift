@@ -5,30 +5,21 @@ package import LedgerClient
 /// Stores, their rights, facts and conflicts as tables.
 extension Table {
     package static func stores(_ reports: [StoreReport]) -> Table {
-        var table = Table(
-            ("LOCATION", .left),
-            ("STATE", .left),
-            ("EPOCH", .right),
-            ("FACTS", .right),
-            ("ALLOTTED", .right),
-            ("CONFLICTS", .right),
-            ("PUT ASIDE", .right),
-            ("LAST SEEN", .left)
+        Table(
+            of: reports,
+            .left("LOCATION") { Cell($0.agent.location.text) },
+            .left("STATE") { Cell($0.agent.state.word, $0.agent.state == .active ? .plain : .bad) },
+            .right("EPOCH") { "\($0.agent.epoch)" },
+            .right("FACTS") { "\($0.agent.factCount)" },
+            .right("ALLOTTED") { "\($0.agent.allottedUnits)" },
+            .right("CONFLICTS") {
+                Cell("\($0.openConflicts)", $0.openConflicts > 0 ? .bad : .plain)
+            },
+            .right("PUT ASIDE") {
+                Cell("\($0.quarantined)", $0.quarantined > 0 ? .warning : .plain)
+            },
+            .left("LAST SEEN") { Cell($0.agent.lastSeen.text) }
         )
-        for report in reports {
-            let agent = report.agent
-            table.add(
-                Cell(agent.location.text),
-                Cell(agent.state.word, agent.state == .active ? .plain : .bad),
-                Cell("\(agent.epoch)"),
-                Cell("\(agent.factCount)"),
-                Cell("\(agent.allottedUnits)"),
-                Cell("\(report.openConflicts)", report.openConflicts > 0 ? .bad : .plain),
-                Cell("\(report.quarantined)", report.quarantined > 0 ? .warning : .plain),
-                Cell(agent.lastSeen.text)
-            )
-        }
-        return table
     }
 
     /// Everything that is known of one, with what waits for a person.
@@ -63,99 +54,56 @@ extension Table {
     }
 
     package static func allotments(_ views: [AllotmentView]) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("EPOCH", .right),
-            ("GRANTED", .right),
-            ("USED", .right),
-            ("OPEN", .right),
-            ("RECALLED", .right),
-            ("FROZEN", .right)
+        Table(
+            of: views,
+            .left("SKU") { Cell($0.sku.text) },
+            .right("EPOCH") { "\($0.allotment.epoch)" },
+            .right("GRANTED") { "\($0.allotment.granted)" },
+            .right("USED") { "\($0.allotment.used)" },
+            .right("OPEN") { "\($0.allotment.open)" },
+            .right("RECALLED") { "\($0.allotment.recalled)" },
+            .right("FROZEN") {
+                Cell("\($0.allotment.frozen)", $0.allotment.frozen > 0 ? .warning : .plain)
+            }
         )
-        for view in views {
-            let allotment = view.allotment
-            table.add(
-                Cell(view.sku.text),
-                Cell("\(allotment.epoch)"),
-                Cell("\(allotment.granted)"),
-                Cell("\(allotment.used)"),
-                Cell("\(allotment.open)"),
-                Cell("\(allotment.recalled)"),
-                Cell("\(allotment.frozen)", allotment.frozen > 0 ? .warning : .plain)
-            )
-        }
-        return table
     }
 
     package static func conflicts(_ conflicts: [OpenConflict]) -> Table {
-        var table = Table(
-            ("CONFLICT", .left),
-            ("KIND", .left),
-            ("LOCATION", .left),
-            ("SKU", .left),
-            ("UNITS", .right),
-            ("SINCE", .left),
-            ("MORE", .left)
+        Table(
+            of: conflicts,
+            .left("CONFLICT") { Cell($0.id.description) },
+            .left("KIND") { Cell($0.conflict.kind.word, .bad) },
+            .left("LOCATION") { Cell($0.conflict.location.text) },
+            .left("SKU") { Cell($0.conflict.sku?.text ?? "") },
+            .right("UNITS") { "\($0.conflict.quantity)" },
+            .left("SINCE") { Cell($0.conflict.openedTime.text) },
+            .left("MORE") { Cell($0.conflict.more) }
         )
-        for open in conflicts {
-            let conflict = open.conflict
-            table.add(
-                Cell(open.id.description),
-                Cell(conflict.kind.word, .bad),
-                Cell(conflict.location.text),
-                Cell(conflict.sku?.text ?? ""),
-                Cell("\(conflict.quantity)"),
-                Cell(conflict.openedTime.text),
-                Cell(conflict.more)
-            )
-        }
-        return table
     }
 
     package static func quarantined(_ facts: [QuarantinedFact]) -> Table {
-        var table = Table(
-            ("LOCATION", .left),
-            ("EPOCH", .right),
-            ("SEQUENCE", .right),
-            ("KIND", .right),
-            ("VERSION", .right),
-            ("BYTES", .right),
-            ("CLAIMED", .left),
-            ("SINCE", .left)
+        Table(
+            of: facts,
+            .left("LOCATION") { Cell($0.mark.location.text) },
+            .right("EPOCH") { "\($0.mark.epoch)" },
+            .right("SEQUENCE") { "\($0.mark.sequence)" },
+            .right("KIND") { "\($0.fact.content.written.kind)" },
+            .right("VERSION") { "\($0.fact.content.written.version)" },
+            .right("BYTES") { "\($0.fact.content.written.bytes.count)" },
+            .left("CLAIMED") { Cell($0.fact.claimedTime.text) },
+            .left("SINCE") { Cell($0.since.text) }
         )
-        for quarantined in facts {
-            let written = quarantined.fact.content.written
-            table.add(
-                Cell(quarantined.mark.location.text),
-                Cell("\(quarantined.mark.epoch)"),
-                Cell("\(quarantined.mark.sequence)"),
-                Cell("\(written.kind)"),
-                Cell("\(written.version)"),
-                Cell("\(written.bytes.count)"),
-                Cell(quarantined.fact.claimedTime.text),
-                Cell(quarantined.since.text)
-            )
-        }
-        return table
     }
 
     static func receipt(_ receipt: FactsReceipt) -> Table {
-        var table = Table(
-            ("LOCATION", .left),
-            ("EPOCH", .right),
-            ("LAST FACT", .right),
-            ("FATE", .left)
-        )
         let fates = receipt.fates.map { $0.words.joined(separator: " ") }
-        for fate in fates.isEmpty ? ["dropped"] : fates {
-            table.add(
-                Cell(receipt.location.text),
-                Cell("\(receipt.epoch)"),
-                Cell("\(receipt.lastSequence)"),
-                Cell(fate.isEmpty ? "applied" : fate)
-            )
-        }
-        return table
+        return Table(
+            of: fates.isEmpty ? ["dropped"] : fates,
+            .left("LOCATION") { _ in Cell(receipt.location.text) },
+            .right("EPOCH") { _ in "\(receipt.epoch)" },
+            .right("LAST FACT") { _ in "\(receipt.lastSequence)" },
+            .left("FATE") { Cell($0.isEmpty ? "applied" : $0) }
+        )
     }
 }
 

@@ -26,7 +26,25 @@ package struct Table {
             self.tone = tone
         }
 
+        /// Shows a count, or a dash if it is unknown.
+        package init(count: UInt64?) { text = count.map(String.init) ?? "-" }
+
         package init(stringLiteral value: String) { text = value }
+    }
+
+    /// A column's title and alignment, with the way to make its cell from a row.
+    package struct Column<Row> {
+        let title: String
+        let alignment: Alignment
+        let cell: (Row) -> Cell
+
+        package static func left(_ title: String, cell: @escaping (Row) -> Cell) -> Self {
+            Self(title: title, alignment: .left, cell: cell)
+        }
+
+        package static func right(_ title: String, cell: @escaping (Row) -> Cell) -> Self {
+            Self(title: title, alignment: .right, cell: cell)
+        }
     }
 
     private let columns: [(title: String, alignment: Alignment)]
@@ -37,6 +55,15 @@ package struct Table {
     }
 
     package init(columns: [(title: String, alignment: Alignment)]) { self.columns = columns }
+
+    package init<Row>(of rows: [Row], _ columns: Column<Row>...) {
+        self.init(of: rows, columns: columns)
+    }
+
+    package init<Row>(of rows: [Row], columns: [Column<Row>]) {
+        self.columns = columns.map { ($0.title, $0.alignment) }
+        self.rows = rows.map { row in columns.map { $0.cell(row) } }
+    }
 
     package mutating func add(_ cells: Cell...) { add(row: cells) }
 

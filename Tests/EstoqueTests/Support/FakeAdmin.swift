@@ -78,8 +78,8 @@ final class FakeAdmin: ClusterAdmin {
         isWaiting: Bool = true
     ) async -> CLI.AdminResult {
         var run = AdminRun(
-            task,
-            on: self,
+            task: task,
+            admin: self,
             limit: limit,
             isWaiting: isWaiting,
             progress: ChangeProgress(.silent)

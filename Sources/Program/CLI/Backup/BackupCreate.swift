@@ -34,7 +34,6 @@ struct BackupCreate: AsyncParsableCommand {
     var file: String
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Generations that stay in a directory; older ones go, with their archived entries (default: all).",
             valueName: "number"

@@ -26,7 +26,7 @@ struct BackupVerify: AsyncParsableCommand {
     @Argument(help: "The file; - is standard input.", completion: .file())
     var file: String
 
-    @Option(name: .long, help: "table for people, json for programs.")
+    @Option(help: "table for people, json for programs.")
     var output: OutputFormat = .table
 
     func run() async throws {

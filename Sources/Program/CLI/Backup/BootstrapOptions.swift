@@ -6,13 +6,13 @@ import RaftTransport
 
 /// The options that name the first node of a restored or recovered cluster.
 struct BootstrapOptions: ParsableArguments {
-    @Option(name: .long, help: "The node's name, such as n1.")
+    @Option(help: "The node's name, such as n1.")
     var id: String
 
-    @Option(name: .long, help: "HOST:PORT on which other nodes will reach it.")
+    @Option(help: "HOST:PORT on which other nodes will reach it.")
     var peerAddress: String
 
-    @Option(name: .long, help: "table for people, json for programs.")
+    @Option(help: "table for people, json for programs.")
     var output: OutputFormat = .table
 
     func cluster() throws -> ClusterBootstrap {

@@ -33,23 +33,21 @@ struct ResendCommand: AsyncParsableCommand {
     var file: String
 
     @Option(
-        name: .long,
         help: ArgumentHelp("Send these positions, such as 8122,8130-8140.", valueName: "positions"),
         transform: PositionSet.init
     )
     var only: PositionSet?
 
     @Option(
-        name: .long,
         help: ArgumentHelp("Send all but these positions.", valueName: "positions"),
         transform: PositionSet.init
     )
     var except: PositionSet?
 
-    @Flag(name: .long, help: "Send every line of the file.")
+    @Flag(help: "Send every line of the file.")
     var all = false
 
-    @Flag(name: .long, help: "List what would be sent, and send nothing.")
+    @Flag(help: "List what would be sent, and send nothing.")
     var dryRun = false
 
     @OptionGroup var connection: ConnectionOptions

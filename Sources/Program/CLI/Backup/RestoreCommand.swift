@@ -35,11 +35,10 @@ struct RestoreCommand: AsyncParsableCommand {
     )
     var file: String
 
-    @Option(name: .long, help: "The node's data directory; it must be empty, or not be there.")
+    @Option(help: "The node's data directory; it must be empty, or not be there.")
     var data: String
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Archived entries, where they aren't beside the backup's generations.",
             valueName: "directory"
@@ -47,18 +46,16 @@ struct RestoreCommand: AsyncParsableCommand {
     )
     var archive: String?
 
-    @Option(name: .long, help: ArgumentHelp("Nothing behind this position.", valueName: "position"))
+    @Option(help: ArgumentHelp("Nothing behind this position.", valueName: "position"))
     var toPosition: UInt64?
 
     @Option(
-        name: .long,
         help: ArgumentHelp("Nothing from this time on.", valueName: "time"),
         transform: TimeArgument.parsed
     )
     var until: TimeArgument?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Where the node will keep its volumes, if it is started with --volumes (default: in --data).",
             valueName: "directory"

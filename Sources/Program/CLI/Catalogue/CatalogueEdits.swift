@@ -18,30 +18,27 @@ struct ItemEdit: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: "The stock-keeping unit.",
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Argument(help: "The stock-keeping unit.")
     var sku: SKU
 
-    @Option(name: .long, help: "What people call it.")
+    @Option(help: "What people call it.")
     var title: String?
 
-    @Option(name: .long, help: "A decimal number, such as 2.50; needs --currency.")
+    @Option(help: "A decimal number, such as 2.50; needs --currency.")
     var price: String?
 
-    @Option(name: .long, help: "ISO 4217, such as GBP.")
+    @Option(help: "ISO 4217, such as GBP.")
     var currency: String?
 
     @OptionGroup var details: ItemDetails
 
-    @Flag(name: .long, help: "No longer sold.")
+    @Flag(help: "No longer sold.")
     var archive = false
 
-    @Flag(name: .long, help: "Sold again.")
+    @Flag(help: "Sold again.")
     var restore = false
 
-    @Option(name: .long, help: "Refuse unless this is its version.")
+    @Option(help: "Refuse unless this is its version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -65,21 +62,17 @@ struct ItemEdit: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var money = Price(amount: 0, currency: "")
-        if let price, let currency { money = try PriceOption.parsed(price, currency) }
-        try await write.run(
-            details.command(
-                completing: UpsertItem(
-                    sku: sku,
-                    title: title ?? "",
-                    price: money.amount,
-                    currency: money.currency,
-                    state: archive ? .archived : .active,
-                    expectedVersion: expectedVersion,
-                    fields: fields
-                )
-            )
+        let money = try Money(price: price, currency: currency)
+        let edit = UpsertItem(
+            sku: sku,
+            title: title ?? "",
+            price: money?.amount ?? 0,
+            currency: money?.currency ?? "",
+            state: archive ? .archived : .active,
+            expectedVersion: expectedVersion,
+            fields: fields
         )
+        try await write.run(details.command(completing: edit))
     }
 }
 
@@ -91,19 +84,16 @@ struct LocationEdit: AsyncParsableCommand {
         discussion: "Example: estoque location edit store-7 --state draining"
     )
 
-    @Argument(
-        help: "Its identity.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Argument(help: "Its identity.")
     var id: LocationID
 
-    @Option(name: .long, help: "What people call it.")
+    @Option(help: "What people call it.")
     var name: String?
 
-    @Option(name: .long, help: "store or warehouse.")
+    @Option(help: "store or warehouse.")
     var kind: LocationWords.Kind?
 
-    @Option(name: .long, help: "Lower is tried first.")
+    @Option(help: "Lower is tried first.")
     var priority: Int32?
 
     @Flag(
@@ -112,13 +102,13 @@ struct LocationEdit: AsyncParsableCommand {
     )
     var online: Bool?
 
-    @Option(name: .long, help: "active, draining or closed.")
+    @Option(help: "active, draining or closed.")
     var state: LocationWords.State?
 
-    @Option(name: .long, help: "A line that changes stock by more needs --really; 0: no bound.")
+    @Option(help: "A line that changes stock by more needs --really; 0: no bound.")
     var quantityBound: Int32?
 
-    @Option(name: .long, help: "Refuse unless this is its version.")
+    @Option(help: "Refuse unless this is its version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions

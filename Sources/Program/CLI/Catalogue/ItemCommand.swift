@@ -4,7 +4,6 @@ import CLIOutput
 import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 /// The noun `item`.
 struct ItemCommand: AsyncParsableCommand {
@@ -31,62 +30,42 @@ struct ItemUpsert: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: "The stock-keeping unit; never changes.",
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Argument(help: "The stock-keeping unit; never changes.")
     var sku: SKU
 
-    @Option(name: .long, help: "What people call it.")
+    @Option(help: "What people call it.")
     var title: String
 
-    @Option(name: .long, help: "A decimal number, such as 2.50; needs --currency.")
+    @Option(help: "A decimal number, such as 2.50; needs --currency.")
     var price: String?
 
-    @Option(name: .long, help: "ISO 4217, such as GBP.")
+    @Option(help: "ISO 4217, such as GBP.")
     var currency: String?
 
     @OptionGroup var details: ItemDetails
 
-    @Option(name: .long, help: "Refuse unless this is its version; 0: must not exist.")
+    @Option(help: "Refuse unless this is its version; 0: must not exist.")
     var expectedVersion: UInt64?
 
-    @Flag(name: .long, help: "No longer sold.")
+    @Flag(help: "No longer sold.")
     var archived = false
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let price = try parsedPrice()
-        try await write.run(
-            details.command(
-                completing: UpsertItem(
-                    sku: sku,
-                    title: title,
-                    price: price.amount,
-                    currency: price.currency,
-                    state: archived ? .archived : .active,
-                    expectedVersion: expectedVersion
-                )
-            )
-        )
-    }
-
-    private func parsedPrice() throws -> Price {
-        switch (price, currency) {
-        case (nil, nil): return Price(amount: 0, currency: "")
-        case (let price?, let currency?):
-            do {
-                return try Price(price, currency: currency)
-            } catch .notACurrency {
-                throw ValidationError(
-                    "--currency '\(Printable.text(currency))' \(Price.ParseError.notACurrency)"
-                )
-            } catch {
-                throw ValidationError("--price '\(Printable.text(price))' \(error)")
-            }
-        default: throw ValidationError("--price and --currency come together")
+        guard (price == nil) == (currency == nil) else {
+            throw ValidationError("--price and --currency come together")
         }
+        let money = try Money(price: price, currency: currency)
+        let item = UpsertItem(
+            sku: sku,
+            title: title,
+            price: money?.amount ?? 0,
+            currency: money?.currency ?? "",
+            state: archived ? .archived : .active,
+            expectedVersion: expectedVersion
+        )
+        try await write.run(details.command(completing: item))
     }
 }
 
@@ -98,10 +77,7 @@ struct ItemGet: AsyncParsableCommand {
         discussion: "Example: estoque item get TEA-250 --output json"
     )
 
-    @Argument(
-        help: "The stock-keeping unit.",
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Argument(help: "The stock-keeping unit.")
     var sku: SKU
 
     @OptionGroup var read: ReadOptions
@@ -126,19 +102,14 @@ struct ItemList: AsyncParsableCommand {
         discussion: "Example: estoque item list --page-size 50"
     )
 
-    @Flag(name: .long, help: "Also items that are no longer sold.")
+    @Flag(help: "Also items that are no longer sold.")
     var archived = false
 
     @OptionGroup var page: PageOptions
 
     func run() async throws {
         try await page.run { client, request in
-            try await client.searchItems(
-                includeArchived: archived,
-                pageSize: request.size,
-                pageToken: request.token,
-                minPosition: request.minPosition
-            )
+            try await client.searchItems(includeArchived: archived, page: request)
         } report: { items in
             (["items": .array(items.map(\.json))], [.list(items)])
         }

@@ -26,19 +26,16 @@ struct LocationUpsert: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: "Its identity; never changes.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Argument(help: "Its identity; never changes.")
     var id: LocationID
 
-    @Option(name: .long, help: "What people call it.")
+    @Option(help: "What people call it.")
     var name: String
 
-    @Option(name: .long, help: "store or warehouse.")
+    @Option(help: "store or warehouse.")
     var kind: LocationWords.Kind = .store
 
-    @Option(name: .long, help: "Lower is tried first when an order is placed.")
+    @Option(help: "Lower is tried first when an order is placed.")
     var priority: Int32 = 100
 
     @Flag(
@@ -47,28 +44,25 @@ struct LocationUpsert: AsyncParsableCommand {
     )
     var isOffline = false
 
-    @Option(name: .long, help: "active, draining (takes no new stock or holds) or closed.")
+    @Option(help: "active, draining (takes no new stock or holds) or closed.")
     var state: LocationWords.State = .active
 
-    @Option(name: .long, help: "Refuse unless this is its version; 0: must not exist.")
+    @Option(help: "Refuse unless this is its version; 0: must not exist.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .upsertLocation(
-                UpsertLocation(
-                    id: id,
-                    name: name,
-                    kind: kind.value,
-                    priority: priority,
-                    sellsOnline: !isOffline,
-                    state: state.value,
-                    expectedVersion: expectedVersion
-                )
-            )
+        let payload = UpsertLocation(
+            id: id,
+            name: name,
+            kind: kind.value,
+            priority: priority,
+            sellsOnline: !isOffline,
+            state: state.value,
+            expectedVersion: expectedVersion
         )
+        try await write.run(payload.command)
     }
 }
 
@@ -109,10 +103,7 @@ struct LocationGet: AsyncParsableCommand {
         discussion: "Example: estoque location get store-7"
     )
 
-    @Argument(
-        help: "Its identity.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Argument(help: "Its identity.")
     var id: LocationID
 
     @OptionGroup var read: ReadOptions

@@ -29,17 +29,16 @@ struct OfferSet: AsyncParsableCommand {
 
     @OptionGroup var target: LevelTarget
 
-    @Option(name: .long, help: "A decimal number, such as 2.50; needs --currency.")
+    @Option(help: "A decimal number, such as 2.50; needs --currency.")
     var price: String?
 
-    @Option(name: .long, help: "ISO 4217, such as GBP.")
+    @Option(help: "ISO 4217, such as GBP.")
     var currency: String?
 
-    @Flag(name: .long, help: "The item's own price holds here again.")
+    @Flag(help: "The item's own price holds here again.")
     var noPrice = false
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "A property; may come several times, and replaces all that were set here.",
             valueName: "name=value"
@@ -48,10 +47,10 @@ struct OfferSet: AsyncParsableCommand {
     )
     var attribute: [Attribute] = []
 
-    @Flag(name: .long, help: "The item's own properties hold here again.")
+    @Flag(help: "The item's own properties hold here again.")
     var noAttributes = false
 
-    @Option(name: .long, help: "Refuse unless this is its version; 0: must not exist.")
+    @Option(help: "Refuse unless this is its version; 0: must not exist.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -81,24 +80,17 @@ struct OfferSet: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var money: Money?
-        if let price, let currency {
-            let parsed = try PriceOption.parsed(price, currency)
-            money = Money(amount: parsed.amount, currency: parsed.currency)
-        }
+        let money = try Money(price: price, currency: currency)
         let (sku, location) = try target.level()
-        try await write.run(
-            .setOffer(
-                SetOffer(
-                    sku: sku,
-                    location: location,
-                    price: money,
-                    attributes: attribute,
-                    fields: fields,
-                    expectedVersion: expectedVersion
-                )
-            )
+        let payload = SetOffer(
+            sku: sku,
+            location: location,
+            price: money,
+            attributes: attribute,
+            fields: fields,
+            expectedVersion: expectedVersion
         )
+        try await write.run(payload.command)
     }
 }
 
@@ -142,12 +134,12 @@ struct OfferList: AsyncParsableCommand {
     }
 }
 
-/// Reads prices that people type.
-enum PriceOption {
-    /// The price, or what is wrong with which flag.
-    static func parsed(_ price: String, _ currency: String) throws -> Price {
+extension Money {
+    /// Parses the values of `--price` and `--currency`; nil unless both are given.
+    init?(price: String?, currency: String?) throws {
+        guard let price, let currency else { return nil }
         do throws(Price.ParseError) {
-            return try Price(price, currency: currency)
+            self.init(amount: try Price(price, currency: currency).amount, currency: currency)
         } catch {
             throw ValidationError(
                 error == .notACurrency

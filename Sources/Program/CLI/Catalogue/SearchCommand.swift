@@ -20,10 +20,10 @@ struct SearchCommand: AsyncParsableCommand {
     @Argument(help: "Words of the title.")
     var words: [String] = []
 
-    @Option(name: .long, help: ArgumentHelp("The SKU begins so.", valueName: "text"))
+    @Option(help: ArgumentHelp("The SKU begins so.", valueName: "text"))
     var skuPrefix: String?
 
-    @Flag(name: .long, help: "Also items that are no longer sold.")
+    @Flag(help: "Also items that are no longer sold.")
     var archived = false
 
     @OptionGroup var page: PageOptions
@@ -34,9 +34,7 @@ struct SearchCommand: AsyncParsableCommand {
                 words.isEmpty ? nil : words.joined(separator: " "),
                 skuPrefix: skuPrefix,
                 includeArchived: archived,
-                pageSize: request.size,
-                pageToken: request.token,
-                minPosition: request.minPosition
+                page: request
             )
         } report: { items in
             (["items": .array(items.map(\.json))], [.list(items)])

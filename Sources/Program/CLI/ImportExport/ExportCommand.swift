@@ -177,13 +177,7 @@ struct ExportItems: AsyncParsableCommand {
         _ client: EstoqueClient,
         _ page: PageRequest
     ) async throws -> ReadResult<Page<Item>> {
-        try await client.searchItems(
-            includeArchived: true,
-            pageSize: page.size,
-            pageToken: page.token,
-            minPosition: page.minPosition,
-            timeout: page.timeout
-        )
+        try await client.searchItems(includeArchived: true, page: page)
     }
 }
 
@@ -200,21 +194,18 @@ struct ExportLocations: AsyncParsableCommand {
     func run() async throws {
         var used = Set<String>()
         try await options.withClient { client in
-            try await options.read(client, Self.page) {
+            try await options.read(client) {
+                try await $0.locations($1)
+            } onPage: {
                 used.formUnion($0.flatMap(\.presentFields).map(\.name))
             }
         }
         let later = Location.fields.filter { $0.isLater && used.contains($0.name) }
-        try await options.run(ExportRows.locations + later.flatMap(\.columns), Self.page) {
+        try await options.run(ExportRows.locations + later.flatMap(\.columns)) {
+            try await $0.locations($1)
+        } records: {
             [ExportRows.fields($0) + later.flatMap($0.cells)]
         }
-    }
-
-    private static func page(
-        _ client: EstoqueClient,
-        _ page: PageRequest
-    ) async throws -> ReadResult<Page<Location>> {
-        try await client.locations(page)
     }
 }
 
@@ -232,21 +223,15 @@ struct ExportOffers: AsyncParsableCommand {
     func run() async throws {
         var names = attributes.names
         if names.isEmpty {
-            names = try await attributes.names(options, Self.page) { $0.attributes }
+            names = try await attributes.names(options, { try await $0.offers($1) }) {
+                $0.attributes
+            }
         }
-        try await options.run(
-            ExportRows.offers + AttributeColumns.header(names),
-            Self.page
-        ) {
+        try await options.run(ExportRows.offers + AttributeColumns.header(names)) {
+            try await $0.offers($1)
+        } records: {
             [ExportRows.fields($0, attributes: names)]
         }
-    }
-
-    private static func page(
-        _ client: EstoqueClient,
-        _ page: PageRequest
-    ) async throws -> ReadResult<Page<Offer>> {
-        try await client.offers(page)
     }
 }
 
@@ -281,10 +266,10 @@ struct ExportJournal: AsyncParsableCommand {
             """
     )
 
-    @Option(name: .long, help: "Nothing from before this time.", transform: TimeArgument.parsed)
+    @Option(help: "Nothing from before this time.", transform: TimeArgument.parsed)
     var from: TimeArgument?
 
-    @Option(name: .long, help: "Nothing from this time on.", transform: TimeArgument.parsed)
+    @Option(help: "Nothing from this time on.", transform: TimeArgument.parsed)
     var until: TimeArgument?
 
     @OptionGroup var options: ExportOptions

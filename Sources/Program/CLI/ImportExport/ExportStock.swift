@@ -20,15 +20,11 @@ struct ExportStock: AsyncParsableCommand {
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Only at this location, as its shelves are.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
+        help: ArgumentHelp("Only at this location, as its shelves are.", valueName: "location")
     )
     var location: LocationID?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("The property that says where things stand.", valueName: "name")
-    )
+    @Option(help: ArgumentHelp("The property that says where things stand.", valueName: "name"))
     var shelf = "shelf"
 
     @OptionGroup var options: ExportOptions

@@ -154,12 +154,7 @@ struct ImportOnlineRetail: AsyncParsableCommand {
 
     func run() async throws {
         try await ImportJob.reportingFailures(as: options.connection.output) {
-            let (path, sheet) = (options.file, options.sheet)
-            let file = try await ImportJob.onThread { try TableFile(path, sheet: sheet) }
-            let fileOptions = try options.fileOptions()
-            let analysis = try await ImportJob.onThread {
-                try FileAnalysis<OnlineRetailRows>(of: file.input, fileOptions)
-            }
+            let (file, analysis) = try await ImportJob.open(OnlineRetailRows.self, options)
             var job = try ImportJob(
                 options,
                 kind: OnlineRetailRows.kind,

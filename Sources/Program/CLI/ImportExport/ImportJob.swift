@@ -40,16 +40,22 @@ struct ImportJob {
     /// Imports a file of one kind.
     static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
         try await reportingFailures(as: options.connection.output) {
-            let (path, sheet) = (options.file, options.sheet)
-            let file = try await onThread { try TableFile(path, sheet: sheet) }
-            let fileOptions = try options.fileOptions()
-            let analysis = try await onThread {
-                try FileAnalysis<Rows>(of: file.input, fileOptions)
-            }
+            let (file, analysis) = try await open(rows, options)
             var job = try ImportJob(options, kind: rows.kind, fileBytes: file.bytes)
             job.understood = analysis.understood
             try await job.run(catalogue: nil, file, analysis)
         }
+    }
+
+    /// Opens the file and works out how to read it.
+    static func open<Rows: RowMapping>(
+        _ rows: Rows.Type,
+        _ options: ImportOptions
+    ) async throws -> (TableFile, FileAnalysis<Rows>) {
+        let (path, sheet) = (options.file, options.sheet)
+        let file = try await onThread { try TableFile(path, sheet: sheet) }
+        let fileOptions = try options.fileOptions()
+        return (file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) })
     }
 
     /// Does what may wait for a disk or a pipe where waiting holds up nobody.

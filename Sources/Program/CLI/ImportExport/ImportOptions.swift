@@ -16,10 +16,7 @@ struct ImportOptions: ParsableArguments {
     )
     var file: String
 
-    @Flag(
-        name: .long,
-        help: "Check every line, show what the import would change, and change nothing."
-    )
+    @Flag(help: "Check every line, show what the import would change, and change nothing.")
     var dryRun = false
 
     @Option(
@@ -33,7 +30,6 @@ struct ImportOptions: ParsableArguments {
     var rejects: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Write refused rows into this CSV file as they are, with a column that says why, to be "
                 + "mended and imported again.",
@@ -45,7 +41,6 @@ struct ImportOptions: ParsableArguments {
 
     /// For the page of staff, which shows a bar.
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Keep in this file how far the import is: bytes read, bytes in all, lines.",
             valueName: "file",
@@ -54,10 +49,10 @@ struct ImportOptions: ParsableArguments {
     )
     var progress: String?
 
-    @Flag(name: .long, help: "Go at full speed also while others write, who then wait longer.")
+    @Flag(help: "Go at full speed also while others write, who then wait longer.")
     var hurry = false
 
-    @Flag(name: .long, help: "Exit with 0 even if lines were refused.")
+    @Flag(help: "Exit with 0 even if lines were refused.")
     var acceptRefused = false
 
     @Option(
@@ -76,14 +71,10 @@ struct ImportOptions: ParsableArguments {
     )
     var isContinued = false
 
-    @Flag(
-        name: .long,
-        help: "Codes are of other items than those that differ by zeros in front."
-    )
+    @Flag(help: "Codes are of other items than those that differ by zeros in front.")
     var newCodes = false
 
     @Flag(
-        name: .long,
         help: ArgumentHelp(
             "Import stock although the node has less than 60 days of its journal.",
             discussion: "A delivery from before the journal's oldest row is then booked again."
@@ -101,7 +92,6 @@ struct ImportOptions: ParsableArguments {
     var map: [String] = []
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Remembers in this file what --map says, and what it said there before.",
             valueName: "file"
@@ -110,23 +100,19 @@ struct ImportOptions: ParsableArguments {
     )
     var mapFile: String?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Which sheet of a workbook; default: the first.", valueName: "name")
-    )
+    @Option(help: ArgumentHelp("Which sheet of a workbook; default: the first.", valueName: "name"))
     var sheet: String?
 
-    @Option(name: .long, help: "What stands before decimals: point or comma.")
+    @Option(help: "What stands before decimals: point or comma.")
     var decimal: DecimalSign?
 
     @Option(
-        name: .long,
         help: ArgumentHelp("Of prices that name none, such as EUR.", valueName: "code"),
         transform: Arguments.currency
     )
     var currency: String?
 
-    @Flag(name: .long, help: "An empty field empties what is there; without it, it leaves it.")
+    @Flag(help: "An empty field empties what is there; without it, it leaves it.")
     var clearEmpty = false
 
     @OptionGroup var author: ActorOption

@@ -17,65 +17,42 @@ struct HistoryCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Of an item.", valueName: "sku"),
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Option(help: ArgumentHelp("Of an item.", valueName: "sku"))
     var item: SKU?
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Of a location; with --item, of that stock.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
+        help: ArgumentHelp("Of a location; with --item, of that stock.", valueName: "location")
     )
     var location: LocationID?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Of a reservation.", valueName: "id"),
-        transform: { try Arguments.identifier($0) as ReservationID }
-    )
+    @Option(help: ArgumentHelp("Of a reservation.", valueName: "id"))
     var reservation: ReservationID?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Of a sale.", valueName: "id"),
-        transform: { try Arguments.identifier($0) as SaleID }
-    )
+    @Option(help: ArgumentHelp("Of a sale.", valueName: "id"))
     var sale: SaleID?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Of a transfer.", valueName: "id"),
-        transform: { try Arguments.identifier($0) as TransferID }
-    )
+    @Option(help: ArgumentHelp("Of a transfer.", valueName: "id"))
     var transfer: TransferID?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Of a document, such as an order or a delivery note.",
             valueName: "name"
-        ),
-        transform: { try Arguments.identifier($0) as Reference }
+        )
     )
     var document: Reference?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Of a request.", valueName: "id"),
-        transform: { try Arguments.identifier($0) as RequestID }
-    )
+    @Option(help: ArgumentHelp("Of a request.", valueName: "id"))
     var request: RequestID?
 
-    @Option(name: .long, help: "Nothing from before this time.", transform: TimeArgument.parsed)
+    @Option(help: "Nothing from before this time.", transform: TimeArgument.parsed)
     var from: TimeArgument?
 
-    @Option(name: .long, help: "Nothing from this time on.", transform: TimeArgument.parsed)
+    @Option(help: "Nothing from this time on.", transform: TimeArgument.parsed)
     var until: TimeArgument?
 
-    @Flag(name: .long, help: "The oldest first.")
+    @Flag(help: "The oldest first.")
     var oldestFirst = false
 
     @OptionGroup var page: PageOptions

@@ -21,32 +21,24 @@ struct WatchCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Of this item only; may be given several times.", valueName: "sku"),
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Option(help: ArgumentHelp("Of this item only; may be given several times.", valueName: "sku"))
     var sku: [SKU] = []
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "At this location only; may be given several times.",
             valueName: "location"
-        ),
-        transform: { try Arguments.identifier($0) as LocationID }
+        )
     )
     var location: [LocationID] = []
 
     @Option(
-        name: .long,
         help: ArgumentHelp("Everything behind this position.", valueName: "position"),
         transform: Arguments.position
     )
     var after: Position?
 
     @Option(
-        name: .long,
         help: ArgumentHelp("End after so many changes.", valueName: "count"),
         transform: { text in
             guard let count = Int(text), count > 0 else {
@@ -57,10 +49,7 @@ struct WatchCommand: AsyncParsableCommand {
     )
     var limit: Int?
 
-    @Flag(
-        name: .long,
-        help: "Only what becomes of orders with a recipient, such as the storefront's."
-    )
+    @Flag(help: "Only what becomes of orders with a recipient, such as the storefront's.")
     var orders = false
 
     @OptionGroup var connection: ConnectionOptions

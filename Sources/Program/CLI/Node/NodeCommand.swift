@@ -41,7 +41,7 @@ struct NodeStart: AsyncParsableCommand {
 
     @OptionGroup var options: NodeOptions
 
-    @Flag(name: .long, help: ArgumentHelp("End when standard input does.", visibility: .hidden))
+    @Flag(help: ArgumentHelp("End when standard input does.", visibility: .hidden))
     var exitWithParent = false
 
     func run() async throws {
@@ -81,7 +81,7 @@ struct NodeClearHalt: AsyncParsableCommand {
             """
     )
 
-    @Option(name: .long, help: "The node's data directory.")
+    @Option(help: "The node's data directory.")
     var data: String
 
     func run() async throws {

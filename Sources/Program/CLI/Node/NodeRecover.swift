@@ -26,12 +26,12 @@ struct NodeRecover: AsyncParsableCommand {
             """
     )
 
-    @Option(name: .long, help: "The node's data directory.")
+    @Option(help: "The node's data directory.")
     var data: String
 
     @OptionGroup var node: BootstrapOptions
 
-    @Flag(name: .long, help: "You have read what may be missing, and go on without it.")
+    @Flag(help: "You have read what may be missing, and go on without it.")
     var acceptLoss = false
 
     func run() async throws {

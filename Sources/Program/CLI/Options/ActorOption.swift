@@ -5,13 +5,11 @@ import Ledger
 /// The actor that the journal records for a write or an import.
 struct ActorOption: ParsableArguments {
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Who asks, for the journal.",
             discussion: "Default: $USER, or cli.",
             valueName: "name"
-        ),
-        transform: { try Arguments.identifier($0) as Ledger.Actor }
+        )
     )
     var actor: Ledger.Actor?
 

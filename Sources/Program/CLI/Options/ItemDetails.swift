@@ -5,19 +5,15 @@ import Ledger
 /// What `item upsert` and `item edit` say in the same way.
 struct ItemDetails: ParsableArguments {
     @Option(
-        name: .long,
         help: ArgumentHelp("A property; may come several times.", valueName: "name=value"),
         transform: Arguments.attribute
     )
     var attribute: [Attribute] = []
 
-    @Option(
-        name: .long,
-        help: "May come several times; replaces all that it has. In an edit, '' leaves none."
-    )
+    @Option(help: "May come several times; replaces all that it has. In an edit, '' leaves none.")
     var barcode: [String] = []
 
-    @Option(name: .long, help: "The address of its picture. In an edit, '' takes it away.")
+    @Option(help: "The address of its picture. In an edit, '' takes it away.")
     var image: String?
 
     @Option(

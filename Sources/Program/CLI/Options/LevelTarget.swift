@@ -8,10 +8,7 @@ struct LevelTarget: ParsableArguments {
     @Argument(help: ArgumentHelp("The item, and where.", valueName: "sku@location"))
     var item: String
 
-    @Argument(
-        help: "Where, if the first argument is the item alone.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Argument(help: "Where, if the first argument is the item alone.")
     var location: LocationID?
 
     func validate() throws { _ = try level() }

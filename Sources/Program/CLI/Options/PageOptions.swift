@@ -9,17 +9,13 @@ import LedgerClient
 struct PageOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
-    @Option(name: .long, help: ArgumentHelp("Rows at most.", valueName: "rows"))
+    @Option(help: ArgumentHelp("Rows at most.", valueName: "rows"))
     var pageSize = 100
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Goes on behind the page that gave it.", valueName: "token")
-    )
+    @Option(help: ArgumentHelp("Goes on behind the page that gave it.", valueName: "token"))
     var pageToken: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "A position that must be included, such as that of your last write.",
             valueName: "position"

@@ -8,14 +8,10 @@ import ProcessSupport
 
 /// The options that read one node's data when no majority is available.
 struct QuorumBypassOptions: ParsableArguments {
-    @Flag(
-        name: .long,
-        help: "Take what the node has, although no majority confirms that it is everything."
-    )
+    @Flag(help: "Take what the node has, although no majority confirms that it is everything.")
     var withoutQuorum = false
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Ask no node, and read the data directory of one that is stopped; $TMPDIR needs room for a copy.",
             valueName: "directory"

@@ -18,7 +18,6 @@ struct ReadOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "How fresh the answer must be.",
             discussion: """
@@ -31,14 +30,12 @@ struct ReadOptions: ParsableArguments {
     var consistency: Level?
 
     @Option(
-        name: .long,
         help: ArgumentHelp("The greatest age, for bounded reads.", valueName: "duration"),
         transform: Arguments.duration
     )
     var maxStaleness: Duration?
 
     @Option(
-        name: .long,
         help: ArgumentHelp("A position that must be included.", valueName: "position"),
         transform: Arguments.position
     )

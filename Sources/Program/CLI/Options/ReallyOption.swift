@@ -8,7 +8,7 @@ struct ReallyOption: ParsableArguments {
     /// Beyond it a person is asked, whatever the location's bound is.
     private static let absurd: Int32 = 99_999
 
-    @Flag(name: .long, help: "The quantities are meant, also beyond the location's bound.")
+    @Flag(help: "The quantities are meant, also beyond the location's bound.")
     var really = false
 
     /// Asks whoever sits at a terminal; nobody is asked where input or output is redirected.

@@ -17,15 +17,11 @@ struct WriteOptions: ParsableArguments {
             "Names this attempt, so that asking again changes nothing twice.",
             discussion: "Default: a new UUID, which is part of the answer.",
             valueName: "id"
-        ),
-        transform: { try Arguments.identifier($0) as RequestID }
+        )
     )
     var requestID: RequestID?
 
-    @Flag(
-        name: .long,
-        help: "Ask what the answer would be, and change nothing; refusals end with 1 as ever."
-    )
+    @Flag(help: "Ask what the answer would be, and change nothing; refusals end with 1 as ever.")
     var validateOnly = false
 
     /// Sends the command and prints its answer, and what the ledger doesn't know.
@@ -53,15 +49,23 @@ struct WriteOptions: ParsableArguments {
         return request
     }
 
+    /// Sends a request over a connection of its own.
+    func send(_ request: Request) async throws -> Answer {
+        try await connection.withClient(actor: request.actor) { try await send(request, to: $0) }
+    }
+
+    /// Sends a request, or only has it validated.
+    func send(_ request: Request, to client: EstoqueClient) async throws -> Answer {
+        validateOnly ? try await client.validate(request) : try await client.send(request)
+    }
+
     /// Sends the command that belongs to the request's identity, and prints its answer.
     func run(
         alsoTelling secret: (name: String, text: String)? = nil,
         _ command: (RequestID) -> Command
     ) async throws {
         let request = try request(command)
-        let answer = try await connection.withClient(actor: request.actor) { client in
-            validateOnly ? try await client.validate(request) : try await client.send(request)
-        }
+        let answer = try await send(request)
         var report = Report(answer, to: request)
         if let secret {
             report.json =

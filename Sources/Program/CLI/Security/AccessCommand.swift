@@ -41,14 +41,10 @@ struct AccessGrantCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: "The common name of a certificate, or any name for a token.",
-        transform: { try Arguments.identifier($0) as Ledger.Actor }
-    )
+    @Argument(help: "The common name of a certificate, or any name for a token.")
     var name: Ledger.Actor
 
     @Option(
-        name: .long,
         help: ArgumentHelp("What they may do.", valueName: "role"),
         transform: { text in
             guard let role = AccessRole.allCases.first(where: { "\($0)" == text }) else {
@@ -62,8 +58,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
 
     @Option(
         name: .customLong("location"),
-        help: ArgumentHelp("Where a store may act; may come several times.", valueName: "id"),
-        transform: { try Arguments.identifier($0) as LocationID }
+        help: ArgumentHelp("Where a store may act; may come several times.", valueName: "id")
     )
     var locations: [LocationID] = []
 
@@ -95,7 +90,7 @@ struct AccessRevoke: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "Whose.", transform: { try Arguments.identifier($0) as Ledger.Actor })
+    @Argument(help: "Whose.")
     var name: Ledger.Actor
 
     @OptionGroup var write: WriteOptions
@@ -106,10 +101,7 @@ struct AccessRevoke: AsyncParsableCommand {
             client in
             // The revocation is sent whatever the lookup says, so a failed lookup leaves nobody with access.
             let hadAccess = try? await hasAccess(before: request, client)
-            let answer =
-                write.validateOnly
-                ? try await client.validate(request) : try await client.send(request)
-            return (hadAccess, answer)
+            return (hadAccess, try await write.send(request, to: client))
         }
         var report = Report(answer, to: request)
         if let hadAccess, !answer.replayed {
@@ -144,20 +136,13 @@ struct AccessList: AsyncParsableCommand {
 
     func run() async throws {
         let grants = try await connection.withClient { try await $0.accessGrants() }
-        var table = Table(
-            ("NAME", .left),
-            ("ROLE", .left),
-            ("TOKENS", .right),
-            ("LOCATIONS", .left)
+        let table = Table(
+            of: grants,
+            .left("NAME") { Table.Cell($0.name) },
+            .left("ROLE") { Table.Cell($0.role.map { "\($0)" } ?? "unknown here") },
+            .right("TOKENS") { "\($0.tokens)" },
+            .left("LOCATIONS") { Table.Cell($0.locations.joined(separator: " ")) }
         )
-        for grant in grants {
-            table.add(
-                Table.Cell(grant.name),
-                Table.Cell(grant.role.map { "\($0)" } ?? "unknown here"),
-                Table.Cell("\(grant.tokens)"),
-                Table.Cell(grant.locations.joined(separator: " "))
-            )
-        }
         Report(json: ["grants": .array(grants.map(\.json))], tables: [table])
             .print(as: connection.output)
     }

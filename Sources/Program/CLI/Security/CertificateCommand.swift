@@ -43,10 +43,10 @@ struct CertificateForAuthority: ParsableCommand {
     @Argument(help: "The folder to make.")
     var folder: String
 
-    @Option(name: .long, help: "What the authority is called.")
+    @Option(help: "What the authority is called.")
     var name = defaultName
 
-    @Option(name: .long, help: "For how many days it is valid, 1 to 7300.")
+    @Option(help: "For how many days it is valid, 1 to 7300.")
     var days = defaultDays
 
     func validate() throws { try Days.check(days, max: 7_300) }
@@ -69,7 +69,6 @@ struct CertificateForNode: ParsableCommand {
     var node: String
 
     @Option(
-        name: .long,
         parsing: .singleValue,
         help: "A host name or an address by which others reach the node; can be repeated."
     )
@@ -98,7 +97,6 @@ struct CertificateForClient: ParsableCommand {
     var client: String
 
     @Option(
-        name: .long,
         parsing: .singleValue,
         help: "A host name or an address by which tills on other machines reach an agent."
     )
@@ -118,13 +116,13 @@ package struct CertificateOrder: ParsableArguments {
     package static let local = ["localhost", "127.0.0.1", "::1"]
     static let defaultDays = 730
 
-    @Option(name: .long, help: "The authority's folder.")
+    @Option(help: "The authority's folder.")
     var authority: String
 
     @Option(name: .customLong("to"), help: "The folder to make.")
     var folder: String
 
-    @Option(name: .long, help: "For how many days it is valid, 1 to 3650.")
+    @Option(help: "For how many days it is valid, 1 to 3650.")
     var days = defaultDays
 
     package func validate() throws { try Days.check(days, max: 3_650) }

@@ -39,7 +39,6 @@ struct ReservationReserve: AsyncParsableCommand {
     var lines: [StockLine] = []
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Units that the ledger finds a location for; may come several times.",
             valueName: "sku=quantity"
@@ -48,17 +47,13 @@ struct ReservationReserve: AsyncParsableCommand {
     )
     var place: [ItemLine] = []
 
-    @Flag(name: .long, help: "What is to be placed may come from several locations.")
+    @Flag(help: "What is to be placed may come from several locations.")
     var split = false
 
-    @Flag(
-        name: .long,
-        help: "Only what is sold online, at named locations too: safety stock is kept back."
-    )
+    @Flag(help: "Only what is sold online, at named locations too: safety stock is kept back.")
     var online = false
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Who holds it: customer:REF, store:REF or order:REF.",
             valueName: "kind:ref"
@@ -68,27 +63,15 @@ struct ReservationReserve: AsyncParsableCommand {
     var owner: Owner
 
     @Option(
-        name: .long,
         help: ArgumentHelp("How long, at most 1d.", valueName: "duration"),
         transform: Arguments.ttl
     )
     var ttl = Milliseconds(600_000)
 
-    @Option(
-        name: .long,
-        help: "The reservation's identity (default: the request's).",
-        transform: { try Arguments.identifier($0) as ReservationID }
-    )
+    @Option(help: "The reservation's identity (default: the request's).")
     var id: ReservationID?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp(
-            "A reservation that is released in the same step.",
-            valueName: "id"
-        ),
-        transform: { try Arguments.identifier($0) as ReservationID }
-    )
+    @Option(help: ArgumentHelp("A reservation that is released in the same step.", valueName: "id"))
     var replaces: ReservationID?
 
     @OptionGroup var write: WriteOptions
@@ -153,7 +136,6 @@ struct ReservationExtend: AsyncParsableCommand {
     @OptionGroup var target: ReservationTarget
 
     @Option(
-        name: .long,
         help: ArgumentHelp("How long from now, at most 1d.", valueName: "duration"),
         transform: Arguments.ttl
     )
@@ -176,11 +158,7 @@ struct ReservationConfirm: AsyncParsableCommand {
 
     @OptionGroup var target: ReservationTarget
 
-    @Option(
-        name: .long,
-        help: "The order that it is for.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "The order that it is for.")
     var order: Reference?
 
     @OptionGroup var write: WriteOptions
@@ -204,11 +182,7 @@ struct ReservationMarkPaid: AsyncParsableCommand {
 
     @OptionGroup var target: ReservationTarget
 
-    @Option(
-        name: .long,
-        help: "The payment's id in the system that took the money.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "The payment's id in the system that took the money.")
     var payment: Reference
 
     @OptionGroup var write: WriteOptions
@@ -251,28 +225,20 @@ struct ReservationRelease: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=QUANTITY (default: all that is open).", transform: Arguments.line)
     var lines: [StockLine] = []
 
-    @Option(
-        name: .long,
-        help: "Why, as a code.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code.")
     var reason: Reference?
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .release(Release(reservation: target.id, lines: lines, reason: reason))
-        )
+        let payload = Release(reservation: target.id, lines: lines, reason: reason)
+        try await write.run(payload.command)
     }
 }
 
 /// The reservation that a command is about.
 struct ReservationTarget: ParsableArguments {
-    @Argument(
-        help: "The reservation.",
-        transform: { try Arguments.identifier($0) as ReservationID }
-    )
+    @Argument(help: "The reservation.")
     var id: ReservationID
 }
 

@@ -18,10 +18,7 @@ struct SaleCommand: AsyncParsableCommand {
 
 /// Which sale.
 struct SaleTarget: ParsableArguments {
-    @Argument(
-        help: "The sale's identity.",
-        transform: { try Arguments.identifier($0) as SaleID }
-    )
+    @Argument(help: "The sale's identity.")
     var id: SaleID
 }
 
@@ -72,23 +69,17 @@ struct ReturnOptions: ParsableArguments {
     var lines: [ReturnLine]
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Where it came back (default: where it had been sold).",
             valueName: "location"
-        ),
-        transform: { try Arguments.identifier($0) as LocationID }
+        )
     )
     var to: LocationID?
 
-    @Flag(name: .long, help: "Not fit to be sold again: it becomes unavailable stock.")
+    @Flag(help: "Not fit to be sold again: it becomes unavailable stock.")
     var damaged = false
 
-    @Option(
-        name: .long,
-        help: "Why, as a code.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code.")
     var reason: Reference?
 
     @OptionGroup var document: DocumentOption

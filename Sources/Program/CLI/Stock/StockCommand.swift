@@ -54,8 +54,7 @@ struct StockList: AsyncParsableCommand {
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Only at this location.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
+        help: ArgumentHelp("Only at this location.", valueName: "location")
     )
     var location: LocationID?
 
@@ -81,10 +80,7 @@ struct StockAvailability: AsyncParsableCommand {
         discussion: "Example: estoque stock availability TEA-250 MUG-1 --at store-7"
     )
 
-    @Argument(
-        help: "The items.",
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Argument(help: "The items.")
     var skus: [SKU]
 
     @Option(
@@ -92,8 +88,7 @@ struct StockAvailability: AsyncParsableCommand {
         help: ArgumentHelp(
             "Only what is at this location (default: wherever it is sold online).",
             valueName: "location"
-        ),
-        transform: { try Arguments.identifier($0) as LocationID }
+        )
     )
     var location: LocationID?
 
@@ -154,11 +149,7 @@ struct StockAdjust: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=DIFFERENCE.", transform: Arguments.signedLine)
     var lines: [StockLine]
 
-    @Option(
-        name: .long,
-        help: "Why, as a code such as damaged, found, stolen.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code such as damaged, found, stolen.")
     var reason: Reference
 
     @OptionGroup var document: DocumentOption
@@ -187,29 +178,20 @@ struct StockSell: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
     var lines: [StockLine]
 
-    @Option(
-        name: .long,
-        help: "Names the sale, for what may come back (default: the request's id).",
-        transform: { try Arguments.identifier($0) as SaleID }
-    )
+    @Option(help: "Names the sale, for what may come back (default: the request's id).")
     var sale: SaleID?
 
     @OptionGroup var document: DocumentOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .sell(Sell(lines: lines, document: document.document, sale: sale))
-        )
+        let payload = Sell(lines: lines, document: document.document, sale: sale)
+        try await write.run(payload.command)
     }
 }
 
 /// The document that a movement belongs to.
 struct DocumentOption: ParsableArguments {
-    @Option(
-        name: .long,
-        help: "A document that it belongs to, such as a delivery note or receipt.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "A document that it belongs to, such as a delivery note or receipt.")
     var document: Reference?
 }

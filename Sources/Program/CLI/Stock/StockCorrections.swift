@@ -24,7 +24,7 @@ struct StockCount: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=COUNTED:BOOK[:VERSION].", transform: Arguments.countLine)
     var lines: [CountLine]
 
-    @Flag(name: .long, help: "Do it even if less than nothing is left on the books.")
+    @Flag(help: "Do it even if less than nothing is left on the books.")
     var belowZero = false
 
     @OptionGroup var document: DocumentOption
@@ -59,11 +59,7 @@ struct StockCount: AsyncParsableCommand {
 
 /// Why stock changed.
 struct ReasonOption: ParsableArguments {
-    @Option(
-        name: .long,
-        help: "Why, as a code such as damaged, on-hold, expired.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code such as damaged, on-hold, expired.")
     var reason: Reference
 }
 
@@ -85,15 +81,12 @@ struct StockMark: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .markUnavailable(
-                MarkUnavailable(
-                    lines: lines,
-                    reason: reason.reason,
-                    document: document.document
-                )
-            )
+        let payload = MarkUnavailable(
+            lines: lines,
+            reason: reason.reason,
+            document: document.document
         )
+        try await write.run(payload.command)
     }
 }
 
@@ -113,11 +106,8 @@ struct StockWriteOff: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .writeOff(
-                WriteOff(lines: lines, reason: reason.reason, document: document.document)
-            )
-        )
+        let payload = WriteOff(lines: lines, reason: reason.reason, document: document.document)
+        try await write.run(payload.command)
     }
 }
 
@@ -134,13 +124,13 @@ struct StockPolicy: AsyncParsableCommand {
 
     @OptionGroup var target: LevelTarget
 
-    @Option(name: .long, help: "Units kept back from the digital channel.")
+    @Option(help: "Units kept back from the digital channel.")
     var safetyStock: Quantity?
 
-    @Option(name: .long, help: "How far below zero promises may take what is available.")
+    @Option(help: "How far below zero promises may take what is available.")
     var backorderLimit: Quantity?
 
-    @Option(name: .long, help: "Refuse unless this is the level's version.")
+    @Option(help: "Refuse unless this is the level's version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -160,17 +150,14 @@ struct StockPolicy: AsyncParsableCommand {
 
     func run() async throws {
         let (sku, location) = try target.level()
-        try await write.run(
-            .setStockPolicy(
-                SetStockPolicy(
-                    sku: sku,
-                    location: location,
-                    safetyStock: safetyStock,
-                    backorderLimit: backorderLimit,
-                    expectedVersion: expectedVersion
-                )
-            )
+        let payload = SetStockPolicy(
+            sku: sku,
+            location: location,
+            safetyStock: safetyStock,
+            backorderLimit: backorderLimit,
+            expectedVersion: expectedVersion
         )
+        try await write.run(payload.command)
     }
 }
 
@@ -184,27 +171,19 @@ struct StockAsOf: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: "The item.",
-        transform: { try Arguments.identifier($0) as SKU }
-    )
+    @Argument(help: "The item.")
     var sku: SKU
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Only at this location.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
+        help: ArgumentHelp("Only at this location.", valueName: "location")
     )
     var location: LocationID?
 
-    @Option(
-        name: .long,
-        help: "After the last change at or before this time.",
-        transform: TimeArgument.parsed
-    )
+    @Option(help: "After the last change at or before this time.", transform: TimeArgument.parsed)
     var time: TimeArgument?
 
-    @Option(name: .long, help: "After the change at this position.", transform: Arguments.position)
+    @Option(help: "After the change at this position.", transform: Arguments.position)
     var position: Position?
 
     @OptionGroup var connection: ConnectionOptions

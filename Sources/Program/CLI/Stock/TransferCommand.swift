@@ -23,10 +23,7 @@ struct TransferCommand: AsyncParsableCommand {
 
 /// Which transfer.
 struct TransferTarget: ParsableArguments {
-    @Argument(
-        help: "The transfer's identity.",
-        transform: { try Arguments.identifier($0) as TransferID }
-    )
+    @Argument(help: "The transfer's identity.")
     var id: TransferID
 }
 
@@ -43,25 +40,13 @@ struct TransferCreate: AsyncParsableCommand {
     @Argument(help: "SKU=QUANTITY.", transform: Arguments.itemLine)
     var lines: [ItemLine]
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Where the goods are.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Option(help: ArgumentHelp("Where the goods are.", valueName: "location"))
     var from: LocationID
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Where they are to be.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Option(help: ArgumentHelp("Where they are to be.", valueName: "location"))
     var to: LocationID
 
-    @Option(
-        name: .long,
-        help: "The transfer's identity (default: the request's).",
-        transform: { try Arguments.identifier($0) as TransferID }
-    )
+    @Option(help: "The transfer's identity (default: the request's).")
     var id: TransferID?
 
     @OptionGroup var document: DocumentOption
@@ -142,11 +127,8 @@ struct TransferShip: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .shipTransfer(
-                ShipTransfer(transfer: target.id, lines: lines, document: document.document)
-            )
-        )
+        let payload = ShipTransfer(transfer: target.id, lines: lines, document: document.document)
+        try await write.run(payload.command)
     }
 }
 
@@ -175,11 +157,12 @@ struct TransferReceive: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .receiveTransfer(
-                ReceiveTransfer(transfer: target.id, lines: lines, document: document.document)
-            )
+        let payload = ReceiveTransfer(
+            transfer: target.id,
+            lines: lines,
+            document: document.document
         )
+        try await write.run(payload.command)
     }
 }
 
@@ -193,11 +176,7 @@ struct TransferCancel: AsyncParsableCommand {
 
     @OptionGroup var target: TransferTarget
 
-    @Option(
-        name: .long,
-        help: "Why, as a code.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code.")
     var reason: Reference?
 
     @OptionGroup var write: WriteOptions

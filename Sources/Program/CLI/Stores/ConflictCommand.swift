@@ -76,24 +76,17 @@ struct ConflictResolve: AsyncParsableCommand {
     @Flag(help: "What is done.")
     var decision: Decision
 
-    @Option(
-        name: .long,
-        help: "Why, as a code.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code.")
     var reason: Reference
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .resolveConflict(
-                ResolveConflict(
-                    conflict: conflict,
-                    decision: decision == .apply ? .apply : .dismiss,
-                    reason: reason
-                )
-            )
+        let payload = ResolveConflict(
+            conflict: conflict,
+            decision: decision == .apply ? .apply : .dismiss,
+            reason: reason
         )
+        try await write.run(payload.command)
     }
 }

@@ -16,7 +16,6 @@ struct StoreSettingsEdit: AsyncParsableCommand {
     @OptionGroup var target: StoreTarget
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Percent of what is on hand that stays out of allotments; 0: the shelf is the store's.",
             valueName: "percent"
@@ -49,15 +48,12 @@ struct StoreSettingsEdit: AsyncParsableCommand {
         settings.onlineShare = onlineShare ?? settings.onlineShare
         settings.releasesHolds = releaseHolds ?? settings.releasesHolds
         // Should another agent have taken over meanwhile, this is refused.
-        try await write.run(
-            .registerStore(
-                RegisterStore(
-                    location: target.location,
-                    instance: agent.instance,
-                    settings: settings
-                )
-            )
+        let payload = RegisterStore(
+            location: target.location,
+            instance: agent.instance,
+            settings: settings
         )
+        try await write.run(payload.command)
     }
 }
 
@@ -77,21 +73,14 @@ struct StoreTakeover: AsyncParsableCommand {
 
     @OptionGroup var target: StoreTarget
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("The name of the new agent's database.", valueName: "name"),
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: ArgumentHelp("The name of the new agent's database.", valueName: "name"))
     var instance: Reference
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .registerStore(
-                RegisterStore(location: target.location, instance: instance, takeover: true)
-            )
-        )
+        let payload = RegisterStore(location: target.location, instance: instance, takeover: true)
+        try await write.run(payload.command)
     }
 }
 
@@ -111,9 +100,8 @@ struct StoreRecall: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .recallAllotment(RecallAllotment(location: target.location, lines: lines))
-        )
+        let payload = RecallAllotment(location: target.location, lines: lines)
+        try await write.run(payload.command)
     }
 }
 
@@ -149,20 +137,13 @@ struct QuarantineList: AsyncParsableCommand {
 
 /// Everywhere, or at one store.
 struct StoreFilter: ParsableArguments {
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Only of this store.", valueName: "location"),
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Option(help: ArgumentHelp("Only of this store.", valueName: "location"))
     var location: LocationID?
 }
 
 /// Which fact, and what an admin says of it.
 struct FactTarget: ParsableArguments {
-    @Argument(
-        help: "The store's location.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Argument(help: "The store's location.")
     var location: LocationID
 
     @Argument(help: "The epoch of the fact.")
@@ -171,11 +152,7 @@ struct FactTarget: ParsableArguments {
     @Argument(help: "Its sequence.")
     var sequence: UInt64
 
-    @Option(
-        name: .long,
-        help: "Why, as a code.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code.")
     var reason: Reference
 
     func validate() throws {

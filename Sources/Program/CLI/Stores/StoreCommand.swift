@@ -25,10 +25,7 @@ struct StoreCommand: AsyncParsableCommand {
 
 /// Which store.
 struct StoreTarget: ParsableArguments {
-    @Argument(
-        help: "The store's location.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Argument(help: "The store's location.")
     var location: LocationID
 
     /// The store's agent, with all that was acknowledged before; fails when none was registered.

@@ -10,14 +10,10 @@ import StoreAgent
 
 /// Which directory of which store.
 struct StoreDataOptions: ParsableArguments {
-    @Option(
-        name: .long,
-        help: "The store's location.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Option(help: "The store's location.")
     var location: LocationID
 
-    @Option(name: .long, help: "The directory of the agent's database.")
+    @Option(help: "The directory of the agent's database.")
     var data: String
 
     @OptionGroup var connection: ConnectionOptions
@@ -95,17 +91,12 @@ struct StoreSalvage: AsyncParsableCommand {
         let report = try await options.run { client in
             try await Salvage(AgentDirectory(options.data), of: options.location).run(client)
         }
-        var table = Table(
-            ("LOCATION", .left),
-            ("EPOCH", .right),
-            ("TOLD", .right),
-            ("LAST", .right)
-        )
-        table.add(
-            "\(options.location)",
-            "\(report.epoch)",
-            "\(report.submittedCount)",
-            "\(report.last)"
+        let table = Table(
+            of: [report],
+            .left("LOCATION") { _ in "\(options.location)" },
+            .right("EPOCH") { "\($0.epoch)" },
+            .right("TOLD") { "\($0.submittedCount)" },
+            .right("LAST") { "\($0.last)" }
         )
         Report(
             json: [

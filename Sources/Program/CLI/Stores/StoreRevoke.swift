@@ -25,26 +25,19 @@ struct StoreRevoke: AsyncParsableCommand {
 
     @OptionGroup var target: StoreTarget
 
-    @Argument(help: "Whose rights are freed.", transform: { try Arguments.identifier($0) as SKU })
+    @Argument(help: "Whose rights are freed.")
     var skus: [SKU] = []
 
-    @Flag(name: .long, help: "The rights to all items are freed.")
+    @Flag(help: "The rights to all items are freed.")
     var all = false
 
-    @Option(
-        name: .long,
-        help: "The last epoch whose rights are revoked (default: the current one, which ends)."
-    )
+    @Option(help: "The last epoch whose rights are revoked (default: the current one, which ends).")
     var epoch: UInt32?
 
-    @Option(
-        name: .long,
-        help: "Why, as a code.",
-        transform: { try Arguments.identifier($0) as Reference }
-    )
+    @Option(help: "Why, as a code.")
     var reason: Reference
 
-    @Flag(name: .long, help: "Do it.")
+    @Flag(help: "Do it.")
     var yes = false
 
     @OptionGroup var write: WriteOptions
@@ -77,21 +70,15 @@ struct StoreRevoke: AsyncParsableCommand {
         // An epoch that has ended already can be named again, for further items.
         for start in stride(from: 0, to: max(named.count, 1), by: LedgerLimits.linesMax) {
             let part = named[start..<min(start + LedgerLimits.linesMax, named.count)]
-            let command = Command.revokeAllotment(
-                RevokeAllotment(
-                    location: target.location,
-                    epoch: epoch,
-                    skus: Array(part),
-                    reason: reason
-                )
+            let revoke = RevokeAllotment(
+                location: target.location,
+                epoch: epoch,
+                skus: Array(part),
+                reason: reason
             )
             let id = write.requestID ?? .mint()
-            let actor = write.author.resolved
-            let request = Request(id: id, actor: actor, command: command)
-            let answer = try await write.connection.withClient(actor: actor) { client in
-                write.validateOnly
-                    ? try await client.validate(request) : try await client.send(request)
-            }
+            let request = Request(id: id, actor: write.author.resolved, command: revoke.command)
+            let answer = try await write.send(request)
             exposure.report(Report(answer, to: request)).print(as: write.connection.output)
         }
     }

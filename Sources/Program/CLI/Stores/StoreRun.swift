@@ -25,7 +25,7 @@ struct StoreRun: AsyncParsableCommand {
 
     @OptionGroup var options: StoreOptions
 
-    @Flag(name: .long, help: ArgumentHelp("End when standard input does.", visibility: .hidden))
+    @Flag(help: ArgumentHelp("End when standard input does.", visibility: .hidden))
     var exitWithParent = false
 
     func validate() throws { _ = try options.resolve() }

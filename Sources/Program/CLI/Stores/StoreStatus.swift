@@ -16,15 +16,12 @@ struct StoreStatus: AsyncParsableCommand {
         discussion: "Example: estoque store status --http 127.0.0.1:8090"
     )
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("Where the agent serves HTTP.", valueName: "host:port")
-    )
+    @Option(help: ArgumentHelp("Where the agent serves HTTP.", valueName: "host:port"))
     var http = "127.0.0.1:8090"
 
     @OptionGroup var token: TokenOptions
 
-    @Option(name: .long, help: "table for people, json for programs.")
+    @Option(help: "table for people, json for programs.")
     var output: OutputFormat = .table
 
     func validate() throws {

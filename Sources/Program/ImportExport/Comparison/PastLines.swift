@@ -8,14 +8,9 @@ struct PastLine: Hashable, Sendable {
     var sku: SKU
     var location: LocationID
     var change: Quantity
+}
 
-    init(kind: String, sku: SKU, location: LocationID, change: Quantity) {
-        self.kind = kind
-        self.sku = sku
-        self.location = location
-        self.change = change
-    }
-
+extension PastLine {
     /// Nil for what isn't one movement of stock on hand.
     init?(_ command: Command) {
         switch command {

@@ -110,8 +110,7 @@ extension Rejection {
 
 extension ImportEntry {
     fileprivate var dependsOnOtherRows: Bool {
-        guard case .command(let command, _) = content else { return false }
-        return switch command {
+        switch command {
         case .upsertItem(let item):
             item.setsCodes || item.fields.contains(.state) && item.state == .archived
         case .upsertLocation(let location):
@@ -121,8 +120,7 @@ extension ImportEntry {
     }
 
     fileprivate var isEdit: Bool {
-        guard case .command(let command, _) = content else { return false }
-        return switch command {
+        switch command {
         case .upsertItem, .upsertLocation, .setOffer: true
         default: false
         }

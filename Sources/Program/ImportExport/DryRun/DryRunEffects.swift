@@ -24,11 +24,6 @@ package struct DryRunEffects {
         var after: Quantity { before + change }
     }
 
-    private struct LevelName: Hashable {
-        var sku: SKU
-        var location: LocationID
-    }
-
     private(set) var changes: [Change] = []
     private(set) var same = 0
     private var levels: [LevelName: Movement] = [:]
@@ -95,47 +90,26 @@ extension DryRunEffects {
     private static let rowsMax = 20
 
     package var tables: [Table] {
-        var tables: [Table] = []
-        if !changes.isEmpty {
-            var table = Table(
-                ("WOULD", .left),
-                ("", .left),
-                ("NAME", .left),
-                ("DETAILS", .left)
-            )
-            for change in changes.prefix(Self.rowsMax) {
-                table.add(
-                    Table.Cell(change.isNew ? "create" : "change", change.isNew ? .good : .warning),
-                    Table.Cell(change.noun),
-                    Table.Cell(change.name),
-                    Table.Cell(change.details.joined(separator: ", "))
-                )
-            }
-            tables.append(table)
-        }
-        let movements = movements
-        if !movements.isEmpty {
-            var table = Table(
-                ("SKU", .left),
-                ("LOCATION", .left),
-                ("ON HAND", .right),
-                ("CHANGE", .right),
-                ("WOULD BE", .right)
-            )
-            // The greatest first: that is where a mistake hurts.
-            let greatest = movements.sorted { $0.change.magnitude > $1.change.magnitude }
-            for movement in greatest.prefix(Self.rowsMax) {
-                table.add(
-                    Table.Cell(movement.sku.text),
-                    Table.Cell(movement.location.text),
-                    Table.Cell("\(movement.before)"),
-                    Table.Cell((movement.change > 0 ? "+" : "") + "\(movement.change)"),
-                    Table.Cell("\(movement.after)", movement.after < 0 ? .bad : .plain)
-                )
-            }
-            tables.append(table)
-        }
-        return tables
+        let changeTable = Table(
+            of: Array(changes.prefix(Self.rowsMax)),
+            .left("WOULD") {
+                $0.isNew ? Table.Cell("create", .good) : Table.Cell("change", .warning)
+            },
+            .left("") { Table.Cell($0.noun) },
+            .left("NAME") { Table.Cell($0.name) },
+            .left("DETAILS") { Table.Cell($0.details.joined(separator: ", ")) }
+        )
+        // The greatest first: that is where a mistake hurts.
+        let greatest = movements.sorted { $0.change.magnitude > $1.change.magnitude }
+        let movementTable = Table(
+            of: Array(greatest.prefix(Self.rowsMax)),
+            .left("SKU") { Table.Cell($0.sku.text) },
+            .left("LOCATION") { Table.Cell($0.location.text) },
+            .right("ON HAND") { "\($0.before)" },
+            .right("CHANGE") { Table.Cell(($0.change > 0 ? "+" : "") + "\($0.change)") },
+            .right("WOULD BE") { Table.Cell("\($0.after)", $0.after < 0 ? .bad : .plain) }
+        )
+        return (changes.isEmpty ? [] : [changeTable]) + (greatest.isEmpty ? [] : [movementTable])
     }
 
     package var notes: [String] {

@@ -41,10 +41,6 @@ package struct ColumnMap: Equatable, Sendable {
         names.append((column, meaning))
     }
 
-    package mutating func add(_ map: ColumnMap) {
-        for (column, meaning) in map.names { add(column, meaning) }
-    }
-
     /// What a column was said to be.
     func meaning(of column: String) -> String? {
         names.first { ColumnName.simplified($0.column) == ColumnName.simplified(column) }?.meaning

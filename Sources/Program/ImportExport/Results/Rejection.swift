@@ -4,12 +4,9 @@ package struct Rejection: Error, Equatable, Sendable {
     package var reason: String
     /// In English, for people.
     package var message: String
+}
 
-    init(reason: String, message: String) {
-        self.reason = reason
-        self.message = message
-    }
-
+extension Rejection {
     /// One of the reasons that are found before the ledger is asked.
     init(_ reason: Reason, _ message: String) {
         self.reason = reason.rawValue

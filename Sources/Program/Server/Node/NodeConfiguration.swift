@@ -6,7 +6,6 @@ import ChangeFeed
 import Foundation
 import GRPCWire
 import LedgerDatabase
-import Logging
 import Node
 import NodeHTTP
 import NodeInterface
@@ -33,8 +32,7 @@ package struct NodeConfiguration {
     var archive: ArchiveSettings?
     /// Nil: they are in the data directory.
     var volumes: VolumesDirectory?
-    var logLevel: Logger.Level
-    var logsJSON: Bool
+    var log: LogSettings
     var hasAccessLog = false
     var httpLimits = HTTPLimits()
     /// Who is believed over HTTP when it says for whom it asks.
@@ -43,27 +41,18 @@ package struct NodeConfiguration {
     var wireLimits = GRPCLimits()
 
     init(_ settings: Settings) throws {
-        let id = try Self.nodeID(try settings.required("id", flag: "--id"), "--id")
-        let peer = try Self.address(
-            try settings.required("peerAddress", flag: "--peer-address"),
-            "--peer-address"
-        )
+        let id = try Self.nodeID(try settings.required("id"), "--id")
+        let peer = try Self.address(settings.required("peerAddress"), "--peer-address")
         let listen = try settings.text("peerListen").map { try Self.address($0, "--peer-listen") }
         peerListenFlag = listen == nil ? "--peer-address" : "--peer-listen"
-        rpc = try Self.address(
-            try settings.required("rpcAddress", flag: "--rpc-address"),
-            "--rpc-address"
-        )
-        http = try Self.address(
-            try settings.required("httpAddress", flag: "--http-address"),
-            "--http-address"
-        )
+        rpc = try Self.address(settings.required("rpcAddress"), "--rpc-address")
+        http = try Self.address(settings.required("httpAddress"), "--http-address")
         staff = try settings.text("staffAddress").map { try Self.address($0, "--staff-address") }
         node = NodeSettings(
             id: id,
-            dataDirectory: try settings.required("data", flag: "--data"),
+            dataDirectory: try settings.required("data"),
             peerListen: listen ?? peer,
-            members: try Self.members(try settings.required("members", flag: "--members")),
+            members: try Self.members(try settings.required("members")),
             clusterName: settings.text("cluster") ?? "estoque"
         )
         // An address for everybody is none to be reached at.
@@ -91,39 +80,27 @@ package struct NodeConfiguration {
             }
             node.clusterID = clusterID
         }
-        if let watchers = try settings.number(
-            "watchersMax",
-            in: 1...100_000,
-            flag: "--watchers-max"
-        ) {
+        if let watchers = try settings.number("watchersMax", in: 1...100_000) {
             httpLimits.feed.watchersMax = watchers
             // Reads need connections too.
             httpLimits.connectionsMax = max(httpLimits.connectionsMax, 2 * watchers)
         }
-        if let retained = try settings.number(
-            "changesKept",
-            in: 16...10_000_000,
-            flag: "--changes-kept"
-        ) {
+        if let retained = try settings.number("changesKept", in: 16...10_000_000) {
             httpLimits.feed.recordsMax = retained
         }
-        if let most = try settings.number(
-            "connectionsMax",
-            in: 8...30_000,
-            flag: "--connections-max"
-        ) {
+        if let most = try settings.number("connectionsMax", in: 8...30_000) {
             wireLimits.connectionsMax = most
         }
-        if let share = try settings.number("factsShare", in: 1...100, flag: "--facts-share") {
+        if let share = try settings.number("factsShare", in: 1...100) {
             node.limits.writes.bulkShare = share
         }
-        let mebibytes = try settings.number("readMemory", in: 16...65_536, flag: "--read-memory")
+        let mebibytes = try settings.number("readMemory", in: 16...65_536)
         node.limits.viewBytesMax =
             mebibytes.map { $0 << 20 }
             ?? min(max(node.limits.viewBytesMax, MemoryLimit.bytes() / 8), 4 << 30)
         // Anybody can ask for items that don't exist; those take a small part of it.
         node.limits.viewItemsMax = max(node.limits.viewItemsMax, node.limits.viewBytesMax / 4_096)
-        let buffers = try settings.number("bufferMemory", in: 1...65_536, flag: "--buffer-memory")
+        let buffers = try settings.number("bufferMemory", in: 1...65_536)
         httpLimits.bufferBytesMax =
             buffers.map { $0 << 20 }
             ?? min(max(httpLimits.bufferBytesMax, MemoryLimit.bytes() / 16), 4 << 30)
@@ -154,28 +131,15 @@ package struct NodeConfiguration {
             )
             node.volumeArchive = VolumeArchive(directory: directory)
         }
-        node.volumeArchive.days = try settings.number(
-            "volumesDays",
-            in: 0...36_500,
-            flag: "--volumes-days"
-        )
-        .map(UInt32.init)
+        node.volumeArchive.days = try settings.number("volumesDays", in: 0...36_500)
+            .map(UInt32.init)
         node.version = ProgramVersion.text
         wire = try Self.wire(settings)
         node.peerSecurity = wire.map { PeerSecurity($0) }
-        let level = settings.text("logLevel") ?? "notice"
-        guard let logLevel = Logger.Level(rawValue: level) else {
-            throw ValidationError(
-                "--log-level '\(level)' is not one of "
-                    + Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
-            )
-        }
-        self.logLevel = logLevel
-        switch settings.text("logFormat") ?? "text" {
-        case "text": logsJSON = false
-        case "json": logsJSON = true
-        case let other: throw ValidationError("--log-format '\(other)' is neither text nor json")
-        }
+        log = try LogSettings(
+            level: settings.text("logLevel") ?? "notice",
+            format: settings.text("logFormat") ?? "text"
+        )
         hasAccessLog = try settings.flag("accessLog")
         node.ports = ports
         let reached = PeerAddress(
@@ -253,21 +217,14 @@ package struct NodeConfiguration {
             holdsPerClientMax: try settings.limit(
                 "visitorHolds",
                 in: holds,
-                usual: usual.holdsPerClientMax,
-                flag: "--visitor-holds"
+                usual: usual.holdsPerClientMax
             ),
             sharePercentMax: try settings.limit(
                 "visitorShare",
                 in: 1...100,
-                usual: usual.sharePercentMax,
-                flag: "--visitor-share"
+                usual: usual.sharePercentMax
             ),
-            holdsMax: try settings.limit(
-                "visitorHoldsAll",
-                in: holds,
-                usual: usual.holdsMax,
-                flag: "--visitor-holds-all"
-            )
+            holdsMax: try settings.limit("visitorHoldsAll", in: holds, usual: usual.holdsMax)
         )
     }
 
@@ -282,7 +239,7 @@ package struct NodeConfiguration {
     }
 
     private static func archive(_ settings: Settings) throws -> ArchiveSettings? {
-        let seconds = try settings.number("archiveSeconds", in: 1...60, flag: "--archive-seconds")
+        let seconds = try settings.number("archiveSeconds", in: 1...60)
         let destination: ArchiveSettings.Destination
         switch (settings.text("archive"), settings.text("archiveCommand")) {
         case (let directory?, nil): destination = .directory(directory)

@@ -3,20 +3,19 @@ import Foundation
 
 /// The flags of a node; what is left out comes from the environment or the file.
 package struct NodeOptions: ParsableArguments {
-    @Option(name: .long, help: "A JSON file with settings.")
+    @Option(help: "A JSON file with settings.")
     var config: String?
 
-    @Option(name: .long, help: "This node's name, such as n1.")
+    @Option(help: "This node's name, such as n1.")
     var id: String?
 
-    @Option(name: .long, help: "The directory for log and database; made if it isn't there.")
+    @Option(help: "The directory for log and database; made if it isn't there.")
     var data: String?
 
-    @Option(name: .long, help: "HOST:PORT on which the other nodes reach this one.")
+    @Option(help: "HOST:PORT on which the other nodes reach this one.")
     var peerAddress: String?
 
     @Option(
-        name: .long,
         help: """
             HOST:PORT on which it listens for them, such as 0.0.0.0:7001 behind NAT or in a container (default: \
             --peer-address).
@@ -24,14 +23,13 @@ package struct NodeOptions: ParsableArguments {
     )
     var peerListen: String?
 
-    @Option(name: .long, help: "HOST:PORT for gRPC.")
+    @Option(help: "HOST:PORT for gRPC.")
     var rpcAddress: String?
 
-    @Option(name: .long, help: "HOST:PORT for HTTP; may be the same as for gRPC.")
+    @Option(help: "HOST:PORT for HTTP; may be the same as for gRPC.")
     var httpAddress: String?
 
     @Option(
-        name: .long,
         help: """
             HOST:PORT of a page on which staff import files, and of writes over HTTP; without --access roles \
             whoever reaches it may write (default: there is none).
@@ -39,13 +37,10 @@ package struct NodeOptions: ParsableArguments {
     )
     var staffAddress: String?
 
-    @Option(
-        name: .long,
-        help: "The members with their peer addresses: n1=HOST:PORT,n2=HOST:PORT,n3=HOST:PORT."
-    )
+    @Option(help: "The members with their peer addresses: n1=HOST:PORT,n2=HOST:PORT,n3=HOST:PORT.")
     var members: String?
 
-    @Option(name: .long, help: "The cluster's name (default: estoque).")
+    @Option(help: "The cluster's name (default: estoque).")
     var cluster: String?
 
     @Option(
@@ -54,33 +49,24 @@ package struct NodeOptions: ParsableArguments {
     )
     var clusterID: String?
 
-    @Flag(
-        name: .long,
-        help: "Join a cluster that runs: wait to be added by `estoque cluster add`."
-    )
+    @Flag(help: "Join a cluster that runs: wait to be added by `estoque cluster add`.")
     var join = false
 
-    @Option(
-        name: .long,
-        help: "Streams and polls of changes at once over HTTP, 1 to 100000 (default: 8192)."
-    )
+    @Option(help: "Streams and polls of changes at once over HTTP, 1 to 100000 (default: 8192).")
     var watchersMax: String?
 
     @Option(
-        name: .long,
         help:
             "Connections at once for gRPC, of which each store's agent has one; 8 to 30000 (default: 4096)."
     )
     var connectionsMax: String?
 
     @Option(
-        name: .long,
         help: "Changes kept in memory for those who come back, 16 to 10000000 (default: 131072)."
     )
     var changesKept: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             Memory for the items that readers ask for, 16 to 65536 MiB (default: an eighth of what the node \
@@ -92,7 +78,6 @@ package struct NodeOptions: ParsableArguments {
     var readMemory: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             Memory for answers that clients haven't taken and requests that they haven't finished, once for \
@@ -104,7 +89,6 @@ package struct NodeOptions: ParsableArguments {
     var bufferMemory: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             The share of the time that stores' facts, imports and long batches get while others write, 1 to \
@@ -115,7 +99,6 @@ package struct NodeOptions: ParsableArguments {
     var factsShare: String?
 
     @Option(
-        name: .long,
         help: """
             A folder with authority.pem, certificate.pem and key.pem: each port speaks TLS then (default: plain \
             text). 'estoque certificate' makes such folders.
@@ -124,13 +107,11 @@ package struct NodeOptions: ParsableArguments {
     var certificates: String?
 
     @Flag(
-        name: .long,
         help: "Speak plain text, too, with those who know no TLS yet, while a cluster changes over."
     )
     var allowPlaintext = false
 
     @Option(
-        name: .long,
         help: """
             open: whoever reaches a port may do everything; roles: what 'estoque access' has granted (default: open).
             """
@@ -138,7 +119,6 @@ package struct NodeOptions: ParsableArguments {
     var access: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             Holds that callers without a name may have open from one address, 1 to 100000 or none \
@@ -150,7 +130,6 @@ package struct NodeOptions: ParsableArguments {
     var visitorHolds: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             The most of an item that they may hold through this node together, 1 to 100 percent or none (default: \
@@ -162,7 +141,6 @@ package struct NodeOptions: ParsableArguments {
     var visitorShare: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             Holds that they may have open through this node together, 1 to 100000 or none (default: 10000 with \
@@ -174,7 +152,6 @@ package struct NodeOptions: ParsableArguments {
     var visitorHoldsAll: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             Proxies whose X-Forwarded-For is believed: addresses and networks, such as \
@@ -186,7 +163,6 @@ package struct NodeOptions: ParsableArguments {
     var trustedProxies: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "A JSON file with the shop's own name, logo, colours, texts and hosts of pictures.",
             valueName: "file"
@@ -195,7 +171,6 @@ package struct NodeOptions: ParsableArguments {
     var storefront: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "Where committed entries are kept for 'estoque restore', beside the backups and on another machine's disk.",
             valueName: "directory"
@@ -204,7 +179,6 @@ package struct NodeOptions: ParsableArguments {
     var archive: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "In place of that: a shell command that keeps the file \"$1\", and ends with 0 once it is safe.",
             valueName: "command"
@@ -213,7 +187,6 @@ package struct NodeOptions: ParsableArguments {
     var archiveCommand: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "The interval at which this node archives, 1 to 60 (default: 1).",
             valueName: "seconds"
@@ -222,7 +195,6 @@ package struct NodeOptions: ParsableArguments {
     var archiveSeconds: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             """
             Where old rows are kept once 'estoque retention' lets them leave the database; it must be there, and nodes \
@@ -234,7 +206,6 @@ package struct NodeOptions: ParsableArguments {
     var volumes: String?
 
     @Option(
-        name: .long,
         help: ArgumentHelp(
             "So many days later they are dropped for good, 0 to 36500 (default: never).",
             valueName: "days"
@@ -242,16 +213,13 @@ package struct NodeOptions: ParsableArguments {
     )
     var volumesDays: String?
 
-    @Flag(
-        name: .long,
-        help: "Log every HTTP request and gRPC call, with its caller, status and trace ids."
-    )
+    @Flag(help: "Log every HTTP request and gRPC call, with its caller, status and trace ids.")
     var accessLog = false
 
-    @Option(name: .long, help: "trace, debug, info, notice, warning, error or critical.")
+    @Option(help: "trace, debug, info, notice, warning, error or critical.")
     var logLevel: String?
 
-    @Option(name: .long, help: "text or json.")
+    @Option(help: "text or json.")
     var logFormat: String?
 
     /// The settings by their names in file and environment.

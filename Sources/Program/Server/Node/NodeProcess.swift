@@ -32,15 +32,7 @@ package struct NodeProcess {
     /// Runs until SIGINT or SIGTERM, or until the node must halt.
     package func run() async throws {
         estoque_keep_freed_memory()
-        let configuration = configuration
-        LoggingSystem.bootstrap { _ in
-            let handler: any LogHandler =
-                configuration.logsJSON
-                ? JSONLogHandler(level: configuration.logLevel)
-                : TextLogHandler(level: configuration.logLevel)
-            return handler
-        }
-        var logger = Logger(label: "estoque")
+        var logger = configuration.log.bootstrap()
         logger[metadataKey: "node"] = "\(configuration.node.id)"
 
         var budget = ConnectionBudget(
@@ -192,11 +184,9 @@ package struct NodeProcess {
             DrainService(node: node, health: health),
         ]
         let group = ServiceGroup(
-            configuration: ServiceGroupConfiguration(
-                services: running.map { .init(service: $0) },
-                gracefulShutdownSignals: [.sigterm, .sigint],
-                logger: logger
-            )
+            services: running,
+            gracefulShutdownSignals: [.sigterm, .sigint],
+            logger: logger
         )
         logger.notice(
             "node started",

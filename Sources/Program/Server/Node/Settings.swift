@@ -32,37 +32,32 @@ struct Settings {
     }
 
     /// A number within bounds, if it is set.
-    func number(_ name: String, in bounds: ClosedRange<Int>, flag: String) throws -> Int? {
+    func number(_ name: String, in bounds: ClosedRange<Int>) throws -> Int? {
         guard let text = text(name) else { return nil }
         guard let number = Int(text), bounds.contains(number) else {
             throw ValidationError(
-                "\(flag) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound)"
+                "\(Self.flagName(of: name)) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound)"
             )
         }
         return number
     }
 
     /// A limit within bounds that `none` switches off, or the usual one if it isn't set.
-    func limit(
-        _ name: String,
-        in bounds: ClosedRange<Int>,
-        usual: Int?,
-        flag: String
-    ) throws -> Int? {
+    func limit(_ name: String, in bounds: ClosedRange<Int>, usual: Int?) throws -> Int? {
         guard let text = text(name) else { return usual }
         if text == "none" { return nil }
         guard let number = Int(text), bounds.contains(number) else {
             throw ValidationError(
-                "\(flag) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound), or none"
+                "\(Self.flagName(of: name)) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound), or none"
             )
         }
         return number
     }
 
-    func required(_ name: String, flag: String) throws -> String {
+    func required(_ name: String) throws -> String {
         guard let value = text(name) else {
             throw ValidationError(
-                "\(flag) is missing (or '\(name)' in the file, or its variable in the environment)"
+                "\(Self.flagName(of: name)) is missing (or '\(name)' in the file, or its variable in the environment)"
             )
         }
         return value
@@ -119,12 +114,19 @@ extension Settings {
 
     /// `peerAddress` is `ESTOQUE_PEER_ADDRESS`.
     private static func variableName(of name: String) -> String {
-        var result = "ESTOQUE_"
-        var previousIsLower = false
+        "ESTOQUE_" + separatingWords(of: name, by: "_").uppercased()
+    }
+
+    /// `peerAddress` is `--peer-address`.
+    private static func flagName(of name: String) -> String {
+        "--" + separatingWords(of: name, by: "-").lowercased()
+    }
+
+    private static func separatingWords(of name: String, by separator: Character) -> String {
+        var result = ""
         for character in name {
-            if character.isUppercase, previousIsLower { result.append("_") }
-            result.append(character.uppercased())
-            previousIsLower = character.isLowercase
+            if character.isUppercase, result.last?.isLowercase == true { result.append(separator) }
+            result.append(character)
         }
         return result
     }

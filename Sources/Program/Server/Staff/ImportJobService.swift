@@ -305,23 +305,25 @@ actor ImportJobService: ImportService {
     func list(for caller: ImportCaller?) -> String {
         let newest = orders.values.filter { $0.isSeen(by: caller) }
             .sorted { ($0.takenAt, $0.id) > ($1.takenAt, $1.id) }
-        return JSONValue.object([
-            .init(name: "imports", value: .array(newest.map { .object($0.members) }))
-        ]).rendered + "\n"
+        let json: JSONValue = ["imports": .array(newest.map(\.json))]
+        return json.rendered + "\n"
     }
 
     func state(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
-        var members = try order(id, for: caller).members
+        var json = try order(id, for: caller).json
         let progress = (text("progress", id) ?? "").split(separator: " ").compactMap { Int64($0) }
         if progress.count == 3 {
-            members.append(.init(name: "bytes", value: .integer(progress[0])))
-            members.append(.init(name: "bytesTotal", value: .integer(progress[1])))
-            members.append(.init(name: "lines", value: .integer(progress[2])))
+            json =
+                json + [
+                    "bytes": .integer(progress[0]),
+                    "bytesTotal": .integer(progress[1]),
+                    "lines": .integer(progress[2]),
+                ]
         }
         if running[id] == nil, let errors = text("errors", id), !errors.isEmpty {
-            members.append(.init(name: "message", value: .string(Self.message(errors))))
+            json = json + ["message": .string(Self.message(errors))]
         }
-        var rendered = JSONValue.object(members).rendered
+        var rendered = json.rendered
         // The report is an object already, on one line; a failure in its place is in the message.
         if running[id] == nil, let report = text("said", id), report.hasPrefix("{"),
             !report.hasPrefix(#"{"outcome":"#)
@@ -363,22 +365,17 @@ extension StaffImportJob {
     }
 
     /// What is told of it in any case.
-    fileprivate var members: [JSONValue.Member] {
-        var members: [JSONValue.Member] = [
-            .init(name: "id", value: .string(id)),
-            .init(name: "name", value: .string(name)),
-            .init(name: "kind", value: .string(kind)),
-            .init(name: "phase", value: .string(phase.rawValue)),
-            .init(name: "takenAt", value: .integer(takenAt)),
-            .init(
-                name: "wishes",
-                value: .object(
-                    options.sorted { $0.key < $1.key }
-                        .map { .init(name: $0.key, value: .string($0.value)) }
-                )
-            ),
+    fileprivate var json: JSONValue {
+        let options = options.sorted { $0.key < $1.key }
+            .map { JSONValue.Member(name: $0.key, value: .string($0.value)) }
+        let json: JSONValue = [
+            "id": .string(id),
+            "name": .string(name),
+            "kind": .string(kind),
+            "phase": .string(phase.rawValue),
+            "takenAt": .integer(takenAt),
+            "wishes": .object(options),
         ]
-        if let owner { members.append(.init(name: "owner", value: .string(owner))) }
-        return members
+        return owner.map { json + ["owner": .string($0)] } ?? json
     }
 }

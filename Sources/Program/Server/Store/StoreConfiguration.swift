@@ -4,7 +4,6 @@ import CLIArguments
 import Ledger
 import LedgerAPI
 import LedgerClient
-import Logging
 import ProcessSupport
 import RaftTransport
 import SecureWire
@@ -24,8 +23,7 @@ package struct StoreConfiguration {
     var wire: SecureWire?
     /// By what the cluster knows the store, beside a certificate.
     var token: BearerToken?
-    var logLevel: Logger.Level
-    var logsJSON: Bool
+    var log: LogSettings
 }
 
 /// The flags of a store's agent.
@@ -42,21 +40,13 @@ package struct StoreOptions: ParsableArguments {
         case roles
     }
 
-    @Option(
-        name: .long,
-        help: "The store's location.",
-        transform: { try Arguments.identifier($0) as LocationID }
-    )
+    @Option(help: "The store's location.")
     var location: LocationID
 
-    @Option(
-        name: .long,
-        help: "The directory for the agent's database; made if it isn't there."
-    )
+    @Option(help: "The directory for the agent's database; made if it isn't there.")
     var data: String
 
     @Option(
-        name: .long,
         parsing: .singleValue,
         help: ArgumentHelp(
             "A node's gRPC address; several with commas between, or the flag several times.",
@@ -82,7 +72,6 @@ package struct StoreOptions: ParsableArguments {
     var httpAddress = "127.0.0.1:8090"
 
     @Option(
-        name: .long,
         help: "Cut off, a sale beyond what is allotted is refused (block), or marked (overdraw)."
     )
     var policy: Policy = .block
@@ -104,7 +93,6 @@ package struct StoreOptions: ParsableArguments {
     var callTimeout = DurationArgument(.seconds(10))
 
     @Option(
-        name: .long,
         help: "open: whoever reaches a port may sell; roles: what 'estoque access' has granted."
     )
     var access: Access = .open
@@ -138,15 +126,7 @@ package struct StoreOptions: ParsableArguments {
             throw ValidationError("--node must name 1 to \(Self.nodesMax) nodes")
         }
         guard !data.isEmpty else { throw ValidationError("--data must not be empty") }
-        guard let level = Logger.Level(rawValue: logLevel) else {
-            throw ValidationError(
-                "--log-level '\(logLevel)' is not one of "
-                    + Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
-            )
-        }
-        guard ["text", "json"].contains(logFormat) else {
-            throw ValidationError("--log-format '\(logFormat)' is neither text nor json")
-        }
+        let log = try LogSettings(level: logLevel, format: logFormat)
         guard (Self.callTimeoutMin...Self.callTimeoutMax).contains(callTimeout.duration) else {
             throw ValidationError("--patience must be between 1s and 60s")
         }
@@ -172,8 +152,7 @@ package struct StoreOptions: ParsableArguments {
             hasRoles: access == .roles,
             wire: try certificates.read()?.wire,
             token: try token.read(),
-            logLevel: level,
-            logsJSON: logFormat == "json"
+            log: log
         )
     }
 

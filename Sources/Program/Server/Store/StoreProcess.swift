@@ -28,15 +28,7 @@ package struct StoreProcess {
 
     /// Runs until SIGINT or SIGTERM, or until the disk fails.
     package func run() async throws {
-        let configuration = configuration
-        LoggingSystem.bootstrap { _ in
-            let handler: any LogHandler =
-                configuration.logsJSON
-                ? JSONLogHandler(level: configuration.logLevel)
-                : TextLogHandler(level: configuration.logLevel)
-            return handler
-        }
-        var logger = Logger(label: "estoque")
+        var logger = configuration.log.bootstrap()
         logger[metadataKey: "location"] = "\(configuration.location)"
         var budget = ConnectionBudget()
         budget.fit(logger: logger)
@@ -114,11 +106,9 @@ package struct StoreProcess {
         }
         running.append(ShutdownDeadline(logger: logger))
         let group = ServiceGroup(
-            configuration: ServiceGroupConfiguration(
-                services: running.map { .init(service: $0) },
-                gracefulShutdownSignals: [.sigterm, .sigint],
-                logger: logger
-            )
+            services: running,
+            gracefulShutdownSignals: [.sigterm, .sigint],
+            logger: logger
         )
         do {
             try await group.run()

@@ -18,8 +18,8 @@ struct AdminOptions: ParsableArguments {
     func run(_ task: AdminTask) async throws {
         let result = try await connection.withClusterAdmin { admin in
             var run = AdminRun(
-                task,
-                on: admin,
+                task: task,
+                admin: admin,
                 limit: connection.chosenTimeout ?? Self.limitDefault,
                 isWaiting: !isNotAwaited,
                 progress: ChangeProgress.suiting(connection.output)

@@ -8,8 +8,8 @@ import LedgerClient
 /// What is asked is bound to the configuration that was seen before, so that two admins can't cross each
 /// other, and a change whose answer got lost isn't made twice.
 struct AdminRun<Admin: ClusterAdmin> {
-    let admin: Admin
     let task: AdminTask
+    let admin: Admin
     /// For everything together.
     let limit: Duration
     /// Whether to watch it to its end.
@@ -23,20 +23,6 @@ struct AdminRun<Admin: ClusterAdmin> {
     /// So long nobody need say anything before the watch ends.
     private static var idleTimeout: Duration { .seconds(30) }
     private static var pause: Duration { .milliseconds(100) }
-
-    init(
-        _ task: AdminTask,
-        on admin: Admin,
-        limit: Duration,
-        isWaiting: Bool,
-        progress: ChangeProgress
-    ) {
-        self.admin = admin
-        self.task = task
-        self.limit = limit
-        self.isWaiting = isWaiting
-        self.progress = progress
-    }
 
     private var elapsed: Duration { ContinuousClock.now - start }
 

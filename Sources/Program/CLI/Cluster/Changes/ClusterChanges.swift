@@ -36,10 +36,7 @@ struct ClusterAdd: AsyncParsableCommand {
     )
     var member: MemberArgument
 
-    @Flag(
-        name: .long,
-        help: "It stays a learner: it has everything and serves reads, and has no vote."
-    )
+    @Flag(help: "It stays a learner: it has everything and serves reads, and has no vote.")
     var learner = false
 
     @OptionGroup var options: AdminOptions

@@ -27,13 +27,10 @@ struct ClusterInit: ParsableCommand {
     )
     var nodes: [String]
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("The first admin, whose certificate is made.", valueName: "name")
-    )
+    @Option(help: ArgumentHelp("The first admin, whose certificate is made.", valueName: "name"))
     var admin: String
 
-    @Option(name: .long, help: "The directory to create.", completion: .directory)
+    @Option(help: "The directory to create.", completion: .directory)
     var directory: String
 
     func run() throws {

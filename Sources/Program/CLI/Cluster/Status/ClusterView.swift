@@ -106,30 +106,17 @@ struct ClusterView {
 
 extension ClusterView {
     var table: Table {
-        var table = Table(
-            ("NODE", .left),
-            ("ROLE", .left),
-            ("TERM", .right),
-            ("POSITION", .right),
-            ("LAG", .right),
-            ("STALENESS", .right),
-            ("CONNECTION", .left),
-            ("PEER ADDRESS", .left)
+        Table(
+            of: members,
+            .left("NODE") { Table.Cell($0.node) },
+            .left("ROLE") { Table.Cell($0.shownRole, $0.role == "leader" ? .good : .plain) },
+            .right("TERM") { Table.Cell(count: $0.term) },
+            .right("POSITION") { Table.Cell(count: $0.position) },
+            .right("LAG") { Table.Cell(count: $0.lag) },
+            .right("STALENESS") { Table.Cell($0.stalenessMilliseconds.map { "\($0) ms" } ?? "-") },
+            .left("CONNECTION") { Table.Cell($0.shownConnection, $0.isReachable ? .plain : .bad) },
+            .left("PEER ADDRESS") { Table.Cell($0.address) }
         )
-        for member in members {
-            let isFine = ["self", "connected"].contains(member.connection)
-            table.add(
-                Table.Cell(member.node),
-                Table.Cell(member.shownRole, member.role == "leader" ? .good : .plain),
-                Table.Cell(member.term.map(String.init) ?? "-"),
-                Table.Cell(member.position.map(String.init) ?? "-"),
-                Table.Cell(member.lag.map(String.init) ?? "-"),
-                Table.Cell(member.stalenessMilliseconds.map { "\($0) ms" } ?? "-"),
-                Table.Cell(member.shownConnection, isFine ? .plain : .bad),
-                Table.Cell(member.address)
-            )
-        }
-        return table
     }
 }
 
@@ -142,6 +129,8 @@ extension ClusterView.Member {
         case .voter, .learner, .unknown: role
         }
     }
+
+    fileprivate var isReachable: Bool { ["self", "connected"].contains(connection) }
 
     /// An error may be long; JSON has all of it.
     fileprivate var shownConnection: String {

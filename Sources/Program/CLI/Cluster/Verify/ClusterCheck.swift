@@ -148,57 +148,35 @@ struct ClusterCheckResult {
     }
 
     var tables: [Table] {
-        var table = Table(
-            ("NODE", .left),
-            ("POSITION", .right),
-            ("JOURNAL", .right),
-            ("LEVELS", .right),
-            ("RESERVATIONS", .right),
-            ("WRONG", .right),
-            ("DIGEST", .left)
-        )
-        for (index, node) in nodes.enumerated() {
-            let report = reports[index]
-            func count(_ value: UInt64?) -> Table.Cell {
-                Table.Cell(value.map { "\($0)" } ?? "-")
+        let table = Table(
+            of: Array(nodes.indices),
+            .left("NODE") { "\(nodes[$0])" },
+            .right("POSITION") { Table.Cell(count: reports[$0]?.position) },
+            .right("JOURNAL") { Table.Cell(count: reports[$0]?.journalRows) },
+            .right("LEVELS") { Table.Cell(count: reports[$0]?.levels) },
+            .right("RESERVATIONS") { Table.Cell(count: reports[$0]?.reservations) },
+            .right("WRONG") { index in
+                let count = reports[index]?.violationCount
+                return Table.Cell(count.map { "\($0)" } ?? "no answer", count == 0 ? .good : .bad)
+            },
+            .left("DIGEST") { index in
+                let digest = digests[index].map { String($0.prefix(16)) }
+                return Table.Cell(digest ?? "-", digestsDiffer ? .bad : .plain)
             }
-            let isWrong = (report?.violationCount ?? 0) > 0
-            table.add(
-                Table.Cell("\(node)"),
-                count(report?.position),
-                count(report?.journalRows),
-                count(report?.levels),
-                count(report?.reservations),
-                Table.Cell(
-                    report.map { "\($0.violationCount)" } ?? "no answer",
-                    report == nil || isWrong ? .bad : .good
-                ),
-                Table.Cell(
-                    digests[index].map { String($0.prefix(16)) } ?? "-",
-                    digestsDiffer ? .bad : .plain
-                )
-            )
-        }
-        return [table] + violationTables
+        )
+        return violationCount > 0 ? [table, violationTable] : [table]
     }
 
-    private var violationTables: [Table] {
-        guard violationCount > 0 else { return [] }
-        var table = Table(
-            ("NODE", .left),
-            ("INVARIANT", .right),
-            ("WHAT", .left)
-        )
-        for (index, node) in nodes.enumerated() {
-            for violation in reports[index]?.violations ?? [] {
-                table.add(
-                    Table.Cell("\(node)"),
-                    Table.Cell("\(violation.invariant)", .bad),
-                    Table.Cell(violation.detail)
-                )
-            }
+    private var violationTable: Table {
+        let rows = zip(nodes, reports).flatMap { node, report in
+            (report?.violations ?? []).map { (node: node, violation: $0) }
         }
-        return [table]
+        return Table(
+            of: rows,
+            .left("NODE") { "\($0.node)" },
+            .right("INVARIANT") { Table.Cell("\($0.violation.invariant)", .bad) },
+            .left("WHAT") { Table.Cell($0.violation.detail) }
+        )
     }
 
     var notes: [String] {

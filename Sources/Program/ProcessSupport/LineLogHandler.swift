@@ -2,13 +2,15 @@ import Foundation
 package import Logging
 import Synchronization
 
-/// Log lines for people: time, level, message, then the facts.
-package struct TextLogHandler: LogHandler {
+/// Writes each log event as one line on standard error.
+package struct LineLogHandler: LogHandler {
     package var metadata: Logger.Metadata = [:]
     package var logLevel: Logger.Level
+    private let isJSON: Bool
 
-    package init(level: Logger.Level) {
+    package init(level: Logger.Level, isJSON: Bool = false) {
         logLevel = level
+        self.isJSON = isJSON
     }
 
     package subscript(metadataKey key: String) -> Logger.Metadata.Value? {
@@ -16,34 +18,19 @@ package struct TextLogHandler: LogHandler {
         set { metadata[key] = newValue }
     }
 
-    package func log(event: LogEvent) { LogOutput.write(event, as: line) }
+    package func log(event: LogEvent) { LogOutput.write(event, as: isJSON ? json : text) }
 
-    private func line(_ event: LogEvent) -> String {
+    /// The line for people: time, level, message, then the metadata.
+    private func text(_ event: LogEvent) -> String {
         let facts = metadata.merging(event.metadata ?? [:]) { $1 }
             .sorted { $0.key < $1.key }
             .map { "\($0.key)=\($0.value)" }
             .joined(separator: " ")
         return "\(LogTimes.now()) \(event.level) \(event.message) \(facts)"
     }
-}
 
-/// Log lines for machines: one JSON object each.
-package struct JSONLogHandler: LogHandler {
-    package var metadata: Logger.Metadata = [:]
-    package var logLevel: Logger.Level
-
-    package init(level: Logger.Level) {
-        logLevel = level
-    }
-
-    package subscript(metadataKey key: String) -> Logger.Metadata.Value? {
-        get { metadata[key] }
-        set { metadata[key] = newValue }
-    }
-
-    package func log(event: LogEvent) { LogOutput.write(event, as: line) }
-
-    private func line(_ event: LogEvent) -> String {
+    /// The line for machines: one JSON object.
+    private func json(_ event: LogEvent) -> String {
         var fields = metadata.merging(event.metadata ?? [:]) { $1 }.mapValues { "\($0)" }
         fields["time"] = LogTimes.now()
         fields["level"] = event.level.rawValue

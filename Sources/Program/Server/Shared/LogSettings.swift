@@ -1,0 +1,30 @@
+import ArgumentParser
+import Logging
+import ProcessSupport
+
+/// How much a node or a store's agent logs, and in which format.
+struct LogSettings {
+    let level: Logger.Level
+    let isJSON: Bool
+
+    /// Checks the values of `--log-level` and `--log-format`.
+    init(level: String, format: String) throws {
+        guard let known = Logger.Level(rawValue: level) else {
+            throw ValidationError(
+                "--log-level '\(level)' is not one of "
+                    + Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
+            )
+        }
+        guard ["text", "json"].contains(format) else {
+            throw ValidationError("--log-format '\(format)' is neither text nor json")
+        }
+        self.level = known
+        isJSON = format == "json"
+    }
+
+    /// Sets up logging for the process, which can be done only once.
+    func bootstrap() -> Logger {
+        LoggingSystem.bootstrap { _ in LineLogHandler(level: level, isJSON: isJSON) }
+        return Logger(label: "estoque")
+    }
+}
