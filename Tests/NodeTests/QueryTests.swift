@@ -13,7 +13,7 @@ import Testing
 @testable import Node
 
 /// The books of real nodes: changes, history and levels of the past, wherever they are read.
-@Suite(.serialized) struct BooksTests {
+@Suite(.serialized) struct QueryTests {
     /// Nothing stays in memory that the database has.
     private static func keepsLittle(_ settings: inout NodeSettings) {
         settings.limits.sealMilliseconds = 20
