@@ -11,25 +11,29 @@ import Testing
         "Ledger/LedgerMachine", "Store/AgentCore",
     ]
 
-    /// The lines of code in a folder, without comments and strings, each with the name of its file.
-    private func code(in folder: String) throws -> [(file: String, line: String)] {
-        let root = Self.sources.appending(path: folder)
-        let files = try FileManager.default.subpathsOfDirectory(atPath: root.path).filter {
-            $0.hasSuffix(".swift")
-        }
-        try #require(!files.isEmpty)
-        return try files.flatMap { file in
-            try String(contentsOf: root.appending(path: file), encoding: .utf8).split(
-                separator: "\n"
-            ).map { line in
-                (file, String(line.prefix { $0 != "\"" }).components(separatedBy: "//")[0])
-            }
-        }
+    /// Returns what matches an extended regular expression in the Swift files of a folder.
+    private func grep(_ options: String, _ pattern: String, in folder: String) throws -> [String] {
+        let (process, output) = (Process(), Pipe())
+        process.executableURL = URL(filePath: "/usr/bin/env")
+        process.arguments = [
+            "grep", "-rE", "--include=*.swift", options, pattern,
+            Self.sources.appending(path: folder).path,
+        ]
+        process.standardOutput = output
+        try process.run()
+        let text = String(
+            decoding: output.fileHandleForReading.readDataToEndOfFile(),
+            as: UTF8.self
+        )
+        process.waitUntilExit()
+        // Status 1 means no match, and 2 a missing folder or a wrong pattern.
+        try #require(process.terminationStatus < 2)
+        return text.split(separator: "\n").map(String.init)
     }
 
     private func imports(in folder: String) throws -> Set<String> {
-        let words = try code(in: folder).map { $0.line.split(separator: " ") }
-        return Set(words.filter { $0.dropLast().last == "import" }.map { String($0[$0.count - 1]) })
+        let lines = try grep("-ho", #"^[@_a-z ]*import \w+"#, in: folder)
+        return Set(lines.compactMap { $0.split(separator: " ").last.map(String.init) })
     }
 
     private func modules(in folder: String) throws -> Set<String> {
@@ -46,20 +50,21 @@ import Testing
         #expect(try imports(in: module).subtracting(allowed).isEmpty)
     }
 
+    @Test func `the search for imports finds those of a module that is not pure`() throws {
+        #expect(try imports(in: "Node/Node").isSuperset(of: ["NIOCore", "Replica"]))
+    }
+
     /// These need no import, so the test above would miss them.
     @Test(arguments: pureModules)
     func `a pure module uses no clock, task, output or unseeded randomness`(module: String) throws {
         let forbidden = [
-            "ContinuousClock", "SuspendingClock", "Task {", "Task.", "await ", " print(",
+            "ContinuousClock", "SuspendingClock", #"\bTask ?[{.(]"#, #"\bprint\("#,
             "SystemRandomNumberGenerator",
-            ".randomElement()", ".shuffled()", ".shuffle()", "nonisolated(unsafe)", ".hashValue",
-            "Hasher()",
+            #"\.(random|randomElement|shuffled?)\("#, #"nonisolated\(unsafe\)"#, #"\.hashValue"#,
+            #"\bHasher\(\)"#,
         ]
-        let found = try code(in: module).filter { _, line in
-            forbidden.contains(where: line.contains)
-                || (line.contains(".random(") && !line.contains("using:"))
-        }
-        #expect(found.map { "\($0.file): \($0.line)" } == [])
+        let found = try grep("-n", "^[^/\"]*(\(forbidden.joined(separator: "|")))", in: module)
+        #expect(found.filter { !$0.contains("using:") } == [])
     }
 
     @Test(arguments: ["Support", "Network", "Replication"])

@@ -92,7 +92,7 @@ import Testing
         let order = try await records(3) { loop, record in
             let group = SchedulingGroup(on: loop, budget: .zero)
             for _ in 0..<2 { record("\(group.runNow { _ in usleep(1) })") }
-            group.run { record("resumed") }
+            group.whenBudgetIsLeft { _ = group.runNow { _ in record("resumed") } }
         }
         #expect(order == ["true", "false", "resumed"])
     }

@@ -144,12 +144,12 @@ private struct Rig {
         #expect(rig.commandsInFlight == 20 * 32)
     }
 
-    @Test(arguments: [(50, 4), (20, 16)] as [(Int, UInt64)])
+    @Test(arguments: [(50, 1), (20, 4)] as [(Int, UInt64)])
     func `bulk work leaves others their share of the time`(share: Int, pause: UInt64) {
         var rig = Rig { $0.bulkShare = share }
         rig.share()
         rig.submit(1_000)
-        rig.commit(after: 4)
+        rig.commit(after: 1)
         #expect(rig.scheduler.window.nextUpdate == rig.after(pause))
         rig.pass(pause - 1)
         #expect(rig.commandsInFlight == 0)

@@ -97,6 +97,11 @@ package final class SchedulingGroup {
         return true
     }
 
+    /// Calls back as soon as ``runNow(_:)`` would run work, without using any of the budget.
+    package func whenBudgetIsLeft(_ callback: @escaping () -> Void) {
+        if spent <= budget { callback() } else { queue.afterNextPoll(callback) }
+    }
+
     /// Runs all jobs now and from now on, for an owner that is stopping.
     package func liftBudget() {
         budget = .hours(1)

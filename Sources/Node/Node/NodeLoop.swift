@@ -160,7 +160,7 @@ final class NodeLoop {
         let wait = due.nanoseconds(since: SystemClock.monotonic())
         if wait == 0, !isWaitingForBudget {
             isWaitingForBudget = true
-            applying.run { [self] in
+            applying.whenBudgetIsLeft { [self] in
                 isWaitingForBudget = false
                 scheduleTurn()
             }
