@@ -251,7 +251,7 @@ let program: [Target] = [
     executable("estoque", in: "Sources/Program", imports: ["CLI"]),
 ]
 
-/// Simulation, load and the demo. No module above imports these.
+/// Simulation, load and the demo, which no module above imports.
 let laboratory: [Target] = [
     module("FreePorts", in: "Sources/Laboratory"),
     module("Histories", in: "Sources/Laboratory", imports: ["Ledger"]),

@@ -42,7 +42,7 @@ package struct TillServer: Service {
     ///   - host: Where it listens: this machine alone, unless somebody says otherwise.
     ///   - port: 0 lets the system choose.
     ///   - limits: What tills may do.
-    ///   - doorkeeper: Lets tills in; nil where everybody may do everything.
+    ///   - authorizer: Lets tills in; nil where everybody may do everything.
     ///   - prepareChannel: Adds what each connection needs below HTTP, such as TLS.
     ///   - forward: Asks the cluster for what only it can do.
     ///   - eventLoopGroup: Whose loops serve.

@@ -223,9 +223,11 @@ struct ExportOffers: AsyncParsableCommand {
     func run() async throws {
         var names = attributes.names
         if names.isEmpty {
-            names = try await attributes.names(options, { try await $0.offers($1) }) {
-                $0.attributes
-            }
+            names = try await attributes.names(
+                options,
+                { try await $0.offers($1) },
+                attributes: { $0.attributes }
+            )
         }
         try await options.run(ExportRows.offers + AttributeColumns.header(names)) {
             try await $0.offers($1)

@@ -22,8 +22,8 @@ package final class LogWriter: Sendable {
     /// Starts the thread.
     ///
     /// - Parameters:
-    ///   - store: An open log, which nobody else touches any more.
-    ///   - exchange: What is done to the state machine's files when a batch installs a snapshot.
+    ///   - storage: An open log, which nobody else touches any more.
+    ///   - installHook: What is done to the state machine's files when a batch installs a snapshot.
     ///   - report: Called on the writer's thread, with no lock held. It must not block, nor call
     ///     ``close()``.
     package init(

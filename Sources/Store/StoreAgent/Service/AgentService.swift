@@ -26,7 +26,7 @@ package final class AgentService<Codec: FactCodec>: TillService {
     /// - Parameters:
     ///   - rows: Its file.
     ///   - codec: The form of facts.
-    ///   - centre: The cluster.
+    ///   - cluster: Its connection to the cluster.
     ///   - settings: How it behaves.
     ///   - takesOver: Whether a new database may take the store from another agent.
     ///   - findEvery: How often it is looked which cluster it is that answers.
