@@ -43,7 +43,9 @@ import Testing
         let first = Self.firstSeeds[bug] ?? 1
         for seed in first..<first + 300 {
             let options = SimulationOptions(seed: seed, operations: 300, knownBug: bug)
-            if SimulationRun.run(options).failure != nil { return }
+            guard SimulationRun.run(options).failure != nil else { continue }
+            if seed != first { print("Set the first seed of \(bug) to \(seed), to save time.") }
+            return
         }
         Issue.record("\(bug.rawValue) was not found in the worlds of seeds \(first)…\(first + 299)")
     }

@@ -152,6 +152,8 @@ extension SwarmPlan {
     /// Lets every node make a known mistake.
     mutating func switchOn(_ bug: KnownBug?) {
         knownBug = bug
+        // Only under load do writes wait in the scheduler.
+        if bug == .overtakesStream { isLoaded = true }
         #if KNOWN_BUGS
         disk.log.knownBug = bug
         #endif
