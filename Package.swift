@@ -519,12 +519,15 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
         .swiftLanguageMode(.v6),
         .treatAllWarnings(as: .error),
         .enableUpcomingFeature("ExistentialAny"),
-        .enableUpcomingFeature("InternalImportsByDefault"),
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
         .enableUpcomingFeature("InferIsolatedConformances"),
         .enableUpcomingFeature("ImmutableWeakCaptures"),
     ]
+    // The node must get the replica core specialized. The compiler does that only for public functions, and only if
+    // the modules that they use are imported publicly.
+    guard !["Replica", "LedgerMachine"].contains(target.name) else { continue }
+    target.swiftSettings?.append(.enableUpcomingFeature("InternalImportsByDefault"))
 }
 
 // For `cluster/build`: the tests spend their time in these targets, so optimizing them saves more than it costs.

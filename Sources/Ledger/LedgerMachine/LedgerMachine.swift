@@ -1,28 +1,28 @@
 import DequeModule
-package import Ledger
-package import Raft
-package import Replica
+import Ledger
+import Raft
+import Replica
 
 /// The ledger as a replicated state machine: it decodes entries and applies the rules to a ``ReplicaState``.
-package struct LedgerMachine<State: ReplicaState>: StateMachine {
+public struct LedgerMachine<State: ReplicaState>: StateMachine {
     /// Enough for the waits for memory to overlap, and few enough that decoding them twice after a break costs little.
     private static var prefetchCountMax: Int { 8 }
     /// The length of a command with about ten lines.
     private static var prefetchBytesMax: Int { 512 }
 
-    package var state: State
+    public var state: State
     /// What changed since the driver last emptied it.
-    package var changes = LedgerChanges()
+    public var changes = LedgerChanges()
     /// The next entries, already decoded; it is empty between turns.
     private var prefetched = Deque<LedgerEntry>()
 
-    package init(_ state: State) { self.state = state }
+    public init(_ state: State) { self.state = state }
 
-    package static var peerVersions: [UInt16] { FeatureVersion.peerVersions }
+    public static var peerVersions: [UInt16] { FeatureVersion.peerVersions }
 
     // MARK: - Applying
 
-    package mutating func beginApplying() throws(ReplicaHalt) {
+    public mutating func beginApplying() throws(ReplicaHalt) {
         do {
             try state.beginReads()
         } catch {
@@ -30,12 +30,12 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
         }
     }
 
-    package mutating func endApplying() {
+    public mutating func endApplying() {
         prefetched.removeAll(keepingCapacity: true)
         state.endReads()
     }
 
-    package mutating func apply(
+    public mutating func apply(
         _ entries: [Entry],
         at offset: Int
     ) throws(ReplicaHalt) -> ApplyResult<Answer> {
@@ -82,15 +82,15 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
         state.finishPrefetches()
     }
 
-    package mutating func seal(term: UInt64, membership: [UInt8]) -> State.Transaction {
+    public mutating func seal(term: UInt64, membership: [UInt8]) -> State.Transaction {
         state.seal(term: term, membership: membership)
     }
 
     // MARK: - Time
 
-    package var time: UInt64 { state.header.logTime.microseconds }
+    public var time: UInt64 { state.header.logTime.microseconds }
 
-    package func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8) {
+    public func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8) {
         LedgerEntry.restamp(
             &command,
             with: LogTime(microseconds: time),
@@ -100,7 +100,7 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
     }
 
     /// A tick ends holds that are due when no request comes, or when the requests have left some over.
-    package func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? {
+    public func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? {
         guard let due = state.earliestExpiry else { return nil }
         let pacesExpiry = featureVersion >= FeatureVersion.pacedExpiry.rawValue
         guard (isIdle && due.microseconds <= time) || (pacesExpiry && due <= state.header.logTime)
@@ -113,27 +113,27 @@ package struct LedgerMachine<State: ReplicaState>: StateMachine {
 
     // MARK: - Answers
 
-    package static func encode(_ answer: Answer) -> [UInt8] {
+    public static func encode(_ answer: Answer) -> [UInt8] {
         var bytes: [UInt8] = []
         answer.encode(into: &bytes)
         return bytes
     }
 
-    package static func decode(_ bytes: [UInt8]) -> Answer? { try? Answer.decode(bytes.span.bytes) }
+    public static func decode(_ bytes: [UInt8]) -> Answer? { try? Answer.decode(bytes.span.bytes) }
 
-    package static func logIndex(of answer: Answer) -> LogIndex? {
+    public static func logIndex(of answer: Answer) -> LogIndex? {
         LogIndex(answer.position.rawValue)
     }
 
     /// A provisional answer isn't remembered, so it has no key.
-    package static func lookupKey(for answer: Answer, of command: [UInt8]) -> String? {
+    public static func lookupKey(for answer: Answer, of command: [UInt8]) -> String? {
         guard answer.levelsToRecall.isEmpty,
             case .request(let request, _) = try? LedgerEntry.decode(command.span.bytes).content
         else { return nil }
         return request.id.text
     }
 
-    package mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Answer? {
+    public mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Answer? {
         guard let id = RequestID(stored: key) else { return nil }
         do {
             guard var answer = try state.rememberedAnswer(id)?.answer,
@@ -151,7 +151,7 @@ extension FeatureVersion {
     fileprivate static let peerVersions: [UInt16] = allCases.map { $0.peerVersion }
 
     /// The first peer protocol version of the programs that can apply such entries.
-    package var peerVersion: UInt16 {
+    public var peerVersion: UInt16 {
         switch self {
         case .first: 1
         case .articleNames: 4

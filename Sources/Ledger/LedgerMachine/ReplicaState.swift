@@ -1,8 +1,8 @@
-package import Ledger
-package import Replica
+import Ledger
+import Replica
 
 /// The ledger's state as a replica keeps it: the rules' rows, closed into transactions.
-package protocol ReplicaState: LedgerState {
+public protocol ReplicaState: LedgerState {
     /// What changed between two positions, to be written as one (rule 20).
     associatedtype Transaction: Sendable
 
@@ -38,9 +38,9 @@ package protocol ReplicaState: LedgerState {
 
 /// A state in memory reads from nothing that has a beginning, and takes no hints.
 extension ReplicaState {
-    package static func halt(for failure: Failure) -> ReplicaHalt { .state("\(failure)") }
-    package mutating func beginReads() {}
-    package mutating func endReads() {}
-    package mutating func beginPrefetch(for request: Request) {}
-    package mutating func finishPrefetches() {}
+    public static func halt(for failure: Failure) -> ReplicaHalt { .state("\(failure)") }
+    public mutating func beginReads() {}
+    public mutating func endReads() {}
+    public mutating func beginPrefetch(for request: Request) {}
+    public mutating func finishPrefetches() {}
 }

@@ -1,7 +1,7 @@
-package import Raft
+import Raft
 
 /// What nodes say to each other beside Raft's own messages.
-package enum PeerMessage: Equatable, Sendable {
+public enum PeerMessage: Equatable, Sendable {
     /// A request that reached a follower; whoever gets it passes it on no further.
     case forward(id: UInt64, entry: [UInt8])
     /// What became of it.
@@ -27,10 +27,10 @@ package enum PeerMessage: Equatable, Sendable {
     case snapshotWanted(atLeast: LogIndex)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
-    package static let versions: ClosedRange<UInt16> = 1...15
+    public static let versions: ClosedRange<UInt16> = 1...15
 
     /// The version that brought this message.
-    package var version: UInt16 {
+    public var version: UInt16 {
         switch self {
         case .clockQuery, .clockReply: 2
         case .snapshotWanted: 7
@@ -41,18 +41,18 @@ package enum PeerMessage: Equatable, Sendable {
 }
 
 /// A piece of a copy of the state.
-package struct SnapshotChunk: Equatable, Sendable {
+public struct SnapshotChunk: Equatable, Sendable {
     /// Where it begins.
-    package var offset: UInt64
+    public var offset: UInt64
     /// How long the whole is.
-    package var totalBytes: UInt64
+    public var totalBytes: UInt64
     /// The checksum of the whole, made and checked by the disks' side.
-    package var totalChecksum: UInt64
+    public var totalChecksum: UInt64
     /// The piece's own.
-    package var checksum: UInt32
-    package var bytes: [UInt8]
+    public var checksum: UInt32
+    public var bytes: [UInt8]
 
-    package init(
+    public init(
         offset: UInt64,
         totalBytes: UInt64,
         totalChecksum: UInt64,
@@ -67,11 +67,11 @@ package struct SnapshotChunk: Equatable, Sendable {
     }
 
     /// The byte after its last.
-    package var end: UInt64 { offset + UInt64(bytes.count) }
+    public var end: UInt64 { offset + UInt64(bytes.count) }
 }
 
 /// What a leader did with a forwarded request.
-package enum ForwardResult: Equatable, Sendable {
+public enum ForwardResult: Equatable, Sendable {
     /// The state machine's encoded output.
     case answered([UInt8])
     /// The entry was applied at this index, and has no output.
@@ -84,7 +84,7 @@ package enum ForwardResult: Equatable, Sendable {
 }
 
 /// A peer sent bytes that are no ``PeerMessage``.
-package enum PeerMessageError: Error, Equatable {
+public enum PeerMessageError: Error, Equatable {
     case truncated
     case unknownKind(UInt8)
     case trailingBytes
@@ -95,7 +95,7 @@ package enum PeerMessageError: Error, Equatable {
 /// The frames' payloads: a kind byte, the id, then the rest as is. Integers are little-endian.
 extension PeerMessage {
     /// Appends the message's encoding.
-    package func encode(into bytes: inout [UInt8]) {
+    public func encode(into bytes: inout [UInt8]) {
         switch self {
         case .forward(let id, let entry):
             Self.header(1, id, into: &bytes)
@@ -151,7 +151,7 @@ extension PeerMessage {
         }
     }
 
-    package init(decoding bytes: RawSpan) throws(PeerMessageError) {
+    public init(decoding bytes: RawSpan) throws(PeerMessageError) {
         guard bytes.byteCount >= Self.headBytes else { throw .truncated }
         let id = Self.integer(bytes, at: 1)
         let body = bytes.extracting(Self.headBytes...)

@@ -1,6 +1,6 @@
 import Bytes
 import DequeModule
-package import Raft
+import Raft
 
 /// A whole node as a synchronous state machine: consensus, the write scheduler, forwarding, read
 /// rounds, freshness, and a ``StateMachine`` that is applied in memory.
@@ -15,7 +15,7 @@ package import Raft
 ///   before it is committed, or this node can't apply it.
 /// - a request that was forwarded goes nowhere else, unless that leader says that it hasn't taken it.
 /// - the machine's position never passes what consensus handed out as committed.
-package struct ReplicaCore<Machine: StateMachine> {
+public struct ReplicaCore<Machine: StateMachine> {
     /// Who asked for an entry.
     enum Origin {
         /// A command of a ``Write``, with its chunk in the ``BulkWindow`` if it is bulk.
@@ -45,10 +45,10 @@ package struct ReplicaCore<Machine: StateMachine> {
         var term: Term
     }
 
-    package let settings: ReplicaSettings
+    public let settings: ReplicaSettings
     var raft: RaftCore
     var raftEffects = Effects()
-    package var machine: Machine
+    public var machine: Machine
 
     var scheduler: WriteScheduler
     /// Commands that wait to be proposed or forwarded, and what they are charged.
@@ -96,7 +96,7 @@ package struct ReplicaCore<Machine: StateMachine> {
     /// The exchange of the state that is under way.
     var installing: SnapshotInstall?
     var healing = Healing()
-    package internal(set) var halted: ReplicaHalt?
+    public internal(set) var halted: ReplicaHalt?
     /// What peers understood when they were last connected: the first order mustn't wait for a member that is down.
     var versions: [NodeID: UInt16] = [:]
     var clocks: ClockComparison
@@ -104,15 +104,15 @@ package struct ReplicaCore<Machine: StateMachine> {
     var clockQueries: [(peer: NodeID, id: UInt64)] = []
     var logClock = LogClock()
     /// What the last turn's entries were stamped with, or would have been.
-    package internal(set) var stamp: UInt64 = 0
+    public internal(set) var stamp: UInt64 = 0
     /// Whether this node led then, and knew enough of clocks and log to write that.
     var mayStamp = false
     /// By how many microseconds the log's time was ahead of the time that counts, in the last turn.
-    package internal(set) var logTimeLead: UInt64 = 0
+    public internal(set) var logTimeLead: UInt64 = 0
     /// Peers' messages that could not be understood.
-    package var malformedMessages: UInt64 = 0
+    public var malformedMessages: UInt64 = 0
 
-    package init(
+    public init(
         settings: ReplicaSettings,
         restoring restored: RestoredState,
         appliedIn: Term,
@@ -141,38 +141,38 @@ package struct ReplicaCore<Machine: StateMachine> {
         admin.lastID = first
     }
 
-    package var id: NodeID { settings.raft.id }
-    package var isLeader: Bool { raft.role == .leader }
-    package var raftStatus: Status { raft.status }
-    package var peerStatuses: [PeerStatus] { raft.peerStatuses }
-    package var appliedIndex: LogIndex { applied }
-    package var requestsInFlight: Int {
+    public var id: NodeID { settings.raft.id }
+    public var isLeader: Bool { raft.role == .leader }
+    public var raftStatus: Status { raft.status }
+    public var peerStatuses: [PeerStatus] { raft.peerStatuses }
+    public var appliedIndex: LogIndex { applied }
+    public var requestsInFlight: Int {
         queue.count + pending.count + forwarded.count + formerLeader.takenBack.count
     }
     /// What the writes in the scheduler are charged.
-    package var waitingWriteBytes: Int { scheduler.waitingBytes }
-    package var isApplyPaused: Bool { backpressure.isPaused }
+    public var waitingWriteBytes: Int { scheduler.waitingBytes }
+    public var isApplyPaused: Bool { backpressure.isPaused }
     /// The feature version as of the applied position.
-    package var featureVersion: UInt8 { configuration.configuration.level }
-    package var clockVerdict: ClockComparison.Verdict { clocks.verdict }
+    public var featureVersion: UInt8 { configuration.configuration.level }
+    public var clockVerdict: ClockComparison.Verdict { clocks.verdict }
 
     /// When the core wants another turn even if no input comes; a time in the past means as soon as possible.
-    package var nextTurn: NodeInstant? {
+    public var nextTurn: NodeInstant? {
         let update = scheduler.window.nextUpdate
         guard hasMoreToApply else { return update }
         return min(backpressure.resumesAt, update ?? backpressure.resumesAt)
     }
 
     /// Whether this node leads no more, and has yet to apply what it committed: followers wait for those answers.
-    package var owesLastAnswers: Bool { !isLeader && !pending.isEmpty }
-    package var completeAsOf: NodeInstant? { freshness.completeAsOf }
+    public var owesLastAnswers: Bool { !isLeader && !pending.isEmpty }
+    public var completeAsOf: NodeInstant? { freshness.completeAsOf }
 
     /// Whether this node leads and there is no other: then nothing is fresher than its state.
     ///
     /// After a start it must have applied an entry of its own term first: before that its state may
     /// lack what it acknowledged in its last life. A learner may have applied, and shown, what its
     /// only voter has yet to apply.
-    package var isSoleAuthority: Bool {
+    public var isSoleAuthority: Bool {
         guard isLeader else { return false }
         let status = raft.status
         let configuration = status.configuration.configuration
@@ -183,7 +183,7 @@ package struct ReplicaCore<Machine: StateMachine> {
     }
 
     /// Takes one input in; what it leads to comes out of the next turn.
-    package mutating func step(_ input: ReplicaInput, now: NodeInstant) {
+    public mutating func step(_ input: ReplicaInput, now: NodeInstant) {
         guard halted == nil else { return }
         switch input {
         case .tick:
@@ -268,7 +268,7 @@ package struct ReplicaCore<Machine: StateMachine> {
     /// Where there is something to apply, it hands out the writes and messages of consensus already, so that
     /// disk and peers work while this node applies. A leader leaves fewer requests than `proposalMin` in the queue.
     /// A follower asks nothing of a leader that is silent or not connected: it would be lost, and the next one may be near.
-    package mutating func replicate(
+    public mutating func replicate(
         now: NodeInstant,
         wallMicroseconds: UInt64,
         proposalMin: Int = 1,
@@ -294,7 +294,7 @@ package struct ReplicaCore<Machine: StateMachine> {
     /// The second half: applies what is committed, unless the driver puts that off, and says all that is left to do.
     ///
     /// `isCongested` says whether much waits for a peer's socket.
-    package mutating func conclude(
+    public mutating func conclude(
         now: NodeInstant,
         applying: Bool = true,
         isCongested: (NodeID) -> Bool = { _ in false },

@@ -1,7 +1,7 @@
-package import Raft
+import Raft
 
 /// Why a node stops: going on could break a promise.
-package enum ReplicaHalt: Error, Equatable, Sendable {
+public enum ReplicaHalt: Error, Equatable, Sendable {
     /// The consensus core found a proof broken, or the log's disk failed.
     case consensus(FatalViolation)
     /// The state or the log can't be read or written.

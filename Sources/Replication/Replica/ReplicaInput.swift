@@ -1,25 +1,25 @@
-package import Raft
+import Raft
 
 /// The driver's name for a write in flight; the core only hands it back.
-package struct SubmitToken: RawRepresentable, Hashable, Sendable {
-    package var rawValue: UInt64
-    package init(rawValue: UInt64) { self.rawValue = rawValue }
+public struct SubmitToken: RawRepresentable, Hashable, Sendable {
+    public var rawValue: UInt64
+    public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
 /// The driver's name for a read that waits; the core only hands it back.
-package struct ReadTicket: RawRepresentable, Hashable, Sendable {
-    package var rawValue: UInt64
-    package init(rawValue: UInt64) { self.rawValue = rawValue }
+public struct ReadTicket: RawRepresentable, Hashable, Sendable {
+    public var rawValue: UInt64
+    public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
 /// The driver's name for an admin's request; the core only hands it back.
-package struct AdminToken: RawRepresentable, Hashable, Sendable {
-    package var rawValue: UInt64
-    package init(rawValue: UInt64) { self.rawValue = rawValue }
+public struct AdminToken: RawRepresentable, Hashable, Sendable {
+    public var rawValue: UInt64
+    public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
 /// Everything that can happen to a replica.
-package enum ReplicaInput: Sendable {
+public enum ReplicaInput: Sendable {
     /// The clock moved by one tick.
     case tick
     /// A message of a peer's consensus core.
@@ -74,7 +74,7 @@ package enum ReplicaInput: Sendable {
 }
 
 /// What a read waits for.
-package enum ReadRequirement: Sendable {
+public enum ReadRequirement: Sendable {
     /// The position is applied.
     case applied(LogIndex)
     /// A quorum round that begins after now confirms an index, and that is applied.
@@ -82,7 +82,7 @@ package enum ReadRequirement: Sendable {
 }
 
 /// What became of a read that waited.
-package enum ReadVerdict: Equatable, Sendable {
+public enum ReadVerdict: Equatable, Sendable {
     /// The state holds what was required; read it now.
     case ready
     /// The deadline passed first.

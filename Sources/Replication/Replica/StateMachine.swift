@@ -1,10 +1,10 @@
-package import Raft
+import Raft
 
 /// What a ``ReplicaCore`` replicates: deterministic state that changes only by applying log entries.
 ///
 /// Commands are opaque bytes to the replica. The first four functions are all that a machine needs; the others have
 /// defaults, and serve machines that keep time, prefetch, or give large replies.
-package protocol StateMachine {
+public protocol StateMachine {
     /// The reply to a command.
     associatedtype Output: Equatable & Sendable
     /// The changes between two positions, which the driver writes to disk as one (rule 20).
@@ -42,38 +42,38 @@ package protocol StateMachine {
 }
 
 /// The result of applying one entry.
-package struct ApplyResult<Output> {
-    package var output: Output?
+public struct ApplyResult<Output> {
+    public var output: Output?
     /// The open transaction must close exactly here, so that nodes can compare their state.
-    package var isBoundary: Bool
+    public var isBoundary: Bool
 
-    package init(output: Output? = nil, isBoundary: Bool = false) {
+    public init(output: Output? = nil, isBoundary: Bool = false) {
         self.output = output
         self.isBoundary = isBoundary
     }
 }
 
 extension StateMachine {
-    package static var peerVersions: [UInt16] { [PeerMessage.versions.lowerBound] }
-    package var time: UInt64 { 0 }
-    package func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8) {}
-    package func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? { nil }
-    package mutating func beginApplying() throws(ReplicaHalt) {}
-    package mutating func endApplying() {}
-    package static func logIndex(of output: Output) -> LogIndex? { nil }
-    package static func lookupKey(for output: Output, of command: [UInt8]) -> String? { nil }
-    package mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Output? {
+    public static var peerVersions: [UInt16] { [PeerMessage.versions.lowerBound] }
+    public var time: UInt64 { 0 }
+    public func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8) {}
+    public func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? { nil }
+    public mutating func beginApplying() throws(ReplicaHalt) {}
+    public mutating func endApplying() {}
+    public static func logIndex(of output: Output) -> LogIndex? { nil }
+    public static func lookupKey(for output: Output, of command: [UInt8]) -> String? { nil }
+    public mutating func lookUp(_ key: String, at index: LogIndex) throws(ReplicaHalt) -> Output? {
         nil
     }
 
     /// The first peer protocol version of programs that can apply entries of a feature version.
-    package static func peerVersion(of featureVersion: UInt8) -> UInt16 {
+    public static func peerVersion(of featureVersion: UInt8) -> UInt16 {
         Int(featureVersion) < peerVersions.count
             ? peerVersions[Int(featureVersion)] : PeerMessage.versions.upperBound
     }
 
     /// Returns the membership that an entry sets, and throws if this program must not apply the entry (rule 21).
-    package static func membership(setBy entry: Entry) throws(ReplicaHalt) -> LoggedConfiguration? {
+    public static func membership(setBy entry: Entry) throws(ReplicaHalt) -> LoggedConfiguration? {
         if entry.kind == .command || entry.kind == .noop { return nil }
         guard entry.kind == .configuration else {
             throw .unreadableEntry(entry.index, "kind \(entry.kind.rawValue)")

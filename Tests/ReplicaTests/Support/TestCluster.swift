@@ -1,5 +1,5 @@
-package import Ledger
-import LedgerMachine
+public import Ledger
+package import LedgerMachine
 import Raft
 import RaftTransport
 
@@ -7,9 +7,9 @@ import RaftTransport
 @testable import Replica
 
 extension InMemoryLedgerState: ReplicaState {
-    package typealias Transaction = Position
+    public typealias Transaction = Position
 
-    package mutating func seal(
+    public mutating func seal(
         term: UInt64,
         membership: [UInt8]
     ) -> Position { header.position }

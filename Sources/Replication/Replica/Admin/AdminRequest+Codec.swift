@@ -4,7 +4,7 @@ import Raft
 /// Admins' requests and their results between nodes: a kind, then texts with their length before
 /// them, numbers little-endian.
 extension AdminRequest {
-    package func encode(into bytes: inout [UInt8]) {
+    public func encode(into bytes: inout [UInt8]) {
         switch self {
         case .transferLeadership(let target):
             bytes.append(0)
@@ -20,7 +20,7 @@ extension AdminRequest {
         }
     }
 
-    package init?(decoding bytes: RawSpan) {
+    public init?(decoding bytes: RawSpan) {
         var reader = ByteReader(bytes)
         switch reader.byte() {
         case 0:
@@ -51,7 +51,7 @@ extension AdminRequest {
 }
 
 extension AdminResult {
-    package func encode(into bytes: inout [UInt8]) {
+    public func encode(into bytes: inout [UInt8]) {
         switch self {
         case .accepted(let position):
             bytes.append(0)
@@ -71,7 +71,7 @@ extension AdminResult {
         }
     }
 
-    package init?(decoding bytes: RawSpan) {
+    public init?(decoding bytes: RawSpan) {
         var reader = ByteReader(bytes)
         switch reader.byte() {
         case 0:

@@ -1,7 +1,7 @@
-package import Raft
+import Raft
 
 /// What an admin asks of the cluster; any node takes it, and the leader decides.
-package enum AdminRequest: Equatable, Sendable {
+public enum AdminRequest: Equatable, Sendable {
     /// A change of members; with `expecting`, only if the active configuration is still that one.
     case change(MembershipChange, expecting: LogIndex?)
     /// Leadership shall go to this node, or to the best one.
@@ -9,7 +9,7 @@ package enum AdminRequest: Equatable, Sendable {
 }
 
 /// What became of it at once; how it goes on is seen in the leader's status.
-package enum AdminResult: Equatable, Sendable {
+public enum AdminResult: Equatable, Sendable {
     /// The first configuration of the change is in the leader's log here.
     case accepted(LogIndex)
     /// Leadership is on its way there.
@@ -22,8 +22,8 @@ package enum AdminResult: Equatable, Sendable {
 }
 
 /// Why the leader did nothing.
-package struct AdminRefusal: Equatable, Sendable {
-    package enum Reason: String, Sendable, CaseIterable {
+public struct AdminRefusal: Equatable, Sendable {
+    public enum Reason: String, Sendable, CaseIterable {
         case changeInProgress = "CHANGE_IN_PROGRESS"
         case configurationMoved = "CONFIGURATION_MOVED"
         case termNotOpen = "TERM_NOT_OPEN"
@@ -39,13 +39,13 @@ package struct AdminRefusal: Equatable, Sendable {
         case memberBehind = "MEMBER_BEHIND"
     }
 
-    package var reason: Reason
+    public var reason: Reason
     /// For people: what is in the way, and what helps.
-    package var detail: String
+    public var detail: String
     /// Where the log has the configuration that is in the way, if one is.
-    package var configuration: LogIndex?
+    public var configuration: LogIndex?
 
-    package init(_ reason: Reason, _ detail: String, configuration: LogIndex? = nil) {
+    public init(_ reason: Reason, _ detail: String, configuration: LogIndex? = nil) {
         self.reason = reason
         self.detail = detail
         self.configuration = configuration
@@ -53,7 +53,7 @@ package struct AdminRefusal: Equatable, Sendable {
 }
 
 extension AdminResult {
-    package init(_ result: MembershipResult) {
+    public init(_ result: MembershipResult) {
         switch result {
         case .accepted(let position): self = .accepted(position.index)
         case .refused(.notLeader): self = .noLeader
@@ -61,7 +61,7 @@ extension AdminResult {
         }
     }
 
-    package init(_ outcome: TransferOutcome) {
+    public init(_ outcome: TransferOutcome) {
         switch outcome {
         case .started(let target): self = .transferring(to: target)
         case .refused(.notLeader): self = .noLeader

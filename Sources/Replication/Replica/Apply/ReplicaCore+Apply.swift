@@ -40,7 +40,7 @@ extension ReplicaCore {
     }
 
     /// Whether there is more to apply at once, and the next turn is to come soon.
-    package var hasMoreToApply: Bool {
+    public var hasMoreToApply: Bool {
         guard !isApplyPaused, !isInstalling, halted == nil, let range = toApply.first else {
             return false
         }

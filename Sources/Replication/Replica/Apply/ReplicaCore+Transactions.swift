@@ -1,29 +1,29 @@
-package import Raft
+import Raft
 
 /// What is applied goes to the state's disk in transactions, each once the log has it, too (rule 29).
 extension ReplicaCore {
     /// A closed transaction.
-    package struct Sealed {
-        package let transaction: Machine.Transaction
-        package let index: LogIndex
+    public struct Sealed {
+        public let transaction: Machine.Transaction
+        public let index: LogIndex
         /// A boundary has closed it, whose digest is wanted.
-        package let isBoundary: Bool
-        package let completeAsOf: NodeInstant?
+        public let isBoundary: Bool
+        public let completeAsOf: NodeInstant?
     }
 
     /// How many entries were applied since the last transaction was closed.
-    package var unsealedEntries: Int { sealedIndex.distance(to: applied) }
+    public var unsealedEntries: Int { sealedIndex.distance(to: applied) }
 
     /// How many entries are applied that only the disks of others have yet.
-    package var entriesAheadOfLog: Int { min(raft.durableIndex, applied).distance(to: applied) }
+    public var entriesAheadOfLog: Int { min(raft.durableIndex, applied).distance(to: applied) }
 
     /// Every boundary up to here has been taken.
-    package var takenThrough: LogIndex {
+    public var takenThrough: LogIndex {
         sealed.first.map { LogIndex($0.index.rawValue - 1) } ?? applied
     }
 
     /// Closes a transaction of the state's here, if anything was applied since the last.
-    package mutating func seal() {
+    public mutating func seal() {
         guard applied > sealedIndex else { return }
         seal(isBoundary: false)
     }
@@ -45,7 +45,7 @@ extension ReplicaCore {
     }
 
     /// The closed transactions that may be written, in order.
-    package mutating func takeSealed() -> [Sealed] {
+    public mutating func takeSealed() -> [Sealed] {
         let logged = settings.raft.has(.storesAheadOfLog) ? applied : raft.durableIndex
         let taken = Array(sealed.prefix { $0.index <= logged })
         sealed.removeFirst(taken.count)

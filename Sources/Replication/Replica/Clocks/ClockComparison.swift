@@ -1,7 +1,7 @@
 import Raft
 
 /// By how many microseconds a wall clock is ahead of this node's monotonic clock.
-package typealias ClockOffset = Int64
+public typealias ClockOffset = Int64
 
 /// The members' wall clocks, as one node compares them.
 ///
@@ -13,9 +13,9 @@ package typealias ClockOffset = Int64
 /// of all clocks is then a right one, however wrong the others are. Peers that tell nothing, since
 /// they are of an earlier version, have no say. With nobody to compare itself with, a node goes by its
 /// own clock, but a step that it makes must last for ``stepTimeout``.
-package struct ClockComparison {
+public struct ClockComparison {
     /// Clocks that differ by no more agree.
-    package static let tolerance: ClockOffset = 1_000_000
+    public static let tolerance: ClockOffset = 1_000_000
     /// For so long a lone clock must show its new time, until that is believed.
     static let stepTimeout: UInt64 = 60_000_000_000
     /// A leader hears of a majority; whoever hasn't told its time by then never will.
@@ -24,15 +24,15 @@ package struct ClockComparison {
     static let answerAgeMax: UInt64 = 600_000_000_000
 
     /// What the clocks come to.
-    package struct Verdict: Equatable, Sendable {
+    public struct Verdict: Equatable, Sendable {
         /// The time that counts; nil where there is none.
         var shared: ClockOffset?
         /// Whether that is what this node's own clock shows.
         var isOwnShared = false
         /// By name.
-        package var wrong: [WrongClock] = []
+        public var wrong: [WrongClock] = []
         /// Enough have told their time, and no majority agrees.
-        package var isDisputed = false
+        public var isDisputed = false
         /// The latest clock of a dispute.
         var latest: ClockOffset?
     }

@@ -1,5 +1,5 @@
 import DequeModule
-package import Raft
+import Raft
 
 /// What a node knows of damaged states, its own and others'.
 struct Healing {
@@ -25,10 +25,10 @@ struct Healing {
 /// The log is sound, so the node keeps its promises, votes and acknowledges meanwhile.
 extension ReplicaCore {
     /// Why there is no state to be read or applied to.
-    package var damage: String? { healing.damage }
+    public var damage: String? { healing.damage }
 
     /// A copy is of use to a peer from this position on.
-    package func oldestUsefulSnapshot(for peer: NodeID) -> LogIndex {
+    public func oldestUsefulSnapshot(for peer: NodeID) -> LogIndex {
         max(raft.status.snapshot.index, healing.requests[peer]?.atLeast ?? 0)
     }
 

@@ -1,5 +1,5 @@
 import DequeModule
-package import Raft
+import Raft
 
 /// The state on its way between nodes, piece by piece.
 ///
@@ -44,19 +44,19 @@ extension ReplicaCore {
     ///
     /// Inlined, since for a call the whole core is copied, several times a turn.
     @inline(__always)
-    package var isInstalling: Bool { if case .some = installing { true } else { false } }
+    public var isInstalling: Bool { if case .some = installing { true } else { false } }
 
     /// Whether a state is being brought here.
-    package var isFetching: Bool { snapshots.fetch != nil }
+    public var isFetching: Bool { snapshots.fetch != nil }
 
     /// Up to here the log may go as far as peers are concerned (rule 24); nil if nobody needs it.
-    package var neededByPeers: LogIndex? { raft.neededByPeers }
+    public var neededByPeers: LogIndex? { raft.neededByPeers }
 
     /// What the driver must know to take a copy at the applied position.
-    package var appliedPosition: LogPosition { LogPosition(index: applied, term: appliedTerm) }
+    public var appliedPosition: LogPosition { LogPosition(index: applied, term: appliedTerm) }
 
     /// The configuration as of the applied position.
-    package var appliedConfiguration: LoggedConfiguration { configuration }
+    public var appliedConfiguration: LoggedConfiguration { configuration }
 
     // MARK: - Bringing a state here
 
@@ -200,7 +200,7 @@ extension ReplicaCore {
     /// The exchange is done: this is the state now.
     ///
     /// Called before the write that the exchange was part of is reported as durable.
-    package mutating func finishInstall(_ installed: Machine) {
+    public mutating func finishInstall(_ installed: Machine) {
         guard let install = installing else { return }
         installing = nil
         machine = installed

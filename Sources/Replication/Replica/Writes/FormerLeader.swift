@@ -1,5 +1,5 @@
 import DequeModule
-package import Raft
+import Raft
 
 /// What a follower still expects of a leader that has left off, and lives.
 ///
@@ -18,7 +18,7 @@ struct FormerLeader<Request> {
 
 extension ReplicaCore {
     /// Whose answers this node counts on, and so keeps a connection with, though it may be no member any more.
-    package var answeringLeader: NodeID? { formerLeader.awaited?.id ?? raft.leader }
+    public var answeringLeader: NodeID? { formerLeader.awaited?.id ?? raft.leader }
 
     /// Keeps a forwarded request of which the leader says that it is in no log.
     mutating func takeBack(_ request: ForwardedRequest, id: UInt64, now: NodeInstant) {

@@ -1,4 +1,4 @@
-package import Raft
+import Raft
 
 /// What a busy leader may hold back for a moment, so that it leaves with what comes later.
 ///
@@ -8,9 +8,9 @@ package import Raft
 /// the write before them, since a round to the disks costs as much as a dozen of them.
 ///
 /// It decides only when, never what or in which order: to consensus it is a slower line, and a slower client.
-package struct SendPace {
+public struct SendPace {
     /// Nanoseconds that a message waits at most.
-    package static let hold: UInt64 = 4_000_000
+    public static let hold: UInt64 = 4_000_000
     /// Writes are counted for so many nanoseconds, so that a few in a row hold nothing back.
     private static let period: UInt64 = 100_000_000
     /// So many requests are worth a write of their own, whatever is under way.
@@ -27,11 +27,11 @@ package struct SendPace {
     /// A hold has lately had more than one write in it.
     private var isBusy = false
 
-    package init(lastWrite: (through: LogIndex, at: NodeInstant)? = nil) {
+    public init(lastWrite: (through: LogIndex, at: NodeInstant)? = nil) {
         self.lastWrite = lastWrite
     }
 
-    package mutating func noteWrite(through index: LogIndex, now: NodeInstant) {
+    public mutating func noteWrite(through index: LogIndex, now: NodeInstant) {
         lastWrite = (index, now)
         writes += 1
         let elapsed = now.nanoseconds(since: countedSince)
@@ -41,7 +41,7 @@ package struct SendPace {
         (writes, countedSince) = (0, now)
     }
 
-    package mutating func note(received envelope: Envelope) {
+    public mutating func note(received envelope: Envelope) {
         guard case .appendReply(.accepted(let match, _, _)) = envelope.message,
             envelope.term >= term
         else { return }
@@ -54,7 +54,7 @@ package struct SendPace {
         ranking.insert((envelope.from, match), at: slot)
     }
 
-    package mutating func note(sent message: PeerMessage, to peer: NodeID) {
+    public mutating func note(sent message: PeerMessage, to peer: NodeID) {
         if case .readIndexReply(_, let index?) = message { hurry(peer, through: index) }
     }
 
@@ -63,7 +63,7 @@ package struct SendPace {
     }
 
     /// The fewest requests that are proposed now.
-    package func proposalMin(among members: Configuration, now: NodeInstant) -> Int {
+    public func proposalMin(among members: Configuration, now: NodeInstant) -> Int {
         guard isBusy, let (index, time) = lastWrite, now.nanoseconds(since: time) < Self.hold
         else { return 1 }
         let holders = ranking.count { $0.match >= index && members.isVoter($0.peer) }
@@ -71,7 +71,7 @@ package struct SendPace {
     }
 
     /// Asked once of each message, in their order.
-    package mutating func mayWait(_ envelope: Envelope, among members: Configuration) -> Bool {
+    public mutating func mayWait(_ envelope: Envelope, among members: Configuration) -> Bool {
         // A notice of its commit that was held back would wait for as long as this node applies it.
         if case .append(let append) = envelope.message,
             let long = append.entries.last(where: { $0.payload.count >= Entry.longPayloadBytes })
