@@ -1,5 +1,5 @@
 public import Ledger
-package import LedgerMachine
+public import LedgerMachine
 import Raft
 import RaftTransport
 
