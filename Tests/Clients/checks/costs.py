@@ -20,10 +20,11 @@ COUNTED_CALLS = pathlib.Path(__file__).parent.parent / "counted_calls.c"
 Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max unsent_bytes_max")
 
 # For each reservation, at the three nodes together, of the program that `cluster/build` makes.
+# That build does not specialize the replica core for the ledger, so a release build allocates less.
 # A tenth more fails. Whoever makes it less lowers the figure.
 USUAL = {
-    "alone": {"allocations": 330, "syncs": 3.1},
-    "in a session": {"allocations": 42},
+    "alone": {"allocations": 365, "syncs": 3.1},
+    "in a session": {"allocations": 52},
 }
 # The less that a reservation costs, the more it takes to stand out from what idle nodes do.
 SESSIONS = 60

@@ -136,8 +136,13 @@ def both_programs_go_on_when_an_order_is_marked_as_paid(cluster: Cluster) -> Non
         later = new_order(node, sku, location)
         eventually(lambda: later in pickups(agent), 30, "the agent has read past both rows")
         assert pickups(agent)[order]["version"] == version
-    rows = run(released, "history", "--oldest-first", "--reservation", order, "--node", f"127.0.0.1:{node.rpc_port}")["entries"]
-    assert [row["kind"] for row in rows] == ["RESERVE", "CONFIRM", "MARK_PAID", "MARK_PAID"], rows
+
+    def kinds() -> list[str]:
+        rows = run(released, "history", "--oldest-first", "--reservation", order, "--node", f"127.0.0.1:{node.rpc_port}")["entries"]
+        return [row["kind"] for row in rows]
+
+    # The released command doesn't wait for the database to have the latest rows.
+    eventually(lambda: kinds() == ["RESERVE", "CONFIRM", "MARK_PAID", "MARK_PAID"], 30, "the history shows both rows")
 
 
 if os.environ.get("CLIENTS_RELEASED"):
