@@ -45,7 +45,14 @@ import Testing
             let (old, follower) = try await (cluster.node(id), cluster.node(others[0]))
             try await cluster.fill(1, at: id)
 
-            await old.ask { $0.step(.backlog(NodeLimits().backlogMax)) }
+            // The node reports its real backlog whenever that changes, which would end a pause that began earlier.
+            try await eventually("applying is paused") {
+                await old.ask { loop in
+                    guard loop.writeBack.backlog == 0 else { return false }
+                    loop.step(.backlog(loop.limits.backlogMax))
+                    return true
+                }
+            }
             async let result = cluster.submit(.receive(1, "tea", at: "s1"), at: others[0])
             try await eventually("the write is proposed") {
                 await old.ask { loop in
