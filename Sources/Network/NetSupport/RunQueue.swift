@@ -10,7 +10,8 @@ package final class RunQueue {
     /// The time that each group gets between two polls of the sockets.
     package static let budget: TimeAmount = .milliseconds(2)
 
-    /// Each thread sees only its own value, so the variable itself can be shared.
+    // Proof for nonisolated(unsafe): this constant holds only a key of thread-local storage. Each thread reads and
+    // writes its own value, and `of(_:)` checks that the thread is the event loop's, so no queue crosses threads.
     private nonisolated(unsafe) static let current = ThreadSpecificVariable<RunQueue>()
 
     private let poll: SocketPoll

@@ -69,7 +69,7 @@ public struct WriteSchedulerSettings: Sendable {
     public var quantumBytes: Int = 4 << 10
     /// The window while nobody else writes.
     public var windowBytesMax: Int = 256 << 10
-    /// The bound on the bytes that wait, in each of the two classes.
+    /// The bound on the bytes that wait in the scheduler, and separately on those that wait to be proposed.
     public var waitingBytesMax: Int = 128 << 20
     /// The percentage of the time that bulk commands may be in flight while others write.
     public var bulkShare: Int = 50

@@ -4,8 +4,10 @@ import Synchronization
 import Threads
 
 /// A SQLite VFS for one database that checksums each page when it is written and verifies it when it is read.
+///
+/// Proof for `@unchecked Sendable`: after `init`, only SQLite changes what `vfs` points at, under its own lock.
+/// The only other state is behind a mutex.
 package final class ChecksumVFS: @unchecked Sendable {
-    // Proof for @unchecked Sendable: what `vfs` points at is changed by SQLite alone, under its own lock.
     private let vfs = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
     private let current = Mutex<PageChecksums?>(nil)
 
