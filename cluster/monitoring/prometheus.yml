@@ -11,4 +11,4 @@ scrape_configs:
     # The token that `estoque access grant prometheus --role operator --token` prints. For nodes without roles, delete this.
     authorization: {credentials_file: estoque/token}
     static_configs:
-      - targets: ['10.0.0.1:7003', '10.0.0.2:7003', '10.0.0.3:7003']
+      - targets: ['10.0.0.1:7021', '10.0.0.2:7021', '10.0.0.3:7021']

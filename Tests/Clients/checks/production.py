@@ -57,7 +57,7 @@ def going_to_production_works_as_written(cluster):
         prometheus = machines / f"{network}9/etc/prometheus"
         job, targets = scrape_job(prometheus / "prometheus.yml")
         assert job == scrape_job(ROOT / "cluster/monitoring/prometheus.yml")[0], job
-        assert targets == [f"{host}:7003" for host in hosts], targets
+        assert targets == [f"{host}:7021" for host in hosts], targets
         token = (prometheus / job["authorization"]["credentials_file"]).read_text().strip()
         authority_key = (machines / "admin/home/shops/authority/key.pem").read_bytes()
         for host, target in zip(hosts, targets, strict=True):

@@ -20,8 +20,8 @@ def the_runbooks_work_as_written(cluster):
     own = Cluster(cluster.binary, work)
     n1, n2, n3 = own.nodes
     ours = {"/var/lib/estoque": work / "n1", "/var/backups/estoque": backups,
-            "10.0.0.1:7001": f"127.0.0.1:{n1.peer_port}", "10.0.0.1:7002": f"127.0.0.1:{n1.rpc_port}",
-            "10.0.0.3:7002": f"127.0.0.1:{n3.rpc_port}"}
+            "10.0.0.1:7001": f"127.0.0.1:{n1.peer_port}", "10.0.0.1:7011": f"127.0.0.1:{n1.rpc_port}",
+            "10.0.0.3:7011": f"127.0.0.1:{n3.rpc_port}"}
 
     def follow(words, succeeds=True):
         command = next(commands)

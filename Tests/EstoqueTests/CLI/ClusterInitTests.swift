@@ -30,7 +30,7 @@ import Testing
         #expect(error?.message.contains(words) == true, "\(error?.message ?? "")")
     }
 
-    @Test(arguments: [("n1", "10.0.0.1:7002"), ("n2", "0.0.0.0:7002"), ("n3", "[fd00::3]:7002")])
+    @Test(arguments: [("n1", "10.0.0.1:7011"), ("n2", "0.0.0.0:7011"), ("n3", "[fd00::3]:7011")])
     func `a server's folder passes check-config`(node: String, rpc: String) async throws {
         let directory = try TemporaryDirectory()
         try ClusterPlan(nodes: Self.nodes, admin: "ana").write(to: directory.path("shops"))

@@ -28,7 +28,7 @@ struct BenchCommand: AsyncParsableCommand {
               estoque bench --mode session --clients 256 --duration 10s
               estoque bench --clients 500 --connections 500 --rate 2000
               estoque bench --mode batch --batch 64 --clients 4 --hot --output json
-              estoque bench --node 10.0.0.1:7002,10.0.0.2:7002,10.0.0.3:7002
+              estoque bench --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
 
             In a running cluster, items named bench-… stay behind; their holds end after ten \
             minutes.

@@ -26,7 +26,7 @@ struct BackupCreate: AsyncParsableCommand {
             that the directory lacks are copied into its folder 'volumes', and backup.prom reports the result to \
             Prometheus. A single file contains no volumes.
 
-            Example: estoque backup create ledger.backup --node 10.0.0.2:7002
+            Example: estoque backup create ledger.backup --node 10.0.0.2:7011
             """
     )
 

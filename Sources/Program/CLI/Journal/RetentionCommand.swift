@@ -58,7 +58,7 @@ struct RetentionShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
         abstract: "Show the days that are kept, and where the node that is asked has its rows.",
-        discussion: "Example: estoque retention show --node 10.0.0.2:7002"
+        discussion: "Example: estoque retention show --node 10.0.0.2:7011"
     )
 
     @OptionGroup var connection: ConnectionOptions

@@ -13,7 +13,7 @@ struct StoreRun: AsyncParsableCommand {
             and tells the cluster everything exactly once.
 
             Example: estoque store run --location store-7 --data /var/lib/estoque-store \
-            --node 10.0.0.1:7002,10.0.0.2:7002,10.0.0.3:7002
+            --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
 
             With --certificates tills on other machines speak TLS, too; those on this one speak plain \
             text as ever.

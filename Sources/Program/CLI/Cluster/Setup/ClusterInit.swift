@@ -12,7 +12,7 @@ struct ClusterInit: ParsableCommand {
             backups. Further folders are for the admin, for Prometheus and for the certificate authority. No server \
             is contacted, and nothing is overwritten.
 
-            The nodes use the ports 7001 (between nodes), 7002 (gRPC) and 7003 (HTTP). A node with an IP address \
+            The nodes use the ports 7001 (between nodes), 7011 (gRPC) and 7021 (HTTP). A node with an IP address \
             listens on that address only; a node with a host name listens on all IPv4 addresses.
 
             Example: estoque cluster init n1=10.0.0.1 n2=10.0.0.2 n3=10.0.0.3 --admin ana --directory shops

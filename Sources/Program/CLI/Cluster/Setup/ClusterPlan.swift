@@ -15,8 +15,8 @@ struct ClusterPlan {
         let host: String
 
         var peer: PeerAddress { PeerAddress(host: host, port: 7001) }
-        var rpc: PeerAddress { PeerAddress(host: host, port: 7002) }
-        var http: PeerAddress { PeerAddress(host: host, port: 7003) }
+        var rpc: PeerAddress { PeerAddress(host: host, port: 7011) }
+        var http: PeerAddress { PeerAddress(host: host, port: 7021) }
     }
 
     /// The name in the certificates with which the servers take backups.

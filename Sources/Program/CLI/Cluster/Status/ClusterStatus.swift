@@ -16,7 +16,7 @@ struct ClusterStatus: AsyncParsableCommand {
             id, which a new node needs to join, and any change of members that is going on. JSON has \
             all of it. Exit code 69 when none answers.
 
-            Example: estoque cluster status --node 10.0.0.1:7002,10.0.0.2:7002,10.0.0.3:7002
+            Example: estoque cluster status --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
             """
     )
 

@@ -20,7 +20,7 @@ struct ClusterVerify: AsyncParsableCommand {
             Exit codes: 0 all is well, 1 something is wrong or access was denied, 69 a node did not answer \
             or knows no leader.
 
-            Example: estoque cluster verify --node 10.0.0.1:7002,10.0.0.2:7002,10.0.0.3:7002
+            Example: estoque cluster verify --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
             """
     )
 
