@@ -1,11 +1,13 @@
-/// Limits on the messages of clients, beyond those of the ledger on what is in them.
+/// Size limits on clients' messages.
+///
+/// `LedgerLimits` limits the contents of each command.
 package enum APILimits {
-    /// Commands in one message of a Session or a Batch.
+    /// The maximum number of commands in one Session or Batch message.
     package static let commandsPerMessageMax = 16_384
-    /// SKUs in one question about availability or items.
+    /// The maximum number of SKUs in one availability or item query.
     package static let skusPerReadMax = 100
-    /// Bytes of all payloads in one submission of facts.
+    /// The maximum total size of the payloads in one submission of facts.
     package static let factBytesPerSubmissionMax = 1 << 20
-    /// The gRPC metadata with which a Batch keeps its full speed while others write.
+    /// The gRPC metadata key that exempts a Batch from being slowed down in favour of other writers.
     package static let hurryMetadataName = "estoque-hurry"
 }

@@ -1,12 +1,14 @@
 import Crypto
 public import Ledger
 
-/// A secret by which a caller is known.
+/// A secret that identifies a caller.
 public struct BearerToken: Sendable {
-    /// What the caller shows; whoever has it is the caller.
+    /// The secret as the caller sends it.
+    ///
+    /// Anyone who has it can act as that caller.
     public let text: String
 
-    /// A new one that nobody guesses: 256 random bits.
+    /// Generates a new token from 256 random bits.
     public init() {
         let bytes = SymmetricKey(size: .bits256).withUnsafeBytes { [UInt8]($0) }
         text =
@@ -15,7 +17,7 @@ public struct BearerToken: Sendable {
             .joined()
     }
 
-    /// One that was made before; nil when it can't have been.
+    /// Wraps an existing token, or returns nil unless the text is 16 to 256 printable ASCII characters without spaces.
     public init?(_ text: String) {
         guard 16...256 ~= text.utf8.count, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
             return nil
@@ -23,22 +25,22 @@ public struct BearerToken: Sendable {
         self.text = text
     }
 
-    /// The one in an `Authorization` header; nil when there is none in it.
+    /// Parses an `Authorization` header, or returns nil if the header has no valid bearer token.
     package init?(authorization: String) {
         guard let text = Self.text(in: authorization) else { return nil }
         self.init(text)
     }
 
-    /// What goes into an `Authorization` header or into metadata.
+    /// The value to send in an `Authorization` header or in gRPC metadata.
     package var authorization: String { "Bearer \(text)" }
 
-    /// What the ledger keeps of it.
+    /// The token's SHA-256 digest, which the ledger stores instead of the secret.
     public var digest: TokenDigest { TokenDigest(of: text) }
 
-    /// So that whoever finds one knows what it is for.
+    /// Lets anyone who finds a leaked token recognize it as an Estoque token.
     private static let prefix = "estoque-"
 
-    /// What an `Authorization` header says is a token.
+    /// Returns the text after `Bearer`, without validating it, or nil for any other authorization scheme.
     fileprivate static func text(in authorization: String) -> String? {
         let parts = authorization.split(separator: " ", maxSplits: 1)
         return parts.count == 2 && parts[0].lowercased() == "bearer" ? String(parts[1]) : nil
@@ -46,7 +48,9 @@ public struct BearerToken: Sendable {
 }
 
 extension TokenDigest {
-    /// Of the token in an `Authorization` header or in metadata; of what is no token it is one that nobody has.
+    /// Hashes the bearer token in an `Authorization` value.
+    ///
+    /// A malformed value gives a digest that matches no grant.
     package init(authorization: String) {
         self.init(of: BearerToken.text(in: authorization) ?? authorization)
     }

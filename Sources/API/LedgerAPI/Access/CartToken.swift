@@ -1,23 +1,23 @@
 import Crypto
 package import Ledger
 
-/// The secret of a cart: whoever knows it may change the cart's holds.
+/// The secret that authorizes changes to a shopping cart's holds.
 ///
-/// There are no accounts, so a browser makes one up. It never gets into the ledger: a hold belongs to its
-/// digest, and journal, history and events, which anyone may read, don't give it away.
+/// Shoppers have no accounts, so the browser generates the secret. The ledger stores only its digest, as the holds'
+/// owner, so the journal, history and events don't reveal it.
 package struct CartToken: Equatable, Sendable {
     private let text: String
 
-    /// 22 characters in base64url are 128 bits.
+    /// 22 base64url characters hold 128 bits.
     package static let charactersMin = 22
     package static let charactersMax = 128
     /// The error message for an invalid token.
     package static let requirement =
         "must be \(charactersMin) to \(charactersMax) random characters"
-    /// The gRPC metadata that carries it.
+    /// The gRPC metadata key that carries the cart's secret.
     package static let metadataName = "estoque-cart"
 
-    /// Nil when it is too short to be a secret, or no printable ASCII.
+    /// Returns nil if the text is too short, too long, or not printable ASCII.
     package init?(_ text: String) {
         guard (Self.charactersMin...Self.charactersMax).contains(text.utf8.count),
             text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
@@ -25,7 +25,7 @@ package struct CartToken: Equatable, Sendable {
         self.text = text
     }
 
-    /// To whom the ledger says that a hold of this cart belongs.
+    /// The owner that the ledger records for this cart's holds, derived from a hash of the secret.
     package var owner: Owner {
         let digits = Array("0123456789abcdef")
         let digest = SHA256.hash(data: Array(text.utf8)).prefix(16)

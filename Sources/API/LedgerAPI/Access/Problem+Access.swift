@@ -1,34 +1,36 @@
 package import Ledger
 
-/// Why a caller isn't let in.
+/// Authentication and authorization errors.
 extension Problem {
-    /// Nobody is known by what the caller shows.
+    /// The caller sent no credentials, or credentials that match no grant.
     package static func unauthenticated(showsToken: Bool) -> Problem {
         Problem(
             reason: .unauthenticated,
             message: showsToken
-                ? "nobody is known by this token"
-                : "who asks must be known: by a certificate whose name has access, or by a token"
+                ? "this token is unknown or has been revoked"
+                : "authentication is required: send a token, or a certificate whose name has been granted access"
         )
     }
 
-    /// A caller without a name has sent a cart's command without the cart's secret.
+    /// An anonymous caller sent a cart command without the cart's secret.
     package static let cartSecretMissing = Problem(
         reason: .unauthenticated,
         message:
-            "a caller without a name may only change its own cart: send a token, a certificate, "
-            + "or the cart's secret as the metadata \(CartToken.metadataName)"
+            """
+            an anonymous caller may only change its own cart: send a token, a certificate, or the cart's secret as \
+            the metadata \(CartToken.metadataName)
+            """
     )
 
-    /// The role is for other things.
+    /// The caller's role doesn't permit the request.
     package static func roleForbids(_ grant: AccessGrant) -> Problem {
         Problem(
             reason: .role,
-            message: "\(grant.name) may not do this as \(grant.role)"
+            message: "\(grant.name) has the role \(grant.role), which may not do this"
         )
     }
 
-    /// It is about another store's goods.
+    /// The request concerns a location that the caller's grant doesn't cover.
     package static func outOfScope(_ grant: AccessGrant) -> Problem {
         Problem(
             reason: .storeScope,

@@ -2,7 +2,7 @@ import Foundation
 package import Ledger
 import SwiftProtobuf
 
-/// Grants, between messages and the ledger.
+/// Converts `SetAccess` to and from its protobuf message.
 extension ProtoSetAccessRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> SetAccess {
         let digest = tokenDigest.isEmpty ? nil : TokenDigest(bytes: tokenDigest)
@@ -10,7 +10,7 @@ extension ProtoSetAccessRequest: CommandMessage {
             reader.refuse("token_digest", "must have 32 bytes")
         }
         if case .UNRECOGNIZED(let number) = role {
-            reader.refuse("role", "\(number) is no role")
+            reader.refuse("role", "\(number) is not a known role")
         }
         return SetAccess(
             name: reader.identifier(name, "name"),
@@ -32,14 +32,16 @@ extension ProtoSetAccessRequest: CommandMessage {
 }
 
 extension AccessRole {
-    /// Nil for none, and for one that is unknown here.
+    /// Returns nil if the role is unspecified or unknown to this release.
     package init?(_ proto: ProtoAccessRole) {
         self.init(rawValue: UInt8(clamping: proto.rawValue))
     }
 }
 
 extension ProtoAccessGrant {
-    /// Without the tokens' digests, which are nobody's business.
+    /// Converts a grant for listing.
+    ///
+    /// It gives only the number of tokens, because their digests are private.
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
@@ -50,7 +52,7 @@ extension ProtoAccessGrant {
 }
 
 extension ProtoStoreAccessGrant {
-    /// What an agent must know to let somebody in.
+    /// Converts a grant for a store's agent, which needs the token digests to authenticate callers.
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
@@ -60,7 +62,9 @@ extension ProtoStoreAccessGrant {
 }
 
 extension AccessGrant {
-    /// What somebody may do at one location; nil for a role that is unknown here.
+    /// Converts a grant that an agent received, limiting the store role to `location`.
+    ///
+    /// Returns nil for an unknown role.
     package init?(_ proto: ProtoStoreAccessGrant, at location: LocationID) {
         guard let name = Ledger.Actor(proto.name), let role = AccessRole(proto.role) else {
             return nil

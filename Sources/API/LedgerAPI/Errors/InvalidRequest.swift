@@ -1,11 +1,10 @@
 public import Ledger
 
-/// A request that no ledger could apply: it never reached the log.
+/// A request that failed validation, and so never reached the log.
 public struct InvalidRequest: Error, Equatable, Sendable {
-    /// What is wrong, at least one, at most `LedgerLimits.violationsMax`; paths are of the message's
-    /// field names.
+    /// The invalid fields, by protobuf field path: at least one, and at most `LedgerLimits.violationsMax`.
     public var violations: [FieldViolation]
 
-    /// Names what is wrong.
+    /// Creates the error from a list of invalid fields.
     public init(violations: [FieldViolation]) { self.violations = violations }
 }

@@ -1,8 +1,10 @@
 package import Ledger
 
-/// The problems that are no refusals: the request did not reach the ledger, or its answer got lost.
+/// Problems other than refusals: the request didn't reach the ledger, or its answer was lost.
 extension Problem {
-    /// A request that no ledger could apply.
+    /// Describes a request that failed validation.
+    ///
+    /// The message quotes the first violation.
     package init(_ invalid: InvalidRequest) {
         let first = invalid.violations.first
         let more = invalid.violations.count - 1
@@ -15,20 +17,22 @@ extension Problem {
         )
     }
 
-    /// Bytes that are no message of the method's kind.
+    /// The request's bytes can't be decoded as the method's request message.
     package static var notAMessage: Problem {
         Problem(
             reason: .malformed,
-            message: "the bytes are no message of the method's request type"
+            message: "the request can't be decoded as this method's request message"
         )
     }
 
-    /// This node is not the leader, and could not reach the one it knows, if any.
+    /// This node isn't the leader and couldn't forward the request.
+    ///
+    /// `hint` names the leader, if one is known.
     package static func notLeader(hint: String?, retryDelay: Milliseconds) -> Problem {
         Problem(
             reason: .notLeader,
-            message: hint.map { "this node is not the leader; ask \($0)" }
-                ?? "no leader is known here",
+            message: hint.map { "this node is not the leader; send the request to \($0)" }
+                ?? "this node knows of no leader; retry shortly",
             metadata: hint.map { [MetadataName.leader: $0] } ?? [:],
             retryDelay: retryDelay
         )
@@ -38,7 +42,7 @@ extension Problem {
     package static func noQuorum(retryDelay: Milliseconds) -> Problem {
         Problem(
             reason: .noQuorum,
-            message: "no quorum answered in time",
+            message: "a majority of the nodes did not reply in time; retry shortly",
             retryDelay: retryDelay
         )
     }
@@ -52,54 +56,59 @@ extension Problem {
         )
     }
 
-    /// Too much is in flight; nothing was written.
+    /// The node has too many requests in flight.
+    ///
+    /// Nothing was written.
     package static func overloaded(retryDelay: Milliseconds) -> Problem {
         Problem(
             reason: .overloaded,
-            message: "too much is in flight",
+            message: "the node has too many requests in flight; retry shortly",
             retryDelay: retryDelay
         )
     }
 
-    /// Nobody knows whether it was, or will be, applied.
+    /// The command may or may not have been applied, and may still be applied later.
     package static var outcomeUnknown: Problem {
         Problem(
             reason: .outcomeUnknown,
-            message: "the outcome is unknown; ask again with the same request_id"
+            message: "the outcome is unknown; retry with the same request_id"
         )
     }
 
-    /// It has an answer, for which that to its batch had no room.
+    /// The command was processed, but its answer didn't fit into the batch's reply.
     package static var answerLeftOut: Problem {
         Problem(
             reason: .outcomeUnknown,
             message:
-                "the batch's answers are too long; ask again in a shorter one, with the same request_id"
+                "the batch's answers are too long for one reply; retry in a smaller batch, with the same request_id"
         )
     }
 
-    /// A bounded read at a node that is older than asked, with its age where that is known.
+    /// A bounded read was refused because the node's staleness bound (`age`) is too large or unknown.
     package static func stale(age: Milliseconds?, retryDelay: Milliseconds) -> Problem {
         Problem(
             reason: .stale,
             message: age.map { "this node's state is up to \($0.rawValue) ms old" }
-                ?? "the age of this node's state is unknown",
+                ?? "this node can't tell how old its state is",
             metadata: age.map { [MetadataName.stalenessMilliseconds: String($0.rawValue)] } ?? [:],
             retryDelay: retryDelay
         )
     }
 
-    /// A session read at a node that has not applied the position asked for yet.
+    /// A session read was refused because the node hasn't applied the requested position yet.
     package static func sessionAhead(applied: Position, retryDelay: Milliseconds) -> Problem {
         Problem(
             reason: .sessionAhead,
-            message: "this node has applied no more than position \(applied.rawValue)",
+            message:
+                "this node has only applied up to position \(applied.rawValue); retry, or read from another node",
             metadata: [MetadataName.appliedPosition: String(applied.rawValue)],
             retryDelay: retryDelay
         )
     }
 
-    /// The node's database could not be read; its log says more.
+    /// The node couldn't read its database.
+    ///
+    /// The node's log has the details.
     package static func unreadable(_ text: String) -> Problem {
         Problem(
             reason: .storeFailed,
@@ -107,28 +116,32 @@ extension Problem {
         )
     }
 
-    /// A question, or a return, needs a volume that the node lacks; nothing was written.
+    /// A query or a return of goods needs a history volume that this node lacks.
+    ///
+    /// Nothing was written.
     package static func volumeMissing(_ text: String, retryDelay: Milliseconds) -> Problem {
         Problem(
             reason: .volumeMissing,
             message:
-                "this node lacks a volume of old history (\(text)); it fetches it from another that has it, "
-                + "or an admin puts it back",
+                """
+                this node lacks a volume of old history (\(text)); retry once it has fetched the volume from another \
+                node, or ask an admin to restore the file
+                """,
             retryDelay: retryDelay
         )
     }
 
-    /// A read of an offer that was never made.
+    /// The caller asked for an offer, but none was set for that item at that location.
     package static func offerNotFound(_ sku: SKU, _ location: LocationID) -> Problem {
         Problem(
             reason: .offerNotFound,
-            message: "nothing is different about \(sku) at \(location)",
+            message: "there is no offer for \(sku) at \(location)",
             metadata: [MetadataName.sku: sku.text, MetadataName.location: location.text]
         )
     }
 }
 
-/// The names in ``Problem/metadata``.
+/// The keys of ``Problem/metadata``.
 package enum MetadataName {
     package static let sku = "sku"
     package static let barcode = "barcode"

@@ -1,14 +1,13 @@
 package import Ledger
 
-/// Why an admin's change of the cluster was not begun, or may have been.
+/// Errors of requests that change the cluster's membership or leader.
 extension Problem {
-    /// The leader did nothing, for a reason of its own.
-    ///
+    /// Creates the problem with which the leader rejects a cluster change.
     /// - Parameters:
-    ///   - reason: One of those of the cluster.
-    ///   - message: What is in the way, and what helps.
-    ///   - configuration: Where the log has the configuration that is in the way, if one is.
-    ///   - retryDelay: For reasons that pass by themselves.
+    ///   - reason: One of the reasons for cluster changes, such as `changeInProgress`.
+    ///   - message: Says what blocks the change, and what to do about it.
+    ///   - configuration: The log position of the configuration that blocks the change, if any.
+    ///   - retryDelay: Used only if the reason is temporary (`UNAVAILABLE`).
     package init(
         cluster reason: Reason,
         _ message: String,
@@ -23,11 +22,13 @@ extension Problem {
         metadata[MetadataName.configurationPosition] = configuration.map { String($0.rawValue) }
     }
 
-    /// Nobody knows whether a change was begun; unlike a command it has no id to ask again with.
+    /// The cluster change may or may not have started.
+    ///
+    /// Unlike a command, it has no request id for a safe retry.
     package static var changeUnknown: Problem {
         Problem(
             reason: .outcomeUnknown,
-            message: "it is not known whether the change was begun; look at the cluster's status"
+            message: "the change may or may not have started; check with `estoque cluster status`"
         )
     }
 }

@@ -1,9 +1,8 @@
 import Ledger
 import SwiftProtobuf
 
-/// The messages of details: the same in a `Problem` and in a `google.rpc.Status`.
+/// Converts details to and from the protobuf messages that both `ProtoProblem` and `google.rpc.Status` use.
 extension Problem.Detail {
-    /// The member of a `Problem` that says it.
     var proto: ProtoProblem.OneOf_Detail {
         switch self {
         case .insufficientStock(let shortages): .insufficientStock(.init(shortages))
@@ -39,7 +38,7 @@ extension Problem.Detail {
 }
 
 extension ProtoProblem.OneOf_Detail {
-    /// The message as a detail of a status.
+    /// The detail packed as an `Any`, for the `details` of a `google.rpc.Status`.
     var packed: Google_Protobuf_Any {
         switch self {
         case .insufficientStock(let message): .packing(message)
@@ -54,7 +53,7 @@ extension ProtoProblem.OneOf_Detail {
         }
     }
 
-    /// Nil when it is a detail of another kind.
+    /// Returns nil if `any` holds none of Estoque's detail messages.
     init?(unpacking any: Google_Protobuf_Any) {
         func unpack<Detail: Message>(
             _ wrap: (Detail) -> ProtoProblem.OneOf_Detail
@@ -72,7 +71,7 @@ extension ProtoProblem.OneOf_Detail {
     }
 }
 
-/// The details that list lines.
+/// A detail message that consists of a list of shortages.
 protocol ShortageList: Message {
     var shortages: [ProtoShortage] { get set }
 }
@@ -127,7 +126,7 @@ extension ProtoShortage {
 }
 
 extension Shortage {
-    /// Nil when an identifier is none.
+    /// Returns nil if the SKU or the location id is invalid.
     init?(_ proto: ProtoShortage) {
         let location = LocationID(proto.locationID)
         guard let sku = SKU(proto.sku), location != nil || proto.locationID.isEmpty else {

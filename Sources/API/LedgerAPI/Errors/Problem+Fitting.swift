@@ -1,11 +1,13 @@
 import Ledger
 
-/// Problems in little room: gRPC clients take 8 KiB of headers by default.
+/// Truncates problems to fit into gRPC trailers, which clients limit to 8 KiB by default.
 extension Problem {
-    /// A list has this many bytes of a status at most.
+    /// The maximum size of one list in a status.
     private static let listBytesMax = 2_048
 
-    /// The problem with its long lists cut; its message names the first entry and says how many there are.
+    /// The problem with its long lists truncated.
+    ///
+    /// Its message still gives the first entry and the original count.
     var fitting: Problem {
         var problem = self
         problem.violations = Self.fitting(violations) { violation in
@@ -15,7 +17,7 @@ extension Problem {
         return problem
     }
 
-    /// The first entries, as many as fit; each has some bytes of framing beside its content.
+    /// Returns the leading entries that fit into `listBytesMax`, allowing 10 bytes of framing for each.
     fileprivate static func fitting<Entry>(
         _ entries: [Entry],
         bytes: (Entry) -> Int
@@ -41,7 +43,7 @@ extension Problem.Detail {
         case .exceedsInTransit(let shortages): .exceedsInTransit(Self.cut(shortages))
         case .versionMismatch: self
         case .countOutdated(let views):
-            // Ten numbers of ten bytes at most.
+            // A level has ten numbers, and each takes at most ten bytes and a tag.
             .countOutdated(
                 Problem.fitting(views) { view in
                     view.sku.text.utf8.count + view.location.text.utf8.count + 110
@@ -53,7 +55,7 @@ extension Problem.Detail {
     }
 
     private static func cut(_ shortages: [Shortage]) -> [Shortage] {
-        // Both numbers have ten bytes at most.
+        // The requested and available quantities take at most ten bytes each.
         Problem.fitting(shortages) { shortage in
             shortage.sku.text.utf8.count + (shortage.location?.text.utf8.count ?? 0) + 20
         }

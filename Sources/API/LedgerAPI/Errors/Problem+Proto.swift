@@ -1,7 +1,6 @@
 import Ledger
 
 extension ProtoProblem {
-    /// The message that tells of a problem.
     package init(_ problem: Problem) {
         self.init()
         code = Int32(problem.code.rawValue)
@@ -20,7 +19,6 @@ extension ProtoProblem {
 }
 
 extension Problem {
-    /// The problem that a message tells of.
     package init(_ proto: ProtoProblem) {
         self.init(
             code: StatusCode(rawValue: Int(proto.code)) ?? .unknown,

@@ -1,7 +1,7 @@
 package import Ledger
 
 extension Problem {
-    /// What a client is told about a refusal.
+    /// Converts the ledger's refusal to the error that clients see.
     package init(_ refusal: Refusal) {
         typealias Name = MetadataName
         self.init(reason: Reason(refusal.reason), message: "")
@@ -9,9 +9,19 @@ extension Problem {
         case .insufficientStock(let lines):
             list(lines, Detail.insufficientStock, "not enough stock", "available")
         case .exceedsOpenQuantity(let lines):
-            list(lines, Detail.exceedsOpenQuantity, "more than is open", "open")
+            list(
+                lines,
+                Detail.exceedsOpenQuantity,
+                "more than the reservation has left to fulfil",
+                "open"
+            )
         case .exceedsUnavailable(let lines):
-            list(lines, Detail.exceedsUnavailable, "more than is unavailable", "unavailable")
+            list(
+                lines,
+                Detail.exceedsUnavailable,
+                "more than is marked as unavailable",
+                "unavailable"
+            )
         case .exceedsSoldQuantity(let lines):
             list(lines, Detail.exceedsSoldQuantity, "more than was sold", "sold and not returned")
         case .exceedsRequested(let lines):
@@ -24,19 +34,22 @@ extension Problem {
         case .itemArchived(let sku): describe("item \(sku) is archived", [Name.sku: sku])
         case .barcodeTaken(let code, let sku):
             describe(
-                "\(code) stands for item \(sku); take it from that one first",
+                "barcode \(code) belongs to item \(sku); remove it from that item first",
                 [Name.barcode: code, Name.sku: sku]
             )
         case .locationNotFound(let id): describe("there is no location \(id)", [Name.location: id])
         case .locationClosed(let id): describe("location \(id) is closed", [Name.location: id])
         case .quantityUnusual(let sku, let id, let bound):
             describe(
-                "the stock of \(sku) would change by more than \(bound), the bound of \(id); if that is meant, send a new request with `really` (--really)",
+                """
+                the stock of \(sku) would change by more than \(bound), the bound of \(id); if that is intended, send \
+                a new request with `really` (--really)
+                """,
                 [Name.sku: sku, Name.location: id, Name.limit: bound]
             )
         case .quantityOverflow(let sku, let id):
             describe(
-                "the stock of \(sku) at \(id) would be more than can be counted",
+                "the stock of \(sku) at \(id) would exceed the largest supported quantity",
                 [Name.sku: sku, Name.location: id]
             )
         case .stockRemains(let sku, let id):
@@ -48,9 +61,12 @@ extension Problem {
             message = current == 0 ? "there is no version yet" : "the current version is \(current)"
             detail = .versionMismatch(current: current)
         case .malformed(let violation): self = Problem(InvalidRequest(violations: [violation]))
-        case .reasonRequired: message = "it needs a reason"
+        case .reasonRequired: message = "this command needs a reason"
         case .idempotencyKeyReused(let id):
-            describe("request_id \(id) was used before for something else", [Name.request: id])
+            describe(
+                "request_id \(id) was already used for a different request; use a new id",
+                [Name.request: id]
+            )
         case .holdQuotaExceeded(let owner, let limit):
             describe(
                 "\(owner.reference) has \(limit) open holds, which is the most allowed",
@@ -62,7 +78,7 @@ extension Problem {
         case .reservationNotFound(let id):
             describe("there is no reservation \(id)", [Name.reservation: id])
         case .reservationExists(let id):
-            describe("reservation \(id) exists already", [Name.reservation: id])
+            describe("reservation \(id) already exists", [Name.reservation: id])
         case .reservationExpired(let id):
             describe("reservation \(id) has expired", [Name.reservation: id])
         case .reservationClosed(let id, let state):
@@ -83,16 +99,16 @@ extension Problem {
                 [Name.reservation: id, Name.latestExpireTime: latest.microseconds]
             )
         case .saleNotFound(let id): describe("there is no sale \(id)", [Name.sale: id])
-        case .saleExists(let id): describe("sale \(id) exists already", [Name.sale: id])
+        case .saleExists(let id): describe("sale \(id) already exists", [Name.sale: id])
         case .transferNotFound(let id): describe("there is no transfer \(id)", [Name.transfer: id])
-        case .transferExists(let id): describe("transfer \(id) exists already", [Name.transfer: id])
+        case .transferExists(let id): describe("transfer \(id) already exists", [Name.transfer: id])
         case .transferClosed(let id, let state):
             describe(
                 "transfer \(id) is \(state.word)",
                 [Name.transfer: id, Name.state: state.word]
             )
         case .countOutdated(let views):
-            message = "every line was counted against a level that has changed since"
+            message = "the stock of every line has changed since it was counted; count again"
             detail = .countOutdated(views)
         case .batchRefused(let index, let refusal):
             let problem = Problem(refusal)
@@ -102,12 +118,12 @@ extension Problem {
             describe("no agent is registered at \(id)", [Name.location: id])
         case .storeTaken(let id, let instance, let epoch):
             describe(
-                "agent \(instance) holds \(id); an operator can let another one take over",
+                "agent \(instance) is already registered at \(id); an operator can let another agent take over",
                 [Name.location: id, Name.instance: instance, Name.epoch: epoch]
             )
         case .storeFrozen(let id):
             describe(
-                "store \(id) is frozen, since its facts forked; it takes an operator",
+                "store \(id) is frozen because its chain of facts has forked; an operator must set up its agent again",
                 [Name.location: id]
             )
         case .epochFenced(let id, let current):
@@ -117,12 +133,12 @@ extension Problem {
             )
         case .sequenceGap(let id, let expected):
             describe(
-                "fact \(expected) of \(id) is expected first",
+                "facts are missing: the cluster expects fact \(expected) of \(id) next",
                 [Name.location: id, Name.expectedSequence: expected]
             )
         case .forked(let id, let sequence):
             describe(
-                "fact \(sequence) of \(id) is of another chain than the one that was taken in",
+                "fact \(sequence) of \(id) doesn't match the chain of facts that the cluster has recorded",
                 [Name.location: id, Name.sequence: sequence]
             )
         case .staleEpoch(let id, let current):
@@ -131,12 +147,15 @@ extension Problem {
                 [Name.location: id, Name.currentEpoch: current]
             )
         case .conflictNotFound(let key):
-            describe("no conflict \(key) is open", [Name.conflict: key])
+            describe("there is no open conflict \(key)", [Name.conflict: key])
         case .conflictStands(let key):
-            describe("conflict \(key) ends when what is wrong is put right", [Name.conflict: key])
+            describe(
+                "conflict \(key) can't be closed by hand; it closes when its cause is fixed",
+                [Name.conflict: key]
+            )
         case .factNotFound(let mark):
             describe(
-                "fact \(mark.sequence) of epoch \(mark.epoch) of \(mark.location) isn't put aside",
+                "fact \(mark.sequence) of epoch \(mark.epoch) of \(mark.location) is not in quarantine",
                 [
                     Name.location: mark.location, Name.epoch: mark.epoch,
                     Name.sequence: mark.sequence,
@@ -154,7 +173,7 @@ extension Problem {
         metadata = facts.compactMapValues { $0?.description }
     }
 
-    /// For example: `not enough stock: 3 of A-1 at store-7 asked for, 1 available (and 2 more)`.
+    /// Sets the detail, and a message like `not enough stock: 3 of A-1 at store-7 requested, 1 available`.
     private mutating func list(
         _ lines: [Shortage],
         _ kind: ([Shortage]) -> Detail,
@@ -166,21 +185,23 @@ extension Problem {
         guard let first = lines.first else { return }
         let suffix = first.location.map { " at \($0)" } ?? ""
         message +=
-            ": \(first.requested) of \(first.sku)\(suffix) asked for, \(first.available) \(left)"
+            ": \(first.requested) of \(first.sku)\(suffix) requested, \(first.available) \(left)"
         if let note = first.unreachableNote { message += "; \(note)" }
         if lines.count > 1 { message += " (and \(lines.count - 1) more)" }
     }
 }
 
 extension Shortage {
-    /// Says where further units are; nil if there are none.
+    /// A note about units that are allotted to unreachable stores, or nil if there are none.
     package var unreachableNote: String? {
         unreachable > 0 ? "\(unreachable) more in a store that can't be reached" : nil
     }
 }
 
 extension Refusal {
-    /// The refusal that a problem tells of; nil when it tells of none, or of one that is unknown here.
+    /// Recovers the refusal from a problem.
+    ///
+    /// Returns nil if the problem isn't a refusal that this release knows.
     package init?(_ problem: Problem) {
         guard let reason = problem.reason.ofRefusal else { return nil }
         let metadata = ProblemMetadata(problem.metadata)

@@ -2,14 +2,11 @@ import Foundation
 package import Ledger
 import SwiftProtobuf
 
-/// The standard form of an error in unary calls: a `google.rpc.Status`, serialized.
+/// Converts problems to and from a serialized `google.rpc.Status`, the standard error format of unary calls.
 extension Problem {
-    /// The value of the trailer `grpc-status-details-bin`, at most 4 KiB.
+    /// Returns the value of the `grpc-status-details-bin` trailer, truncated by ``fitting`` to at most 4 KiB.
     ///
-    /// Long lists are cut (``fitting``).
-    ///
-    /// `answer` is the one that carried the refusal; its position, time and replay mark join the
-    /// metadata.
+    /// For a refusal, pass its `answer`, whose position, time and flags are then added to the metadata.
     package func statusBytes(of answer: Answer? = nil) -> [UInt8] {
         fitting.wholeStatusBytes(of: answer)
     }
@@ -48,10 +45,10 @@ extension Problem {
         return status.wireBytes
     }
 
-    /// Reads the trailer `grpc-status-details-bin`; nil when it has no `ErrorInfo` of this domain.
+    /// Decodes the `grpc-status-details-bin` trailer, or returns nil if it has no `ErrorInfo` from Estoque.
     ///
-    /// Details of kinds that are unknown here are passed over. `answer` is what ``statusBytes(of:)``
-    /// was given, when the problem is a refusal that is known here.
+    /// Details of unknown types are skipped. If the problem is a known refusal, the result also has the `Answer` that
+    /// was passed to ``statusBytes(of:)``.
     package static func decode(
         statusBytes: [UInt8]
     ) -> (problem: Problem, answer: Answer?)? {
@@ -132,7 +129,9 @@ extension Google_Protobuf_Duration {
 }
 
 extension Milliseconds {
-    /// A negative duration is none.
+    /// Converts a protobuf duration.
+    ///
+    /// A negative duration becomes zero, and an overflow becomes the maximum.
     init(_ duration: Google_Protobuf_Duration) {
         let whole = UInt64(clamping: duration.seconds).multipliedReportingOverflow(by: 1_000)
         let part = UInt64(clamping: duration.nanos / 1_000_000)

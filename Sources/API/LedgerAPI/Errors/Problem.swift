@@ -1,11 +1,10 @@
 public import Ledger
 
-/// An error as every client gets to see it, whatever carries it.
+/// An error as clients see it, independent of the transport.
 ///
-/// The same content travels as the `google.rpc.Status` of a unary call and as the `Problem`
-/// message of a Session or a Batch.
+/// A unary call carries it as a `google.rpc.Status`, and a Session or a Batch as a `Problem` message.
 public struct Problem: Error, Equatable, Sendable {
-    /// What there is to say beyond words, where a program can use it.
+    /// Structured data about a refusal, for programs.
     public enum Detail: Equatable, Sendable {
         case insufficientStock([Shortage])
         case exceedsOpenQuantity([Shortage])
@@ -18,22 +17,24 @@ public struct Problem: Error, Equatable, Sendable {
         indirect case batchRefused(index: Int, Problem)
     }
 
-    /// What kind of error it is, for gRPC.
+    /// The gRPC status code.
     public var code: StatusCode
-    /// What kind of error it is, for programs.
+    /// The stable identifier of the error, which programs should switch on.
     public var reason: Reason
-    /// In English, for people.
+    /// An explanation in English, for people.
     public var message: String
-    /// Facts by name, such as `sku` or `leader`.
+    /// Named values about the error, such as `sku` or `leader`.
     public var metadata: [String: String]
-    /// The fields of a malformed request.
+    /// The invalid fields, if the request was malformed.
     public var violations: [FieldViolation]
-    /// Wait this long before asking again; nil when waiting doesn't help.
+    /// How long to wait before retrying, or nil if waiting won't help.
     public var retryDelay: Milliseconds?
-    /// More on some reasons.
+    /// Structured data, which only some reasons have.
     public var detail: Detail?
 
-    /// Without a code, it has that of its reason.
+    /// Creates a problem.
+    ///
+    /// `code` defaults to the reason's own code.
     public init(
         code: StatusCode? = nil,
         reason: Reason,
@@ -52,6 +53,6 @@ public struct Problem: Error, Equatable, Sendable {
         self.detail = detail
     }
 
-    /// The domain of all reasons.
+    /// The `domain` of the `google.rpc.ErrorInfo` in every Estoque error.
     public static let domain = "estoque"
 }

@@ -1,6 +1,6 @@
 import Ledger
 
-/// A problem's metadata with types.
+/// Typed accessors for the strings in `Problem.metadata`.
 struct ProblemMetadata {
     private var metadata: [String: String]
 

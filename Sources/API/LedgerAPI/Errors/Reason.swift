@@ -1,37 +1,44 @@
 @_exported public import GRPCCodes
 package import Ledger
 
-/// Why a request failed, in one word of capitals: the same in gRPC, HTTP and the command line.
+/// The upper-case identifier of an error, shared by gRPC, HTTP and the command line.
 ///
-/// Not an enum: a client meets reasons of servers that are newer than it is. `ReasonTable.swift` has those of this one.
+/// It isn't an enum, because a client may receive reasons from a newer server. `ReasonTable.swift` lists the reasons of
+/// this release.
 public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
-    /// What a client should do.
+    /// The action that a client should take after an error.
     package enum Advice: Hashable, Sendable {
-        /// The same request would fail again.
+        /// Change the request, because the same one would fail again.
         case change
-        /// It was based on something that has changed since.
+        /// The request was based on outdated data.
+        ///
+        /// Read the data again, then decide.
         case reread
-        /// Send it again with the same id.
+        /// Retry with the same request id after this delay.
         case retry(seconds: Int)
-        /// A new request may succeed later.
+        /// A new request, with a new id, may succeed after this delay.
         case wait(seconds: Int)
         case askAdmin
     }
 
-    /// The word, such as `INSUFFICIENT_STOCK`.
+    /// The identifier, such as `INSUFFICIENT_STOCK`.
     public let rawValue: String
     package let code: StatusCode
     package let status: Int
     package let advice: Advice
-    /// The same for every occurrence.
+    /// A fixed summary in English, which HTTP sends as the problem's `title`.
     package let title: String
     package let portuguese: String?
-    /// Three were released under another word there.
+    /// The reason's name in HTTP.
+    ///
+    /// It differs from `rawValue` for three reasons, to stay compatible with old clients.
     package let httpName: String
-    /// The commands in whose description for HTTP it stands.
+    /// The commands for which the OpenAPI description lists this reason.
     package private(set) var commands: [JournalRow.Kind] = []
 
-    /// Takes a word that came from elsewhere.
+    /// Looks up a reason by its identifier.
+    ///
+    /// An unknown identifier is kept, with the gRPC code `UNKNOWN`.
     public init(rawValue: String) {
         self = Self.byWord[rawValue] ?? Reason(rawValue, .unknown, 500, .askAdmin, rawValue)
     }
@@ -78,7 +85,7 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
 
     public var description: String { rawValue }
 
-    /// Nil for what the ledger didn't say.
+    /// The matching `Refusal.Reason`, or nil if this reason isn't a refusal by the ledger.
     var ofRefusal: Refusal.Reason? {
         Self.ofRefusals.firstIndex(of: self).flatMap { Refusal.Reason(rawValue: $0) }
     }
@@ -88,7 +95,7 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
         "urn:estoque:problem:" + httpName.lowercased().replacing("_", with: "-")
     }
 
-    /// In seconds; nil when waiting doesn't help.
+    /// The number of seconds to wait before retrying, or nil if waiting won't help.
     package var retryAfter: Int? {
         switch advice {
         case .retry(let seconds), .wait(let seconds): seconds

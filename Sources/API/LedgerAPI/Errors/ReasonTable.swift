@@ -1,9 +1,9 @@
 // swift-format-ignore-file
-// A row a reason: its word, gRPC's code, HTTP's status, what the client should do, and its text;
-// in Portuguese too where /docs shows it.
+// Each row has a reason's identifier, gRPC code, HTTP status, advice to the client and title. Reasons that /docs shows
+// also have a Portuguese title. After a change, run Errors/generate to update docs/errors.md.
 import Ledger
 
-/// Refusals: the ledger said no.
+/// Refusals by the ledger's rules.
 extension Reason {
     public static let insufficientStock = refusal("INSUFFICIENT_STOCK", .failedPrecondition, 409, .change, "There is not enough stock", of: [.reserve, .sell, .markUnavailable, .adjust, .fulfill, .shipTransfer], pt: "Não há estoque suficiente")
     public static let itemNotFound = refusal("ITEM_NOT_FOUND", .notFound, 404, .change, "The item does not exist", of: anyCommand, pt: "O produto não existe")
@@ -12,114 +12,114 @@ extension Reason {
     public static let locationNotFound = refusal("LOCATION_NOT_FOUND", .notFound, 404, .change, "The location does not exist", of: anyCommand, pt: "O local não existe")
     public static let locationClosed = refusal("LOCATION_CLOSED", .failedPrecondition, 409, .change, "The location is closed", of: anyCommand, pt: "O local está fechado")
     public static let reservationNotFound = refusal("RESERVATION_NOT_FOUND", .notFound, 404, .change, "The reservation does not exist", of: [.reserve, .extend, .confirm, .release, .fulfill, .returnGoods, .markPaid], pt: "A reserva não existe")
-    public static let reservationExists = refusal("RESERVATION_EXISTS", .alreadyExists, 409, .change, "There is such a reservation already", of: [.reserve], pt: "Essa reserva já existe")
-    public static let reservationExpired = refusal("RESERVATION_EXPIRED", .failedPrecondition, 409, .change, "The hold has run out, and its stock has gone", of: [.extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva venceu, e seu estoque acabou")
-    public static let reservationClosed = refusal("RESERVATION_CLOSED", .failedPrecondition, 409, .change, "The reservation has ended or is confirmed", of: [.reserve, .extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva terminou ou está confirmada")
+    public static let reservationExists = refusal("RESERVATION_EXISTS", .alreadyExists, 409, .change, "A reservation with this id already exists", of: [.reserve], pt: "Já existe uma reserva com este id")
+    public static let reservationExpired = refusal("RESERVATION_EXPIRED", .failedPrecondition, 409, .change, "The hold has expired, and its stock is no longer reserved", of: [.extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva expirou, e seu estoque não está mais reservado")
+    public static let reservationClosed = refusal("RESERVATION_CLOSED", .failedPrecondition, 409, .change, "The reservation has ended or is already confirmed", of: [.reserve, .extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva foi encerrada ou já está confirmada")
     public static let reservationNotConfirmed = refusal("RESERVATION_NOT_CONFIRMED", .failedPrecondition, 409, .change, "The hold must be confirmed first", of: [.markPaid], pt: "É preciso confirmar a reserva primeiro")
     public static let alreadyPaid = refusal("ALREADY_PAID", .alreadyExists, 409, .change, "The order is already marked as paid", of: [.markPaid], pt: "O pedido já está marcado como pago")
-    public static let maxTTLReached = refusal("MAX_TTL_REACHED", .failedPrecondition, 409, .change, "The hold can't be kept any longer", of: [.extend], pt: "A reserva não pode durar mais")
+    public static let maxTTLReached = refusal("MAX_TTL_REACHED", .failedPrecondition, 409, .change, "The hold has reached its maximum lifetime", of: [.extend], pt: "A reserva atingiu sua duração máxima")
     public static let holdQuotaExceeded = refusal("HOLD_QUOTA_EXCEEDED", .resourceExhausted, 429, .wait(seconds: 1), "The cart has too many open holds", of: [.reserve, .confirm], pt: "O carrinho tem reservas abertas demais")
-    public static let exceedsOpenQuantity = refusal("EXCEEDS_OPEN_QUANTITY", .failedPrecondition, 409, .change, "That is more than is open", of: [.fulfill], pt: "É mais do que está em aberto")
-    public static let versionMismatch = refusal("VERSION_MISMATCH", .aborted, 409, .reread, "An edit of another version", of: [])
-    public static let exceedsUnavailable = refusal("EXCEEDS_UNAVAILABLE", .failedPrecondition, 409, .change, "That is more than is unavailable", of: [.writeOff], pt: "É mais do que está indisponível")
+    public static let exceedsOpenQuantity = refusal("EXCEEDS_OPEN_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what the reservation has left to fulfil", of: [.fulfill], pt: "A quantidade excede o que falta entregar da reserva")
+    public static let versionMismatch = refusal("VERSION_MISMATCH", .aborted, 409, .reread, "The record has changed since the version that the edit is based on", of: [])
+    public static let exceedsUnavailable = refusal("EXCEEDS_UNAVAILABLE", .failedPrecondition, 409, .change, "The quantity exceeds the stock that is marked as unavailable", of: [.writeOff], pt: "A quantidade excede o estoque marcado como indisponível")
     public static let saleNotFound = refusal("SALE_NOT_FOUND", .notFound, 404, .change, "The sale does not exist", of: [.returnGoods], pt: "A venda não existe")
-    public static let saleExists = refusal("SALE_EXISTS", .alreadyExists, 409, .change, "There is such a sale already", of: [.sell], pt: "Essa venda já existe")
-    public static let exceedsSoldQuantity = refusal("EXCEEDS_SOLD_QUANTITY", .failedPrecondition, 409, .change, "That is more than was sold", of: [.returnGoods], pt: "É mais do que foi vendido")
-    public static let countOutdated = refusal("COUNT_OUTDATED", .aborted, 409, .reread, "Every line was counted against another version", of: [])
+    public static let saleExists = refusal("SALE_EXISTS", .alreadyExists, 409, .change, "A sale with this id already exists", of: [.sell], pt: "Já existe uma venda com este id")
+    public static let exceedsSoldQuantity = refusal("EXCEEDS_SOLD_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what was sold and not yet returned", of: [.returnGoods], pt: "A quantidade excede o que foi vendido e ainda não devolvido")
+    public static let countOutdated = refusal("COUNT_OUTDATED", .aborted, 409, .reread, "The stock of every line has changed since it was counted", of: [])
     public static let transferNotFound = refusal("TRANSFER_NOT_FOUND", .notFound, 404, .change, "The transfer does not exist", of: [.shipTransfer, .receiveTransfer], pt: "A transferência não existe")
-    public static let transferExists = refusal("TRANSFER_EXISTS", .alreadyExists, 409, .change, "There is such a transfer already", of: [.createTransfer], pt: "Essa transferência já existe")
-    public static let transferClosed = refusal("TRANSFER_CLOSED", .failedPrecondition, 409, .change, "The transfer is over", of: [.shipTransfer, .receiveTransfer], pt: "A transferência terminou")
-    public static let exceedsRequested = refusal("EXCEEDS_REQUESTED", .failedPrecondition, 409, .change, "That is more than is to be shipped", of: [.shipTransfer], pt: "É mais do que há para enviar")
-    public static let exceedsInTransit = refusal("EXCEEDS_IN_TRANSIT", .failedPrecondition, 409, .change, "That is more than is on its way", of: [.receiveTransfer], pt: "É mais do que está a caminho")
-    public static let batchRefused = refusal("BATCH_REFUSED", .failedPrecondition, 409, .change, "A command of a batch was refused, and so all of it", of: [])
-    public static let reasonRequired = refusal("REASON_REQUIRED", .invalidArgument, 400, .change, "It must be said why", of: [.adjust], pt: "É preciso dizer o motivo")
-    public static let quantityOverflow = refusal("QUANTITY_OVERFLOW", .failedPrecondition, 409, .change, "More than can be counted", of: anyCommand, pt: "Mais do que é possível contar")
-    public static let quantityUnusual = refusal("QUANTITY_UNUSUAL", .failedPrecondition, 409, .change, "More than the location's bound, and not said to be meant", of: [.receive, .adjust, .count], pt: "Acima do limite do local, sem confirmação")
-    public static let stockRemains = refusal("STOCK_REMAINS", .failedPrecondition, 409, .change, "There is stock left", of: [.upsertItem, .upsertLocation], pt: "Ainda há estoque")
-    public static let idempotencyKeyReused = refusal("IDEMPOTENCY_KEY_REUSED", .invalidArgument, 422, .change, "The requestId was used for something else", of: anyCommand, pt: "O requestId foi usado para outra coisa")
-    public static let storeNotRegistered = refusal("STORE_NOT_REGISTERED", .notFound, 404, .change, "No agent was ever registered there", of: [], pt: "Nunca houve agente registrado ali")
-    public static let storeTaken = refusal("STORE_TAKEN", .failedPrecondition, 409, .askAdmin, "Another agent holds the store", of: [])
-    public static let storeFrozen = refusal("STORE_FROZEN", .failedPrecondition, 409, .askAdmin, "The store must be set up anew before it can sell", of: [])
-    public static let epochFenced = refusal("EPOCH_FENCED", .failedPrecondition, 409, .reread, "The agent speaks in an epoch that is over", of: [])
-    public static let sequenceGap = refusal("SEQUENCE_GAP", .outOfRange, 409, .reread, "Facts are missing", of: [])
-    public static let forked = refusal("FORKED", .failedPrecondition, 409, .askAdmin, "Another chain than the one that was taken in: the store is frozen", of: [])
-    public static let staleEpoch = refusal("STALE_EPOCH", .failedPrecondition, 409, .reread, "Rights of another epoch", of: [])
-    public static let conflictNotFound = refusal("CONFLICT_NOT_FOUND", .notFound, 404, .change, "No such conflict is open", of: [])
-    public static let conflictStands = refusal("CONFLICT_STANDS", .failedPrecondition, 409, .change, "The conflict ends when what is wrong is put right", of: [])
-    public static let factNotFound = refusal("FACT_NOT_FOUND", .notFound, 404, .change, "No such fact was put aside", of: [])
+    public static let transferExists = refusal("TRANSFER_EXISTS", .alreadyExists, 409, .change, "A transfer with this id already exists", of: [.createTransfer], pt: "Já existe uma transferência com este id")
+    public static let transferClosed = refusal("TRANSFER_CLOSED", .failedPrecondition, 409, .change, "The transfer is closed or cancelled", of: [.shipTransfer, .receiveTransfer], pt: "A transferência foi encerrada ou cancelada")
+    public static let exceedsRequested = refusal("EXCEEDS_REQUESTED", .failedPrecondition, 409, .change, "The quantity exceeds what the transfer has left to ship", of: [.shipTransfer], pt: "A quantidade excede o que falta enviar da transferência")
+    public static let exceedsInTransit = refusal("EXCEEDS_IN_TRANSIT", .failedPrecondition, 409, .change, "The quantity exceeds what is in transit", of: [.receiveTransfer], pt: "A quantidade excede o que está em trânsito")
+    public static let batchRefused = refusal("BATCH_REFUSED", .failedPrecondition, 409, .change, "One command was refused, so the whole atomic batch was refused", of: [])
+    public static let reasonRequired = refusal("REASON_REQUIRED", .invalidArgument, 400, .change, "The command needs a reason", of: [.adjust], pt: "É preciso informar o motivo")
+    public static let quantityOverflow = refusal("QUANTITY_OVERFLOW", .failedPrecondition, 409, .change, "The stock would exceed the largest supported quantity", of: anyCommand, pt: "O estoque excederia a maior quantidade permitida")
+    public static let quantityUnusual = refusal("QUANTITY_UNUSUAL", .failedPrecondition, 409, .change, "The change exceeds the location's bound and must be confirmed", of: [.receive, .adjust, .count], pt: "A alteração excede o limite do local e precisa ser confirmada")
+    public static let stockRemains = refusal("STOCK_REMAINS", .failedPrecondition, 409, .change, "The item or location still has stock", of: [.upsertItem, .upsertLocation], pt: "O produto ou o local ainda tem estoque")
+    public static let idempotencyKeyReused = refusal("IDEMPOTENCY_KEY_REUSED", .invalidArgument, 422, .change, "The request id was already used for a different request", of: anyCommand, pt: "O id da requisição já foi usado em outra requisição")
+    public static let storeNotRegistered = refusal("STORE_NOT_REGISTERED", .notFound, 404, .change, "No agent has been registered at this location", of: [], pt: "Nenhum agente foi registrado neste local")
+    public static let storeTaken = refusal("STORE_TAKEN", .failedPrecondition, 409, .askAdmin, "Another agent is registered for this store", of: [])
+    public static let storeFrozen = refusal("STORE_FROZEN", .failedPrecondition, 409, .askAdmin, "The store is frozen, and can't sell until its agent is set up again", of: [])
+    public static let epochFenced = refusal("EPOCH_FENCED", .failedPrecondition, 409, .reread, "The agent's epoch has ended, so it must register again", of: [])
+    public static let sequenceGap = refusal("SEQUENCE_GAP", .outOfRange, 409, .reread, "Earlier facts are missing and must be sent first", of: [])
+    public static let forked = refusal("FORKED", .failedPrecondition, 409, .askAdmin, "The agent's facts differ from those on record, so the store is frozen", of: [])
+    public static let staleEpoch = refusal("STALE_EPOCH", .failedPrecondition, 409, .reread, "The request is for another epoch of the store's agent", of: [])
+    public static let conflictNotFound = refusal("CONFLICT_NOT_FOUND", .notFound, 404, .change, "There is no open conflict with this id", of: [])
+    public static let conflictStands = refusal("CONFLICT_STANDS", .failedPrecondition, 409, .change, "The conflict can't be closed by hand; it closes when its cause is fixed", of: [])
+    public static let factNotFound = refusal("FACT_NOT_FOUND", .notFound, 404, .change, "The fact is not in quarantine", of: [])
 }
 
-/// What keeps an admin's change of the cluster from being begun.
+/// Reasons for rejecting a change of the cluster's membership or leader.
 extension Reason {
-    public static let changeInProgress = Reason("CHANGE_IN_PROGRESS", .failedPrecondition, 409, .reread, "Another change has not ended")
-    public static let configurationMoved = Reason("CONFIGURATION_MOVED", .aborted, 409, .reread, "The members are others than those that the caller has seen")
+    public static let changeInProgress = Reason("CHANGE_IN_PROGRESS", .failedPrecondition, 409, .reread, "Another membership change is in progress")
+    public static let configurationMoved = Reason("CONFIGURATION_MOVED", .aborted, 409, .reread, "The membership has changed since the caller read it")
     public static let termNotOpen = Reason("TERM_NOT_OPEN", .unavailable, 503, .retry(seconds: 1), "The leader has only just been elected")
-    public static let leadershipMoving = Reason("LEADERSHIP_MOVING", .unavailable, 503, .retry(seconds: 1), "Leadership is on its way to another node")
-    public static let nodeNotFound = Reason("NODE_NOT_FOUND", .notFound, 404, .change, "Not a member of the cluster, or not of the kind that the change is about")
-    public static let nodeAlreadySo = Reason("NODE_ALREADY_SO", .failedPrecondition, 409, .change, "The node is that already")
-    public static let nodeIDRetired = Reason("NODE_ID_RETIRED", .failedPrecondition, 409, .change, "The name was a member's once, and is never used again")
-    public static let lastVoter = Reason("LAST_VOTER", .failedPrecondition, 409, .change, "Nobody would have a vote")
-    public static let quorumAtRisk = Reason("QUORUM_AT_RISK", .failedPrecondition, 409, .change, "Too few of the voters-to-be live: the cluster could commit nothing any more")
-    public static let badAddress = Reason("BAD_ADDRESS", .invalidArgument, 400, .change, "The address is none")
-    public static let tooManyMembers = Reason("TOO_MANY_MEMBERS", .failedPrecondition, 409, .change, "More voters or members than a cluster may have")
-    public static let memberBehind = Reason("MEMBER_BEHIND", .failedPrecondition, 409, .askAdmin, "A member runs an earlier program, or hasn't said which")
-    public static let notAnotherVoter = Reason("NOT_ANOTHER_VOTER", .failedPrecondition, 409, .change, "Only another voter can lead")
+    public static let leadershipMoving = Reason("LEADERSHIP_MOVING", .unavailable, 503, .retry(seconds: 1), "Leadership is being transferred to another node")
+    public static let nodeNotFound = Reason("NODE_NOT_FOUND", .notFound, 404, .change, "The node is not a member, or has the wrong role for this change")
+    public static let nodeAlreadySo = Reason("NODE_ALREADY_SO", .failedPrecondition, 409, .change, "The node is already a member, or already has that role")
+    public static let nodeIDRetired = Reason("NODE_ID_RETIRED", .failedPrecondition, 409, .change, "The name belonged to a removed member, and can't be reused")
+    public static let lastVoter = Reason("LAST_VOTER", .failedPrecondition, 409, .change, "The change would leave the cluster without a voter")
+    public static let quorumAtRisk = Reason("QUORUM_AT_RISK", .failedPrecondition, 409, .change, "Too few voters would be alive after the change to form a majority")
+    public static let badAddress = Reason("BAD_ADDRESS", .invalidArgument, 400, .change, "The address is not valid")
+    public static let tooManyMembers = Reason("TOO_MANY_MEMBERS", .failedPrecondition, 409, .change, "The cluster would have too many voters or members")
+    public static let memberBehind = Reason("MEMBER_BEHIND", .failedPrecondition, 409, .askAdmin, "A member runs an older release, or hasn't reported its feature version")
+    public static let notAnotherVoter = Reason("NOT_ANOTHER_VOTER", .failedPrecondition, 409, .change, "Leadership can only be transferred to another voter")
 }
 
-/// What a read says beyond the refusals.
+/// Reasons for which a read fails, other than the ledger's refusals.
 extension Reason {
-    public static let factUnreadable = Reason("FACT_UNREADABLE", .failedPrecondition, 409, .askAdmin, "A fact that was put aside is still none that the node can read")
-    public static let offerNotFound = Reason("OFFER_NOT_FOUND", .notFound, 404, .change, "Nothing is different about the item there", pt: "O produto não tem nada de diferente ali")
+    public static let factUnreadable = Reason("FACT_UNREADABLE", .failedPrecondition, 409, .askAdmin, "This node still can't decode the quarantined fact")
+    public static let offerNotFound = Reason("OFFER_NOT_FOUND", .notFound, 404, .change, "The item has no offer at this location", pt: "O produto não tem oferta neste local")
     public static let storeFailed = Reason("STORE_FAILED", .internal, 500, .askAdmin, "This node's database could not be read", inHTTP: "UNREADABLE", pt: "Não foi possível ler o banco de dados deste nó")
-    public static let volumeMissing = Reason("VOLUME_MISSING", .unavailable, 503, .retry(seconds: 5), "This node lacks a volume of old history; another may have it", pt: "Falta a este nó um volume do histórico antigo; outro pode tê-lo")
-    public static let notKept = Reason("NOT_KEPT", .outOfRange, 410, .change, "History or changes that old are not kept", pt: "Histórico ou mudanças tão antigos não são guardados")
+    public static let volumeMissing = Reason("VOLUME_MISSING", .unavailable, 503, .retry(seconds: 5), "This node lacks a volume of old history; another node may have it", pt: "Este nó não tem um volume do histórico antigo; outro nó pode tê-lo")
+    public static let notKept = Reason("NOT_KEPT", .outOfRange, 410, .change, "The requested history is older than the retention period", pt: "O histórico solicitado é anterior ao período de retenção")
 }
 
-/// Everything that kept a request from the ledger, or its answer from the client.
+/// Failures that keep a request from reaching the ledger, or its answer from reaching the client.
 extension Reason {
-    public static let malformed = Reason("MALFORMED", .invalidArgument, 400, .change, "A parameter is missing or wrong", inHTTP: "INVALID_ARGUMENT", pt: "Um parâmetro falta ou está errado")
-    public static let notLeader = Reason("NOT_LEADER", .unavailable, 503, .retry(seconds: 1), "No leader is known to this node", inHTTP: "NO_LEADER", pt: "Este nó não conhece nenhum líder")
+    public static let malformed = Reason("MALFORMED", .invalidArgument, 400, .change, "A parameter is missing or invalid", inHTTP: "INVALID_ARGUMENT", pt: "Um parâmetro está ausente ou é inválido")
+    public static let notLeader = Reason("NOT_LEADER", .unavailable, 503, .retry(seconds: 1), "This node knows of no leader", inHTTP: "NO_LEADER", pt: "Este nó não conhece nenhum líder")
     public static let noQuorum = Reason("NO_QUORUM", .unavailable, 503, .retry(seconds: 1), "No quorum confirmed the read in time", pt: "Nenhum quórum confirmou a leitura a tempo")
     public static let notReady = Reason("NOT_READY", .unavailable, 503, .retry(seconds: 5), "This node has not loaded its state yet", pt: "Este nó ainda não carregou seu estado")
-    public static let overloaded = Reason("OVERLOADED", .resourceExhausted, 503, .retry(seconds: 1), "Too many reads are waiting", pt: "Há leituras demais esperando")
-    public static let tooManyConnections = Reason("TOO_MANY_CONNECTIONS", .unavailable, 503, .retry(seconds: 1), "This node has as many connections as it serves", pt: "Este nó está no limite de conexões")
-    public static let outcomeUnknown = Reason("OUTCOME_UNKNOWN", .deadlineExceeded, 504, .retry(seconds: 1), "Nobody knows yet whether it was done", pt: "Ainda não se sabe se foi feito")
-    public static let stale = Reason("STALE", .unavailable, 503, .retry(seconds: 1), "This node's state is older than asked for", pt: "O estado deste nó é mais antigo que o pedido")
-    public static let sessionAhead = Reason("SESSION_AHEAD", .unavailable, 503, .retry(seconds: 1), "This node has not reached the position yet", pt: "Este nó ainda não chegou à posição")
-    public static let unauthenticated = Reason("UNAUTHENTICATED", .unauthenticated, 401, .askAdmin, "Who asks must be known here", pt: "É preciso se identificar")
-    public static let storeScope = Reason("STORE_SCOPE", .permissionDenied, 403, .askAdmin, "Who asks may do this at other locations", pt: "Quem pede só pode fazer isto em outros locais")
-    public static let role = Reason("ROLE", .permissionDenied, 403, .askAdmin, "Who asks may not do this", pt: "Quem pede não pode fazer isto")
+    public static let overloaded = Reason("OVERLOADED", .resourceExhausted, 503, .retry(seconds: 1), "The server has too many requests in flight", pt: "O servidor tem requisições demais em andamento")
+    public static let tooManyConnections = Reason("TOO_MANY_CONNECTIONS", .unavailable, 503, .retry(seconds: 1), "This node has reached its connection limit", pt: "Este nó está no limite de conexões")
+    public static let outcomeUnknown = Reason("OUTCOME_UNKNOWN", .deadlineExceeded, 504, .retry(seconds: 1), "The request may or may not have been applied", pt: "A requisição pode ou não ter sido aplicada")
+    public static let stale = Reason("STALE", .unavailable, 503, .retry(seconds: 1), "This node's data may be staler than the request allows", pt: "Os dados deste nó podem estar mais defasados do que a requisição permite")
+    public static let sessionAhead = Reason("SESSION_AHEAD", .unavailable, 503, .retry(seconds: 1), "This node has not reached the requested position yet", pt: "Este nó ainda não chegou à posição solicitada")
+    public static let unauthenticated = Reason("UNAUTHENTICATED", .unauthenticated, 401, .askAdmin, "Authentication is required", pt: "É preciso se autenticar")
+    public static let storeScope = Reason("STORE_SCOPE", .permissionDenied, 403, .askAdmin, "The caller has no access to this location", pt: "O usuário não tem acesso a este local")
+    public static let role = Reason("ROLE", .permissionDenied, 403, .askAdmin, "The caller's role does not permit this request", pt: "O papel do usuário não permite esta requisição")
 }
 
-/// What a client says on its own when a node says nothing.
+/// Reasons that the client produces itself when it has no usable reply from a node.
 extension Reason {
-    public static let unreachable = Reason("UNREACHABLE", .unavailable, 503, .retry(seconds: 1), "The request never left: no connection, or it was not sent in time")
-    public static let connectionLost = Reason("CONNECTION_LOST", .unavailable, 503, .retry(seconds: 1), "The connection broke while the answer was awaited")
-    public static let unreadableAnswer = Reason("UNREADABLE_ANSWER", .internal, 500, .askAdmin, "An answer came that this version can't read")
+    public static let unreachable = Reason("UNREACHABLE", .unavailable, 503, .retry(seconds: 1), "The request was not sent: there was no connection, or it timed out first")
+    public static let connectionLost = Reason("CONNECTION_LOST", .unavailable, 503, .retry(seconds: 1), "The connection broke before the answer arrived")
+    public static let unreadableAnswer = Reason("UNREADABLE_ANSWER", .internal, 500, .askAdmin, "This client can't decode the answer")
     public static let cancelled = Reason("CANCELLED", .cancelled, 408, .change, "The caller's task was cancelled")
 }
 
-/// What only HTTP says, at nodes and at the agents of stores.
+/// Reasons that mostly occur only in HTTP, on nodes and on stores' agents.
 extension Reason {
     package static let malformedRequest = Reason("MALFORMED_REQUEST", .invalidArgument, 400, .change, "The request is not valid HTTP", pt: "A requisição não é HTTP válido")
-    package static let bodyNotAllowed = Reason("BODY_NOT_ALLOWED", .invalidArgument, 400, .change, "This method takes no body", pt: "Este método não aceita corpo")
+    package static let bodyNotAllowed = Reason("BODY_NOT_ALLOWED", .invalidArgument, 400, .change, "This method does not accept a body", pt: "Este método não aceita corpo")
     package static let requestTimeout = Reason("REQUEST_TIMEOUT", .deadlineExceeded, 408, .change, "The request took too long to arrive", pt: "A requisição demorou demais para chegar")
     package static let notFound = Reason("NOT_FOUND", .notFound, 404, .change, "There is nothing at this path", pt: "Não há nada neste caminho")
-    package static let methodNotAllowed = Reason("METHOD_NOT_ALLOWED", .unimplemented, 405, .change, "The resource does not know this method")
+    package static let methodNotAllowed = Reason("METHOD_NOT_ALLOWED", .unimplemented, 405, .change, "This path does not support the method")
     package static let bodyTooLarge = Reason("BODY_TOO_LARGE", .invalidArgument, 413, .change, "The body is too large", pt: "O corpo é grande demais")
-    package static let targetTooLong = Reason("TARGET_TOO_LONG", .invalidArgument, 414, .change, "The request target is too long", pt: "O endereço da requisição é longo demais")
+    package static let targetTooLong = Reason("TARGET_TOO_LONG", .invalidArgument, 414, .change, "The URL is too long", pt: "A URL é longa demais")
     package static let unsupportedMediaType = Reason("UNSUPPORTED_MEDIA_TYPE", .invalidArgument, 415, .change, "The body must be application/json", pt: "O corpo deve ser application/json")
     package static let headersTooLarge = Reason("HEADERS_TOO_LARGE", .invalidArgument, 431, .change, "The headers are too large", pt: "Os cabeçalhos são grandes demais")
-    package static let transferCodingUnknown = Reason("TRANSFER_CODING_UNKNOWN", .unimplemented, 501, .change, "The body must be sent plain or in chunks")
-    package static let feedCompacted = Reason("FEED_COMPACTED", .outOfRange, 410, .reread, "Changes behind this cursor are not kept any more", pt: "As mudanças após este cursor não estão mais guardadas")
-    package static let tooManyRequests = Reason("TOO_MANY_REQUESTS", .resourceExhausted, 429, .retry(seconds: 1), "Too many reads of this client are waiting", pt: "Há leituras demais deste cliente esperando")
+    package static let transferCodingUnknown = Reason("TRANSFER_CODING_UNKNOWN", .unimplemented, 501, .change, "The only supported transfer coding is chunked")
+    package static let feedCompacted = Reason("FEED_COMPACTED", .outOfRange, 410, .reread, "The changes after this cursor are no longer retained", pt: "As mudanças após este cursor não estão mais disponíveis")
+    package static let tooManyRequests = Reason("TOO_MANY_REQUESTS", .resourceExhausted, 429, .retry(seconds: 1), "This client has too many reads in flight", pt: "Este cliente tem leituras demais em andamento")
     package static let writesRefused = Reason("WRITES_REFUSED", .unavailable, 503, .retry(seconds: 5), "This node refuses writes", pt: "Este nó recusa gravações")
-    package static let crossOrigin = Reason("CROSS_ORIGIN", .permissionDenied, 403, .change, "Pages of other origins may not write", pt: "Páginas de outras origens não podem gravar")
-    package static let staffOnly = Reason("STAFF_ONLY", .permissionDenied, 403, .askAdmin, "What shops write isn't taken here from everybody", pt: "Aqui não se aceitam gravações de lojas de qualquer um")
-    public static let tooManyHolds = Reason("TOO_MANY_HOLDS", .resourceExhausted, 429, .wait(seconds: 60), "Visitors have as much in their carts as they may", pt: "Os visitantes atingiram o limite dos carrinhos")
-    package static let outboxFull = Reason("OUTBOX_FULL", .unavailable, 503, .retry(seconds: 5), "More facts wait for the cluster than may")
+    package static let crossOrigin = Reason("CROSS_ORIGIN", .permissionDenied, 403, .change, "Cross-origin writes are not allowed", pt: "Gravações de outras origens não são permitidas")
+    package static let staffOnly = Reason("STAFF_ONLY", .permissionDenied, 403, .askAdmin, "Only authenticated staff may make this change", pt: "Só funcionários autenticados podem fazer esta alteração")
+    public static let tooManyHolds = Reason("TOO_MANY_HOLDS", .resourceExhausted, 429, .wait(seconds: 60), "The limit on holds by anonymous visitors has been reached", pt: "O limite de reservas de visitantes anônimos foi atingido")
+    package static let outboxFull = Reason("OUTBOX_FULL", .unavailable, 503, .retry(seconds: 5), "The store has too many facts waiting to be sent to the cluster")
     package static let diskFull = Reason("DISK_FULL", .unavailable, 503, .retry(seconds: 5), "The store's disk is full")
-    package static let hostUnknown = Reason("HOST_UNKNOWN", .permissionDenied, 403, .askAdmin, "The server is not called that")
+    package static let hostUnknown = Reason("HOST_UNKNOWN", .permissionDenied, 403, .askAdmin, "The Host header is not one of this server's names")
 }
 
 extension Reason {

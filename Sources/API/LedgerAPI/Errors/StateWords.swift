@@ -1,12 +1,12 @@
 package import Ledger
 
-/// An enum whose cases travel as words in a problem's metadata.
+/// An enum whose cases are sent as upper-case names in a problem's metadata.
 package protocol NamedByWord: RawRepresentable where RawValue == UInt8 {
     var word: String { get }
 }
 
 extension NamedByWord {
-    /// Finds the case with that word.
+    /// Returns the case whose `word` matches, or nil.
     package init?(word: String) {
         let cases = (0...UInt8.max).lazy.compactMap(Self.init(rawValue:))
         guard let found = cases.first(where: { $0.word == word }) else { return nil }
@@ -15,7 +15,7 @@ extension NamedByWord {
 }
 
 extension Reservation.State: NamedByWord {
-    /// The state in capitals, as people and programs get to see it.
+    /// The state's upper-case name, as used in the API and in output.
     package var word: String {
         switch self {
         case .held: "HELD"
@@ -28,7 +28,7 @@ extension Reservation.State: NamedByWord {
 }
 
 extension Transfer.State: NamedByWord {
-    /// The state in capitals, as people and programs get to see it.
+    /// The state's upper-case name, as used in the API and in output.
     package var word: String {
         switch self {
         case .draft: "DRAFT"
@@ -40,7 +40,7 @@ extension Transfer.State: NamedByWord {
 }
 
 extension JournalRow.Kind {
-    /// The kind in capitals, as people and programs get to see it.
+    /// The kind's upper-case name, as used in the API and in output.
     package var word: String { Self.words[Int(rawValue) - 1] }
 
     private static let words = allCases.map {
@@ -49,7 +49,7 @@ extension JournalRow.Kind {
 }
 
 extension Owner.Kind: NamedByWord {
-    /// The kind in capitals, as people and programs get to see it.
+    /// The kind's upper-case name, as used in the API and in output.
     package var word: String {
         switch self {
         case .customer: "CUSTOMER"
@@ -60,10 +60,10 @@ extension Owner.Kind: NamedByWord {
 }
 
 extension Refusal.Reason {
-    /// The reason in capitals, as people and programs get to see it.
+    /// The reason's upper-case name, as used in the API and in output.
     package var word: String { label.uppercased() }
 
-    /// The reason of that name, if there is one.
+    /// Returns the reason with this upper-case name, or nil.
     package init?(word: String) {
         guard let reason = Self.allCases.first(where: { $0.word == word }) else { return nil }
         self = reason
@@ -71,7 +71,7 @@ extension Refusal.Reason {
 }
 
 extension Conflict.Kind {
-    /// The kind in capitals, as people and programs get to see it.
+    /// The kind's upper-case name, as used in the API and in output.
     package var word: String {
         switch self {
         case .oversold: "OVERSOLD"
@@ -85,7 +85,7 @@ extension Conflict.Kind {
 }
 
 extension StoreAgent.State {
-    /// The state in capitals, as people and programs get to see it.
+    /// The state's upper-case name, as used in the API and in output.
     package var word: String {
         switch self {
         case .active: "ACTIVE"
@@ -95,7 +95,9 @@ extension StoreAgent.State {
 }
 
 extension FactFate {
-    /// The notes in capitals, as people and programs get to see them; none when it was applied as it is.
+    /// The upper-case names of the flags that are set.
+    ///
+    /// The list is empty if the fact was applied normally.
     package var words: [String] {
         let words: [(fate: FactFate, word: String)] = [
             (.quarantined, "QUARANTINED"), (.unknownItem, "UNKNOWN_ITEM"),

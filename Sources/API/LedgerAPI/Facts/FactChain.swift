@@ -1,15 +1,15 @@
 import Crypto
 public import Ledger
 
-/// The links of a store's chain of facts.
+/// Computes the hash chain over a store's facts.
 ///
 /// ```
-/// SHA-256( link before (32 bytes) ‖ epoch (4) ‖ sequence (8) ‖ kind (4) ‖ version (4) ‖ payload )
+/// SHA-256( previous hash (32 bytes) ‖ epoch (4) ‖ sequence (8) ‖ kind (4) ‖ version (4) ‖ payload )
 /// ```
-/// Numbers are big-endian. The agent makes the links; the node that takes facts in makes them again
-/// from what it was sent, so that a link in the ledger stands for the bytes before it.
+/// Numbers are big-endian. The agent computes each hash, and the receiving node recomputes it from the bytes that
+/// arrived, so a hash in the ledger vouches for all the facts up to it.
 public enum FactChain {
-    /// The link of a fact.
+    /// Returns a fact's hash, given the hash of the previous fact.
     public static func link(
         after previous: FactHash,
         epoch: UInt32,

@@ -1,30 +1,29 @@
 public import Ledger
 import SwiftProtobuf
 
-/// The bytes in which an agent keeps and sends a fact: `estoque.v1.FactPayload`.
+/// Encodes and decodes `estoque.v1.FactPayload`, the format in which an agent stores and sends a fact.
 ///
-/// Nobody changes them once the agent has written them, since its chain covers them.
+/// The bytes must never change once the agent has written them, because the hash chain covers them.
 public enum FactPayload {
-    /// Of the form.
+    /// The payload format's version for facts without a payment.
     ///
-    /// A new field is a new version.
+    /// Adding a field requires a new version.
     public static let version: UInt32 = 1
-    /// Of those with a payment, and of no others.
+    /// The payload format's version for facts that include a payment.
     public static let paidVersion: UInt32 = 2
 
-    /// Writes a fact.
-    ///
+    /// Encodes a fact.
     /// - Parameters:
-    ///   - fact: What happened; its command must be physical.
-    ///   - time: When, by the agent's clock. With it, two facts that are else the same have links of
-    ///     their own, so that a clone of the agent's database is told by its first fact.
-    /// - Returns: What is sent, and what the link is made of.
+    ///   - fact: The fact, whose command must describe a physical event.
+    ///   - time: When it happened, by the agent's clock. The time gives otherwise equal facts different
+    ///     hashes, so a clone of the agent's database is detected by its first fact.
+    /// - Returns: The kind, version and payload, which are both sent and hashed.
     public static func encode(
         _ fact: Fact,
         occurredAt time: LogTime = LogTime(microseconds: 0)
     ) -> (kind: UInt32, version: UInt32, bytes: [UInt8]) {
         guard let member = ProtoFactPayload.OneOf_What(fact.command) else {
-            preconditionFailure("only what has physically happened is a fact")
+            preconditionFailure("a fact's command must describe a physical event")
         }
         var proto = ProtoFactPayload()
         proto.occurredAtUs = time.microseconds
@@ -36,10 +35,10 @@ public enum FactPayload {
         return (UInt32(fact.command.kind.rawValue), proto.version, proto.wireBytes)
     }
 
-    /// Reads what a fact of a store says.
+    /// Decodes a fact that a store has sent.
     ///
-    /// It is unknown, with the same bytes, when it is of another kind or version, can't be read in full,
-    /// or breaks a rule of facts: then it is put aside, and the queue goes on.
+    /// Returns `.unknown` with the original bytes if the kind or version is unknown, or the payload can't be fully
+    /// decoded or is invalid. The ledger quarantines such a fact, so that it doesn't block the facts after it.
     public static func decode(
         kind: UInt32,
         version: UInt32,
@@ -77,7 +76,9 @@ public enum FactPayload {
 extension ProtoFactPayload {
     fileprivate var version: UInt32 { hasPayment ? FactPayload.paidVersion : FactPayload.version }
 
-    /// It has nothing in it that isn't known here: a newer agent's field would be lost.
+    /// Whether this release understands every field.
+    ///
+    /// Otherwise decoding would lose data from a newer agent.
     fileprivate var isWhole: Bool {
         guard unknownFields.data.isEmpty, prices.allSatisfy({ $0.unknownFields.data.isEmpty })
         else { return false }
@@ -86,7 +87,7 @@ extension ProtoFactPayload {
 }
 
 extension ProtoFactPayload.OneOf_What {
-    /// Nil for a command that tells of nothing physical.
+    /// Returns nil for a command that doesn't describe a physical event, and so can't be a fact.
     fileprivate init?(_ command: Command) {
         switch command {
         case .receive(let inner): self = .receive(.init(inner))
@@ -107,7 +108,7 @@ extension ProtoFactPayload.OneOf_What {
         }
     }
 
-    /// Nil for the one member that is no request elsewhere.
+    /// The command's request message, or nil for `returnAllotment`, which exists only as a fact.
     private var request: (any CommandMessage)? {
         switch self {
         case .receive(let message): message
@@ -124,7 +125,7 @@ extension ProtoFactPayload.OneOf_What {
         }
     }
 
-    /// It has no identity of its own, and nothing that isn't known here.
+    /// Whether the message has no unknown fields, and no request id, actor or dry-run flag, which facts don't use.
     fileprivate var isWhole: Bool {
         if case .returnAllotment(let message) = self { return message.unknownFields.data.isEmpty }
         guard let request else { return false }
@@ -132,7 +133,7 @@ extension ProtoFactPayload.OneOf_What {
             && request.actor.isEmpty && !request.validateOnly
     }
 
-    /// Nil when the form of a field is wrong.
+    /// The decoded command, or nil if a field is malformed.
     fileprivate var command: Command? {
         var reader = FieldReader()
         let command: Command

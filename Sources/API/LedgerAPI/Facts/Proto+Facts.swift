@@ -1,7 +1,9 @@
 import Foundation
 import Ledger
 
-/// Facts on their way in: the node that takes them in makes their links, and reads what it can.
+/// Converts a submission of facts.
+///
+/// The receiving node recomputes each hash and decodes the payloads that it can.
 extension ProtoSubmitFactsRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> SubmitFacts {
         let location: LocationID = reader.identifier(locationID, "location_id")
@@ -20,7 +22,9 @@ extension ProtoSubmitFactsRequest: CommandMessage {
         )
     }
 
-    /// Each with its link; none are made when there are too many facts, or too many bytes.
+    /// Hashes and decodes each fact.
+    ///
+    /// Records a violation and returns no facts if there are too many, or too many bytes.
     private func submittedFacts(
         at location: LocationID,
         after first: FactHash,
@@ -33,7 +37,7 @@ extension ProtoSubmitFactsRequest: CommandMessage {
         guard payloadBytes <= APILimits.factBytesPerSubmissionMax else {
             reader.refuse(
                 "facts",
-                "must have payloads of at most \(APILimits.factBytesPerSubmissionMax) bytes together"
+                "must have at most \(APILimits.factBytesPerSubmissionMax) bytes of payloads in total"
             )
             return []
         }
@@ -45,7 +49,7 @@ extension ProtoSubmitFactsRequest: CommandMessage {
             link = FactChain.link(
                 after: link,
                 epoch: epoch,
-                // A sequence that has no room for the facts is refused with the rest.
+                // The addition may wrap, because validation later rejects a sequence number that overflows.
                 sequence: firstSequence &+ UInt64(index),
                 kind: fact.kind,
                 version: fact.version,
@@ -94,7 +98,7 @@ extension ProtoSubmittedFact {
 }
 
 extension SubmittedFact.Content {
-    /// As an agent writes it: what is unread as it came, what is known anew.
+    /// The fact's wire form: a known fact is encoded again, and an unknown one keeps its original bytes.
     package var written: (kind: UInt32, version: UInt32, bytes: [UInt8]) {
         switch self {
         case .known(let fact): FactPayload.encode(fact)

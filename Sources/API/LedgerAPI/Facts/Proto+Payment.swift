@@ -16,7 +16,9 @@ extension ProtoPayment {
 }
 
 extension Payment {
-    /// Nil for a message that was left out, too: it has no receipt.
+    /// Returns nil if the payment is invalid or absent.
+    ///
+    /// An absent message has an empty receipt.
     init?(_ proto: ProtoPayment) {
         guard let receipt = Reference(proto.receipt) else { return nil }
         var reader = FieldReader()

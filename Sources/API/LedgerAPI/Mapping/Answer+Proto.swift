@@ -1,14 +1,16 @@
 package import Ledger
 import SwiftProtobuf
 
-/// What became of a command: the ledger's answer, or why there is none.
+/// The result of a command: the ledger's answer, or the problem that prevented an answer.
 package enum CommandResult: Equatable, Sendable {
     case answered(Answer)
     case failed(Problem)
 }
 
 extension ProtoTaggedAnswer {
-    /// A command's answer in a Session (under its tag) or a Batch (under its index).
+    /// Wraps a command's result.
+    ///
+    /// `tag` is the client's tag in a Session, or the command's index in a Batch.
     package init(tag: UInt64, _ result: CommandResult) {
         self.init()
         self.tag = tag
@@ -26,7 +28,7 @@ extension ProtoTaggedAnswer {
 }
 
 extension ProtoAnswer {
-    /// The answer to a command that was not refused.
+    /// Converts an answer, which must not be a refusal.
     package init(_ answer: Answer) {
         self.init()
         position = answer.position.rawValue
@@ -51,7 +53,7 @@ extension ProtoAnswer {
         case .done: done = ProtoDone()
         case .batch(let outcomes):
             batch.answers = outcomes.map { ProtoAnswer(answer.part($0)) }
-        case .refused: preconditionFailure("a refusal has messages of its own")
+        case .refused: preconditionFailure("a refusal must be encoded as a ProtoRefusal")
         }
     }
 }
@@ -68,7 +70,7 @@ extension ProtoRefusal {
 }
 
 extension Answer {
-    /// Nil when the message makes no sense here.
+    /// Returns nil if the message has no result or an invalid one.
     package init?(_ proto: ProtoAnswer) {
         guard let outcome = proto.result.flatMap(Outcome.init) else { return nil }
         self.init(
@@ -80,7 +82,7 @@ extension Answer {
         )
     }
 
-    /// Nil when the refusal is of a kind that is unknown here.
+    /// Returns nil if this release doesn't know the refusal's reason.
     init?(_ proto: ProtoRefusal) {
         guard let refusal = Refusal(Problem(proto.problem)) else { return nil }
         self.init(
@@ -94,7 +96,7 @@ extension Answer {
 }
 
 extension Outcome {
-    /// Nil when the message makes no sense here.
+    /// Returns nil if any part of the result is invalid.
     init?(_ proto: ProtoAnswer.OneOf_Result) {
         switch proto {
         case .version(let number): self = .version(number)
@@ -131,7 +133,7 @@ extension Outcome {
         case .batch(let batch):
             var outcomes: [Outcome] = []
             for answer in batch.answers {
-                // A batch has none in it, so this goes one deep.
+                // Batches can't be nested, so the recursion is only one level deep.
                 if case .batch? = answer.result { return nil }
                 guard let outcome = answer.result.flatMap(Outcome.init) else { return nil }
                 outcomes.append(outcome)
@@ -142,16 +144,18 @@ extension Outcome {
 }
 
 extension CommandResult {
-    /// Reads the answer to a submission of facts; nil when it makes no sense here.
+    /// Decodes the answer to a submission of facts, with its flow-control credit.
+    ///
+    /// `result` is nil if it is invalid.
     package static func withCredit(_ bytes: RawSpan) -> (result: CommandResult?, credit: UInt32) {
         let copy = bytes.withUnsafeBytes { [UInt8]($0) }
         guard let message = try? ProtoAnswer(serializedBytes: copy) else { return (nil, 0) }
         return (Answer(message).map(Self.answered), message.credit)
     }
 
-    /// Nil when the message makes no sense here.
+    /// Converts a tagged answer, or returns nil if it is invalid.
     ///
-    /// A refusal of a kind that is unknown here is a failure with the problem that it tells of.
+    /// A refusal whose reason this release doesn't know becomes `.failed`, with the refusal's problem.
     package init?(_ proto: ProtoTaggedAnswer) {
         switch proto.result {
         case .answer(let message):

@@ -1,7 +1,8 @@
 package import Ledger
 
-/// From what a node answers to the ledger's values; nil for an answer that makes no sense here: a broken server's, or
-/// that of one that is newer and knows more states.
+/// Converts messages from a node to ledger values.
+///
+/// Each initializer returns nil for an invalid message, such as one from a newer server with an unknown state.
 extension LevelView {
     package init?(_ proto: ProtoStockLevel) {
         guard let sku = SKU(proto.sku), let location = LocationID(proto.locationID) else {
@@ -135,7 +136,7 @@ extension Transfer {
 }
 
 extension RawRepresentable<UInt8> {
-    /// The ledger's enums have the numbers of the messages' enums.
+    /// Converts a protobuf enum number to the ledger's enum, which uses the same numbers.
     init?(number: Int) {
         guard let value = UInt8(exactly: number) else { return nil }
         self.init(rawValue: value)
@@ -143,8 +144,7 @@ extension RawRepresentable<UInt8> {
 }
 
 extension [Attribute] {
-    /// Sorted by the bytes of their names, as the ledger keeps them: Swift's own order of strings
-    /// is one of characters.
+    /// Sorts the attributes by the UTF-8 bytes of their names, as the ledger does; Swift's `String` order differs.
     init(map: [String: String]) {
         self = map.map(Attribute.init).sorted { left, right in
             left.name.utf8.lexicographicallyPrecedes(right.name.utf8)

@@ -1,13 +1,13 @@
 import Ledger
 import SwiftProtobuf
 
-/// The fields that an edit may replace alone.
+/// The set of fields that an edit can name in its `update_mask`.
 protocol MaskedFields: OptionSet {
     associatedtype Values: FieldOwner where Values.Mask == Self
 }
 
 extension MaskedFields {
-    /// By the messages' names.
+    /// Each field with its protobuf name.
     static var names: [(path: String, field: Self)] { Values.fields.map { ($0.name, $0.mask) } }
 }
 
@@ -16,9 +16,9 @@ extension UpsertLocation.Fields: MaskedFields { typealias Values = Location }
 extension SetOffer.Fields: MaskedFields { typealias Values = Offer }
 
 extension FieldReader {
-    /// The fields that a mask names; none when it is left out, which stands for all of them.
+    /// Parses an `update_mask`; an absent mask gives the empty set, which means all fields.
     ///
-    /// A mask that is there and empty is refused: whoever sends one wanted to name something.
+    /// A mask that is present but empty is a violation, because its sender probably meant to name a field.
     mutating func mask<Fields: MaskedFields>(_ mask: Google_Protobuf_FieldMask?) -> Fields
     where Fields.Element == Fields {
         guard let mask else { return [] }
@@ -39,7 +39,7 @@ extension FieldReader {
 }
 
 extension Google_Protobuf_FieldMask {
-    /// Nil for no fields, which stand for all of them.
+    /// Returns nil for the empty set, because an absent mask means all fields.
     init?<Fields: MaskedFields>(_ fields: Fields) where Fields.Element == Fields {
         guard !fields.isEmpty else { return nil }
         self.init(protoPaths: Fields.names.filter { fields.contains($0.field) }.map(\.path))

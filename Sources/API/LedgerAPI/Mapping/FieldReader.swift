@@ -1,30 +1,28 @@
 import Ledger
 
-/// Reads the fields of a request and collects what is wrong with their form; what the values may be
-/// is the ledger's to say.
+/// Parses the fields of a request message and collects format violations; the ledger validates the values.
 ///
-/// What is read from a field with a violation is a placeholder; ``finish(_:)`` throws before anyone
-/// gets to see it. Paths are closures: they cost nothing while all is well.
+/// An invalid field yields a placeholder, which is never used because ``finish(_:)`` throws first. Field paths are
+/// autoclosures, so they cost nothing for a valid request.
 struct FieldReader {
     private var violations: [FieldViolation] = []
-    /// Of the paths: the command of a batch that is being read.
+    /// The prefix of field paths while a command inside a batch is being read, such as `commands[2].`.
     private var prefix = ""
 
-    /// Where in the message's one list the lines of a reservation are that has some to be placed; by
-    /// prefix.
+    /// For each path prefix, the message's line indices of a reservation's lines with and without a location.
     private var mixedLines: [String: (placed: [Int], unplaced: [Int])] = [:]
 
-    /// Reads a command of a batch.
+    /// Reads one command of a batch, adding `prefix` to the path of each violation.
     mutating func within(_ prefix: String, _ read: (inout FieldReader) -> Void) {
         self.prefix = prefix
         read(&self)
         self.prefix = ""
     }
 
-    /// Nothing was wrong with the form of any field so far.
+    /// Whether no violation has been recorded so far.
     var isClean: Bool { violations.isEmpty }
 
-    /// Has the ledger check the request too, and throws if anything was wrong.
+    /// Runs the ledger's own validation of the request, and throws if either step found a violation.
     mutating func finish(_ request: Request) throws(InvalidRequest) {
         for violation in request.validate() {
             let path = path(violation.field, in: request.command)
@@ -38,7 +36,7 @@ struct FieldReader {
         violations.append(FieldViolation(field: prefix + path(), description: description))
     }
 
-    /// The message's name of a field that the ledger calls otherwise.
+    /// Translates a field path from the ledger's names to the protobuf message's names.
     private func path(_ field: String, in command: Command, prefix: String = "") -> String {
         if case .batch(let batch) = command,
             let (index, rest) = Self.element("commands", of: field),
@@ -62,7 +60,7 @@ struct FieldReader {
         case "online_share": return "settings.online_share"
         default: break
         }
-        // The message has one list of lines where the ledger has two.
+        // The message has one list of lines, which the ledger splits into placed and unplaced lines.
         if let mixed = mixedLines[prefix] {
             for (name, lineIndices) in [("lines", mixed.placed), ("unplaced", mixed.unplaced)] {
                 if let (index, rest) = Self.element(name, of: field),
@@ -81,7 +79,7 @@ struct FieldReader {
         return field
     }
 
-    /// Takes `name[3].rest` apart.
+    /// Splits a path like `name[3].rest` into its index and the rest.
     private static func element(
         _ name: String,
         of field: String
@@ -104,7 +102,7 @@ extension Command {
 }
 
 extension FieldReader {
-    /// An identifier that must be there.
+    /// Parses a required identifier.
     mutating func identifier<ID: ClientIdentifier>(
         _ text: String,
         _ path: @autoclosure () -> String
@@ -114,7 +112,7 @@ extension FieldReader {
         return ID(unchecked: "?")
     }
 
-    /// An identifier that may be left out, by the empty string.
+    /// Parses an optional identifier; the empty string means that it is absent.
     mutating func optionalIdentifier<ID: ClientIdentifier>(
         _ text: String,
         _ path: @autoclosure () -> String
@@ -122,7 +120,7 @@ extension FieldReader {
         text.isEmpty ? nil : identifier(text, path())
     }
 
-    /// A case of an enum, by its number; 0 is unspecified.
+    /// Parses a required enum value; 0 (unspecified) and unknown numbers are violations.
     mutating func choice<Choice: RawRepresentable<UInt8>>(
         _ number: Int,
         _ path: @autoclosure () -> String,
@@ -137,7 +135,7 @@ extension FieldReader {
         protos.enumerated().map { line($1, $0) }
     }
 
-    /// Lines of which those without a location are the ledger's to place.
+    /// Splits lines into those with a location and those for which the ledger must choose one.
     mutating func mixedLines(
         _ protos: [ProtoStockLine]
     ) -> (placed: [StockLine], unplaced: [ItemLine]) {
@@ -169,6 +167,6 @@ extension FieldReader {
 /// The descriptions of common violations in a message's fields.
 enum ViolationText {
     static let missing = "is required"
-    static let ofTheBatch = "must be left out: it is the batch's"
-    static let unknownChoice = "is no value that this node knows"
+    static let ofTheBatch = "must be left out inside a batch; set it on the batch itself"
+    static let unknownChoice = "is not a value that this node knows"
 }

@@ -1,6 +1,6 @@
 package import Ledger
 
-/// Several commands as one, between messages and the ledger.
+/// Converts an atomic batch to and from its protobuf message.
 extension ProtoAtomicBatchRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> Batch {
         var commands: [Command] = []
@@ -32,12 +32,13 @@ extension ProtoAtomicBatchRequest: CommandMessage {
 }
 
 extension ProtoCommand {
-    /// The request's message under its name.
+    /// Wraps a request's message in the matching case of the `Command` oneof.
     package init(_ request: Request) { self.init(request.command, of: request) }
 
-    /// The command's message under its name; without an identity when it is of a batch.
+    /// Wraps a command's message in the matching case of the `Command` oneof.
     ///
-    /// Empty for a command about stores, which is only unary.
+    /// `request` supplies the request id and actor, and is nil inside a batch. The result is empty for a command that
+    /// has only a unary method.
     init(_ command: Command, of request: Request?) {
         self.init()
         guard let method = CommandMethod(kind: command.kind) else { return }

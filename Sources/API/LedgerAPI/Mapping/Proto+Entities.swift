@@ -2,7 +2,7 @@ package import Ledger
 import SwiftProtobuf
 
 extension SwiftProtobuf.Enum {
-    /// Converts a case of the ledger's, whose enums have the numbers of the messages' enums.
+    /// Converts a case of a ledger enum to the protobuf enum, which uses the same numbers.
     init(matching value: some RawRepresentable<UInt8>) {
         self = Self(rawValue: Int(value.rawValue)) ?? Self()
     }

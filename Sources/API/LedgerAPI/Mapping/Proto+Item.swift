@@ -1,7 +1,7 @@
 package import Ledger
 import SwiftProtobuf
 
-/// What the message of an item and that of its edit have in common.
+/// The fields that `ProtoItem` and `ProtoUpsertItemRequest` share.
 private protocol ItemMessage {
     var sku: String { get set }
     var title: String { get set }
@@ -27,7 +27,7 @@ extension ItemMessage {
         state = .init(matching: item.state)
     }
 
-    /// What a mask doesn't name may be left out.
+    /// Parses the item; its state is required only if `fields` includes it.
     fileprivate func item(
         _ reader: inout FieldReader,
         needing fields: UpsertItem.Fields = .all

@@ -1,7 +1,7 @@
 package import Ledger
 import SwiftProtobuf
 
-/// What the message of a location and that of its edit have in common.
+/// The fields that `ProtoLocation` and `ProtoUpsertLocationRequest` share.
 private protocol LocationMessage {
     var locationID: String { get set }
     var name: String { get set }
@@ -23,7 +23,7 @@ extension LocationMessage {
         state = .init(matching: location.state)
     }
 
-    /// What a mask doesn't name may be left out.
+    /// Parses the location; its kind and state are required only if `fields` includes them.
     fileprivate func location(
         _ reader: inout FieldReader,
         needing fields: UpsertLocation.Fields = .all

@@ -12,7 +12,7 @@ extension ProtoRecipient {
 }
 
 extension ProtoReservation {
-    /// With its recipient, for those who may read the books; visitors without a name may get the other form.
+    /// Converts a reservation including its recipient, which is personal data that anonymous callers must not see.
     package static func withRecipient(_ reservation: Reservation) -> Self {
         var proto = Self(reservation)
         if let recipient = reservation.recipient { proto.recipient = ProtoRecipient(recipient) }

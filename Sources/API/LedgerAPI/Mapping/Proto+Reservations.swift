@@ -1,6 +1,6 @@
 import Ledger
 
-/// Commands about reservations, between messages and the ledger.
+/// Converts the reservation commands to and from their protobuf messages.
 extension ProtoReserveRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> Reserve {
         let lines = reader.mixedLines(self.lines)
@@ -35,7 +35,7 @@ extension ProtoReserveRequest: CommandMessage {
         ttlMs = command.ttl.rawValue
         replacesID = command.replaces?.text ?? ""
         switch command.placement {
-        // Left out, it is this one.
+        // `whole` is the default, so the field stays unset.
         case .whole: break
         case .split: placement = .split
         }

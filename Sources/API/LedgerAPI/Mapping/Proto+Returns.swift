@@ -1,6 +1,6 @@
 import Ledger
 
-/// Goods that came back and goods that were counted, between messages and the ledger.
+/// Converts returns and stock counts to and from their protobuf messages.
 extension ProtoReturnRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> ReturnGoods {
         let origin: ReturnGoods.Origin =

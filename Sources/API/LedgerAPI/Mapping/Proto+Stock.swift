@@ -1,6 +1,6 @@
 import Ledger
 
-/// Commands that move stock, between messages and the ledger.
+/// Converts the commands that move stock to and from their protobuf messages.
 extension ProtoReceiveRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> Receive {
         Receive(

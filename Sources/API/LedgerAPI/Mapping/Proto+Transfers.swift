@@ -1,6 +1,6 @@
 import Ledger
 
-/// Commands about transfers, between messages and the ledger.
+/// Converts the transfer commands to and from their protobuf messages.
 extension ProtoCreateTransferRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> CreateTransfer {
         CreateTransfer(

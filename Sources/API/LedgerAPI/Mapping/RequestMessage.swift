@@ -1,11 +1,11 @@
 package import Ledger
 package import SwiftProtobuf
 
-/// The message of a command: what all of them have, and how one is read.
+/// The fields that every command's request message has.
 package protocol RequestMessage: Message {
     var requestID: String { get set }
     var actor: String { get set }
-    /// It is only asked what the answer would be.
+    /// Whether the request is a dry run, which computes the answer but changes nothing.
     var validateOnly: Bool { get set }
 }
 
@@ -22,10 +22,10 @@ extension CommandMessage {
     func command(_ reader: inout FieldReader) -> Command { payload(&reader).command }
 }
 
-/// A request as it came, with what a request of the ledger doesn't say.
+/// A decoded request, with the dry-run flag that the ledger's `Request` doesn't have.
 package struct IncomingRequest: Equatable, Sendable {
     package var request: Request
-    /// It is only asked what the answer would be.
+    /// Whether the request is a dry run, which computes the answer but changes nothing.
     package var validateOnly: Bool
 
     package init(request: Request, validateOnly: Bool = false) {
@@ -35,12 +35,12 @@ package struct IncomingRequest: Equatable, Sendable {
 }
 
 extension IncomingRequest {
-    /// Every field is checked, and a violation names its field.
+    /// Parses and validates the message; each violation names its field.
     init(_ message: some CommandMessage) throws(InvalidRequest) {
         self.init(request: try Request(message), validateOnly: message.validateOnly)
     }
 
-    /// The one command of a Session's or a Batch's message.
+    /// Parses and validates one command of a Session or Batch message.
     package init(_ proto: ProtoCommand) throws(InvalidRequest) {
         guard let message = proto.message else {
             throw InvalidRequest(violations: [
@@ -52,7 +52,7 @@ extension IncomingRequest {
 }
 
 extension Request {
-    /// Checks the identity that every command carries, then the command itself.
+    /// Parses and validates the request id and actor, then the command itself.
     init(_ message: some CommandMessage) throws(InvalidRequest) {
         var reader = FieldReader()
         let id: RequestID = reader.identifier(message.requestID, "request_id")

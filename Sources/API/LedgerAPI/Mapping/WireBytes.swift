@@ -6,8 +6,8 @@ extension Message {
         do {
             return try serializedBytes()
         } catch {
-            // Only a missing proto2 `required` field or 2 GiB of content make it fail; there are no
-            // such fields here, and every list has a limit.
+            // Serialization fails only for a missing proto2 `required` field or 2 GiB of content. These messages have
+            // no required fields, and every list has a limit.
             preconditionFailure("a proto3 message of bounded size always serializes: \(error)")
         }
     }

@@ -1,7 +1,7 @@
 package import Ledger
 import SwiftProtobuf
 
-/// Commands about agents of stores, between messages and the ledger.
+/// Converts the commands about stores' agents to and from their protobuf messages.
 extension ProtoRegisterStoreRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> RegisterStore {
         RegisterStore(
@@ -82,7 +82,7 @@ extension ProtoResolveConflictRequest: CommandMessage {
         if conflictID.isEmpty {
             reader.refuse("conflict_id", ViolationText.missing)
         } else if key == nil {
-            reader.refuse("conflict_id", "must be the name of a conflict")
+            reader.refuse("conflict_id", "must be a conflict id, as shown in the list of conflicts")
         }
         return ResolveConflict(
             conflict: key ?? .fork(LocationKey(0)),
@@ -99,11 +99,16 @@ extension ProtoResolveConflictRequest: CommandMessage {
     }
 }
 
-/// The command that comes out has no link and no fact yet: the node reads them where it has kept them.
+/// The parsed `ReplayFact` lacks the hash and the fact, which the node fills in from its quarantine.
 extension ProtoReplayFactRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> ReplayFact {
         let location: LocationID = reader.identifier(mark.locationID, "mark.location_id")
-        if mark.epoch == 0 { reader.refuse("mark.epoch", "must be what the ledger gave") }
+        if mark.epoch == 0 {
+            reader.refuse(
+                "mark.epoch",
+                "must be the epoch of a quarantined fact, which is 1 or more"
+            )
+        }
         if mark.sequence == 0 { reader.refuse("mark.sequence", "must be 1 or more") }
         return ReplayFact(
             mark: FactMark(location: location, epoch: mark.epoch, sequence: mark.sequence),
@@ -120,7 +125,7 @@ extension ProtoReplayFactRequest: CommandMessage {
         reason = command.reason?.text ?? ""
     }
 
-    /// Says that a fact is to be settled, or thrown away.
+    /// Builds the request to apply a quarantined fact, or to discard it if `drop` is set.
     package init(_ mark: FactMark, drop: Bool, reason: Reference, _ id: RequestID, _ actor: Actor) {
         self.init()
         requestID = id.text
@@ -132,7 +137,7 @@ extension ProtoReplayFactRequest: CommandMessage {
 }
 
 extension IncomingRequest {
-    /// The request without the fact, and whether that is thrown away; throws the problem to answer with.
+    /// Parses a ReplayFact request, which lacks the fact itself, and returns whether the fact is to be discarded.
     package static func replay(
         from bytes: [UInt8]
     ) throws(Problem) -> (request: IncomingRequest, drops: Bool) {

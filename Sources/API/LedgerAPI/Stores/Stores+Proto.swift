@@ -1,7 +1,7 @@
 import Foundation
 package import Ledger
 
-/// What the ledger knows of stores, as messages that show it.
+/// Converts the ledger's records about stores to protobuf messages.
 extension ProtoStoreSettings {
     package init(_ settings: StoreSettings) {
         self.init()

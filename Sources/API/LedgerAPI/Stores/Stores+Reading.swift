@@ -1,8 +1,8 @@
 package import Ledger
 
-/// From what a node answers about stores to the ledger's values; nil where it makes no sense here.
+/// Converts a node's messages about stores to ledger values; failable initializers return nil for invalid ones.
 extension StoreSettings {
-    /// A share beyond what is possible is told by the ledger.
+    /// Clamps the online share to a byte, leaving it to the ledger's validation to reject one that is out of range.
     package init(_ proto: ProtoStoreSettings) {
         self.init(
             onlineShare: UInt8(clamping: proto.onlineShare),
@@ -45,7 +45,7 @@ extension FactMark {
 }
 
 extension FactFate {
-    /// Notes of a newer node are passed over.
+    /// Ignores notes that only a newer release knows.
     package init(_ proto: ProtoFactFate) {
         self = []
         for (note, fate) in ProtoFactFate.allNotes where proto.notes.contains(note) {
@@ -128,7 +128,7 @@ extension QuarantinedFact {
         guard let mark = FactMark(proto.mark), let hash = FactHash(bytes: proto.hash) else {
             return nil
         }
-        // Where it is listed it is for people to see: as it was written.
+        // Quarantined facts are listed only for people to inspect, so the payload stays undecoded.
         let unread = UnreadFact(
             kind: proto.kind,
             version: proto.version,

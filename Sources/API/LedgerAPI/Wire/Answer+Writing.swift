@@ -1,14 +1,14 @@
 import Bytes
 package import Ledger
 
-/// The server's half: answers in protobuf's format, straight from the ledger's values.
+/// Encodes common answers directly as protobuf, which is faster than using the generated messages.
 extension Answer {
-    /// The message that a unary method answers with; not for refusals, which are statuses.
+    /// The reply of a unary method, encoded; the answer must not be a refusal, which is sent as a gRPC status.
     package var messageBytes: [UInt8] {
         isPlain ? [UInt8](capacity: bytesMax) { write(to: &$0) } : ProtoAnswer(self).wireBytes
     }
 
-    /// The same with how many facts the store may have under way.
+    /// Returns `messageBytes` plus the `credit` field: the number of facts that the store may have in flight.
     package func messageBytes(credit: Int) -> [UInt8] {
         var bytes = messageBytes
         bytes.append(addingCapacity: FieldBytes.number) {
@@ -17,7 +17,7 @@ extension Answer {
         return bytes
     }
 
-    /// It is one of those that are written here: the answers to what happens all day.
+    /// Whether the hand-written encoder handles this answer; it covers only the frequent kinds.
     var isPlain: Bool {
         switch outcome {
         case .version, .levels, .facts: !validated
@@ -41,7 +41,7 @@ extension Answer {
         bytes.append(field: 3, flag: replayed)
         switch outcome {
         case .version(let version):
-            // A member of a oneof is written whatever it is.
+            // A oneof member is written even if it has the default value.
             bytes.append(FieldKey.number(4))
             bytes.append(varint: version)
         case .levels(let views):
@@ -57,11 +57,11 @@ extension Answer {
                 for outcome in outcomes { bytes.append(field: 1) { part(outcome).write(to: &$0) } }
             }
         case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
-            preconditionFailure("the generated messages write what isn't plain")
+            preconditionFailure("only the generated messages can encode an answer that isn't plain")
         }
     }
 
-    /// No message is longer.
+    /// An upper bound on the size of the encoded answer.
     var bytesMax: Int {
         let outcomeMax =
             switch outcome {
@@ -111,7 +111,7 @@ extension FactsReceipt {
 }
 
 extension FactFate {
-    /// The fate and its list have a key and a length each; each of these, and each note, takes one byte.
+    /// The maximum encoded size: one byte each for two keys and two lengths, plus one byte for each note.
     fileprivate static let bytesMax = 4 + ProtoFactFate.allNotes.count
 
     fileprivate func write(to bytes: inout OutputSpan<UInt8>) {

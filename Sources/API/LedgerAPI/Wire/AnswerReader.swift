@@ -2,9 +2,9 @@ import Bytes
 package import Ledger
 import SwiftProtobuf
 
-/// Reads answers straight into the ledger's values.
+/// Decodes common answers directly into ledger values, which is faster than using the generated messages.
 ///
-/// It knows what every node sends; all else, refusals and problems among it, is unusual.
+/// It throws `UnusualMessage` for anything else, including refusals and problems.
 enum AnswerReader {
     static func answer(
         _ bytes: RawSpan,
@@ -83,7 +83,7 @@ enum AnswerReader {
     ) throws(UnusualMessage) -> ReservationLine {
         var sku: SKU?
         var location: LocationID?
-        // By field: requested, fulfilled, released, returned.
+        // The counts in field order: requested, fulfilled, released, returned.
         var counts: (UInt64?, UInt64?, UInt64?, UInt64?)
         var cursor = ProtobufCursor(range)
         while let key = try cursor.key(bytes) {
@@ -130,7 +130,7 @@ enum AnswerReader {
         var location: LocationID?
         var level = StockLevel()
         var cursor = ProtobufCursor(range)
-        // Each field once and in order, as encoders write them.
+        // Accepts each field only once and in ascending order, which is how encoders write them.
         var last: UInt8 = 0
         while let key = try cursor.key(bytes) {
             guard key > last else { throw UnusualMessage() }
@@ -146,7 +146,7 @@ enum AnswerReader {
             case FieldKey.number(8): level.safetyStock = try quantity(&cursor, bytes)
             case FieldKey.number(9): level.backorderLimit = try quantity(&cursor, bytes)
             case FieldKey.number(10): level.version = try cursor.varint(bytes)
-            // Computed from the others.
+            // `available` and `available_online` are derived from the other fields, so they are skipped.
             case FieldKey.number(11), FieldKey.number(12): _ = try cursor.varint(bytes)
             default: throw UnusualMessage()
             }
@@ -164,7 +164,7 @@ enum AnswerReader {
 }
 
 extension Answer {
-    /// Reads the message that a unary method answers with; nil when it makes no sense here.
+    /// Decodes the reply of a unary method, or returns nil if it is invalid.
     package init?(messageBytes bytes: RawSpan) {
         if let answer = try? AnswerReader.answer(bytes, 0..<bytes.byteCount) {
             self = answer

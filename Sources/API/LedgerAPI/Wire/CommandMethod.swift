@@ -11,10 +11,10 @@ package struct CommandMethod: Hashable, Sendable {
         let name: String
         let path: String
         let messageType: any CommandMessage.Type
-        /// Puts a message into the oneof of `Command`; nil if the method is only unary.
+        /// Wraps a message in the `Command` oneof; nil if the method can only be called as a unary RPC.
         private(set) var member: (@Sendable (any CommandMessage) -> Member?)?
 
-        /// Declares a method that is only unary, whose `field` is reserved in `Command`.
+        /// Declares a method that can only be called as a unary RPC; its `field` number is reserved in `Command`.
         init(_ field: UInt8, _ type: any CommandMessage.Type, _ service: (String) -> String) {
             self.field = field
             name = String(
@@ -34,7 +34,7 @@ package struct CommandMethod: Hashable, Sendable {
         }
     }
 
-    /// Indexed by the number of the kind.
+    /// The declarations, indexed by the raw value of `JournalRow.Kind`.
     private static let declarations = (0...UInt8.max).map {
         JournalRow.Kind(rawValue: $0).flatMap(Declaration.of)
     }
@@ -58,9 +58,9 @@ package struct CommandMethod: Hashable, Sendable {
     package var name: String { declaration.name }
     /// The method's path in HTTP/2.
     package var path: String { declaration.path }
-    /// The number of its field in the message `Command`.
+    /// The command's field number in the `Command` message.
     package var field: UInt8 { declaration.field }
-    /// Whether a Session or a Batch can't carry it.
+    /// Whether the command can only be sent as a unary call, not in a Session or a Batch.
     package var isOnlyUnary: Bool { declaration.member == nil }
     /// The name of the command, as ``Request/described()`` gives it.
     package var kind: String { "\(journalKind)" }
@@ -76,7 +76,7 @@ extension CommandMethod {
         journalKind = kind
     }
 
-    /// The command's message, with the identity of `request` unless it is part of a batch.
+    /// Builds the command's message with the id and actor of `request`, which is nil inside a batch.
     func message(_ command: Command, of request: Request?) -> any CommandMessage {
         func message<Content: CommandMessage>(_ type: Content.Type) -> any CommandMessage {
             guard let payload = command.payload as? Content.Payload else {
@@ -91,9 +91,9 @@ extension CommandMethod {
     }
 }
 
-/// The messages of unary commands.
+/// Decodes the request messages of unary commands.
 extension CommandMethod {
-    /// Reads the method's request; throws the problem to answer with.
+    /// Decodes and validates the method's request, or throws the `Problem` to reply with.
     package func request(from bytes: RawSpan) throws(Problem) -> IncomingRequest {
         if let short = LongLists.shortened(bytes, 0..<bytes.byteCount) {
             _ = try slowRequest(from: short)

@@ -42,7 +42,7 @@ extension CommandMethod.Declaration {
 }
 
 extension ProtoCommand {
-    /// The message in it; nil when there is none, or one of a kind that is unknown here.
+    /// The wrapped request message, or nil if the oneof is unset or has a case unknown to this release.
     var message: (any CommandMessage)? {
         switch command {
         case .upsertItem(let message): message

@@ -1,20 +1,21 @@
 import Bytes
 import Ledger
 
-/// Finds lists that are far too long without decoding them.
+/// Detects lists that are far too long, without decoding them.
 ///
-/// 4 MiB have room for two million entries: seconds of work that other long messages would wait for, and 800 MB.
+/// A 4 MiB message can hold two million entries. Decoding them would take 800 MB, and would block other large messages
+/// for seconds.
 enum LongLists {
-    /// One more than the longest list of a command may have, so that it is refused as the whole one would be.
+    /// One more than a command's list limit, so that a truncated list still fails validation as too long.
     private static let elementsMax = LedgerLimits.linesMax + 1
-    /// No text or payload is longer, so what is can be taken for a message.
+    /// No string or payload is longer than this, so a longer field can be treated as a nested message.
     private static let lengthMin = LedgerLimits.factBytesMax
-    /// A command of an atomic batch of a `Command` lies so deep.
+    /// The deepest nesting to scan: a `Command`, its atomic batch, the inner `Command` and its request.
     private static let depthMax = 3
-    /// All lists have lower numbers.
+    /// An upper bound on the field numbers of all repeated fields.
     private static let numbers = 32
 
-    /// Whether a field comes more than so many times.
+    /// Returns whether field `number` occurs more than `count` times in the message.
     static func has(moreThan count: Int, of number: UInt64, in bytes: RawSpan) -> Bool {
         var cursor = ProtobufCursor(0..<bytes.byteCount)
         var found = 0
@@ -24,9 +25,9 @@ enum LongLists {
         return found > count
     }
 
-    /// A long message without the ends of its lists; nil when it has none that is too long.
+    /// Returns a copy of the message with overlong lists truncated, or nil if no list is too long.
     ///
-    /// It is only good for finding out why the message is refused.
+    /// Use the copy only to produce the validation error for the original.
     static func shortened(_ bytes: RawSpan, _ range: Range<Int>, depth: Int = 0) -> [UInt8]? {
         guard range.count > lengthMin, depth <= depthMax else { return nil }
         var short: [UInt8] = []
@@ -49,14 +50,14 @@ enum LongLists {
                 bytes.withUnsafeBytes { short += $0[start..<cursor.offset] }
             }
         }
-        // What can't be read stays, and is refused for that.
+        // Keeps any unparsable remainder, so that the decoder still rejects the message for it.
         bytes.withUnsafeBytes { short += $0[start..<range.upperBound] }
         return short.count < range.count ? short : nil
     }
 }
 
 extension ProtobufCursor {
-    /// Goes behind a field of any number; throws at the end of the message too.
+    /// Skips one field and returns its number, and its range if it is length-delimited; throws at the message's end.
     fileprivate mutating func field(
         _ bytes: RawSpan
     ) throws(UnusualMessage) -> (number: UInt64, block: Range<Int>?) {

@@ -1,10 +1,10 @@
 import Bytes
 import Ledger
 
-/// The bytes are not what the fast readers know: broken, or rare, such as a field of a newer peer.
+/// Thrown when a hand-written fast decoder meets malformed or rare input, such as a newer peer's field.
 ///
-/// Whoever catches it reads the same bytes again with the generated messages, which know all that
-/// the format allows and say what is wrong.
+/// The caller then decodes the same bytes with the generated messages, which handle all of protobuf and report what is
+/// wrong.
 struct UnusualMessage: ReadingError {
     static func ended(at offset: Int) -> Self { Self() }
     static func goesOn(at offset: Int, by count: Int) -> Self { Self() }
@@ -12,14 +12,14 @@ struct UnusualMessage: ReadingError {
 
 typealias ProtobufCursor = Cursor<UnusualMessage>
 
-/// Fields in protobuf's binary format.
+/// Reads fields in protobuf's binary format.
 extension ProtobufCursor {
-    /// Of one message.
+    /// Creates a cursor over the message that occupies `range`.
     init(_ range: Range<Int>) { self.init(offset: range.lowerBound, end: range.upperBound) }
 
-    /// The next field's number and wire type as one number; nil at the end of the message.
+    /// Reads the next field's key (its number and wire type), or returns nil at the end of the message.
     ///
-    /// Numbers above 15 have two bytes, and none of the messages read here has them.
+    /// Only one-byte keys are supported, because the messages decoded here use no field number above 15.
     mutating func key(_ bytes: RawSpan) throws(UnusualMessage) -> UInt8? {
         guard remaining(in: bytes) > 0 else { return nil }
         let byte = try byte(bytes)
@@ -40,7 +40,7 @@ extension ProtobufCursor {
         }
     }
 
-    /// An enum's case; 0, which stands for none, is unusual.
+    /// Reads an enum value, and throws for 0 (unspecified) or an unknown number.
     mutating func choice<Choice: RawRepresentable<UInt8>>(
         _ bytes: RawSpan
     ) throws(UnusualMessage) -> Choice {
@@ -51,7 +51,7 @@ extension ProtobufCursor {
         return choice
     }
 
-    /// Where the content of a text or a message lies.
+    /// Skips a length-delimited value (a string or a message) and returns the range of its content.
     mutating func block(_ bytes: RawSpan) throws(UnusualMessage) -> Range<Int> {
         let length = try varint(bytes)
         let start = try skip(Int(clamping: length), bytes)
@@ -75,13 +75,13 @@ extension ProtobufCursor {
 
 }
 
-/// A field's number with its wire type, as it stands in the bytes.
+/// Builds one-byte protobuf keys, which combine a field number with a wire type.
 enum FieldKey {
     static func number(_ field: UInt8) -> UInt8 { field << 3 }
     static func block(_ field: UInt8) -> UInt8 { field << 3 | 2 }
 }
 
-/// Sets a field that was not set before: protobuf's last-one-wins is left to the generated messages.
+/// Sets a field, or throws if it is already set, leaving protobuf's last-one-wins rule to the generated messages.
 func setOnce<Value>(_ field: inout Value?, _ value: Value) throws(UnusualMessage) {
     guard field == nil else { throw UnusualMessage() }
     field = value

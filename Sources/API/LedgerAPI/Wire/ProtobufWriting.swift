@@ -1,10 +1,10 @@
 import Bytes
 import Ledger
 
-/// Protobuf's binary format, written into room that was made for it (`append(addingCapacity:)`).
+/// Writes protobuf's binary format into capacity that the caller has reserved with `append(addingCapacity:)`.
 ///
-/// As in every proto3 encoder, a field that has its default value is left out. The keys of fields from 16 on
-/// have two bytes, which only those of numbers and bytes get.
+/// As usual in proto3, fields with default values are omitted. Field numbers from 16 up need a two-byte key, which only
+/// the `number:` and `bytes:` methods support.
 extension OutputSpan<UInt8> {
     mutating func append(field: UInt8, number value: UInt64) {
         guard value != 0 else { return }
@@ -20,7 +20,7 @@ extension OutputSpan<UInt8> {
         append(field: field, number: flag ? 1 : 0 as UInt64)
     }
 
-    /// An identifier's text, which needs no text in between when it is a UUID.
+    /// Writes an identifier as a string field; a UUID is formatted in place, without allocating a `String`.
     mutating func append(field: UInt8, identifier: some ClientIdentifier) {
         if let uuid = identifier.uuid {
             append(field << 3 | 2)
@@ -40,10 +40,10 @@ extension OutputSpan<UInt8> {
         bytes.withUnsafeBytes { append(copying: $0) }
     }
 
-    /// A message within the message; written even when it is empty.
+    /// Writes a nested message, even if it is empty.
     ///
-    /// Its length comes first but is known last: one byte is kept for it, and a message that needs
-    /// more moves up.
+    /// The length precedes the content but is known only afterwards. One byte is reserved for it, and the content is
+    /// shifted if the length needs more.
     @inline(__always)
     mutating func append(field: UInt8, message write: (inout OutputSpan<UInt8>) -> Void) {
         append(field << 3 | 2)
@@ -53,7 +53,7 @@ extension OutputSpan<UInt8> {
         setLength(at: offset)
     }
 
-    /// Writes how many bytes follow the one at `offset` there.
+    /// Writes, at `offset`, the number of bytes that follow the placeholder byte there.
     private mutating func setLength(at offset: Int) {
         let length = count - offset - 1
         guard length > 0x7F else {
@@ -82,7 +82,10 @@ extension OutputSpan<UInt8> {
     }
 
     private mutating func append(_ uuid: PackedUUID) {
-        precondition(freeCapacity >= PackedUUID.textBytes, "room was made for the text")
+        precondition(
+            freeCapacity >= PackedUUID.textBytes,
+            "the caller must reserve capacity for the UUID's text"
+        )
         withUnsafeMutableBufferPointer { room, count in
             let rest = UnsafeMutableBufferPointer(rebasing: room[count...])
             uuid.write(to: UnsafeMutableRawBufferPointer(rest))
@@ -91,11 +94,11 @@ extension OutputSpan<UInt8> {
     }
 }
 
-/// The most bytes that a field takes, its key and length with it.
+/// The maximum encoded size of each kind of field, including its key and length.
 enum FieldBytes {
     static let number = 2 + 10
     static let identifier = 1 + 1 + 64
-    /// Without what is in it.
+    /// The key and length of a nested message, without its content.
     static let message = 1 + 10
     static let owner = message + number + identifier
 }

@@ -1,10 +1,9 @@
 package import Ledger
 import SwiftProtobuf
 
-/// The client's half: requests in protobuf's format, the hottest two straight from the ledger's
-/// values.
+/// Encodes requests as protobuf; Reserve and Sell, the most frequent, bypass the generated messages for speed.
 extension Request {
-    /// The message of the unary method for this command.
+    /// The encoded request message of this command's unary method.
     package var methodBytes: [UInt8] {
         switch command {
         case .reserve(let reserve) where reserve.isPlain: bytes(of: reserve)
@@ -13,14 +12,14 @@ extension Request {
         }
     }
 
-    /// The same, only to ask what the answer would be.
+    /// The encoded request message with `validate_only` set, for a dry run.
     package var validationBytes: [UInt8] {
         var message = message
         message.validateOnly = true
         return message.wireBytes
     }
 
-    /// The command's name, and the request in protobuf's JSON.
+    /// Returns the command's name, and the request as protobuf JSON.
     package func described() throws -> (kind: String, json: String) {
         (CommandMethod(command).kind, try message.jsonString())
     }
@@ -55,7 +54,7 @@ extension Request {
 }
 
 extension Reserve {
-    /// Every line names its location, as nearly always.
+    /// Whether the hand-written encoder can handle the command: every line has a location, and no option is set.
     fileprivate var isPlain: Bool { unplaced.isEmpty && placement == .whole && !online }
 }
 

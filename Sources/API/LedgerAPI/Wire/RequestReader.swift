@@ -1,13 +1,11 @@
 import Bytes
 import Ledger
 
-/// Reads the hottest commands, Reserve and Sell, straight into the ledger's requests: a fifth of the
-/// time that it takes by way of the generated messages.
+/// Decodes Reserve and Sell, the most frequent commands, in a fifth of the time that the generated messages take.
 ///
-/// It knows what every ordinary client sends. All else is unusual: other commands, whatever breaks
-/// a rule, fields out of the ordinary.
+/// It throws `UnusualMessage` for other commands, invalid requests and uncommon fields.
 enum RequestReader {
-    /// The request in a method's message.
+    /// Decodes and validates the request message of a unary method.
     static func request(
         _ method: CommandMethod,
         _ bytes: RawSpan,
@@ -23,7 +21,7 @@ enum RequestReader {
         return request
     }
 
-    /// The request in a `Command`.
+    /// Decodes and validates the request inside a `Command` message.
     static func command(
         _ bytes: RawSpan,
         _ range: Range<Int>
@@ -92,7 +90,7 @@ enum RequestReader {
         return Request(id: id, actor: actor, command: .sell(command))
     }
 
-    /// Also read in facts, which have no id and no actor.
+    /// Decodes a `SellRequest`; the id and actor are optional because a fact's payload has neither.
     static func sell(
         _ bytes: RawSpan,
         _ range: Range<Int>
@@ -140,7 +138,7 @@ enum RequestReader {
         )
     }
 
-    /// Also read in answers.
+    /// Decodes an `Owner` message, for both requests and answers.
     static func owner(
         _ bytes: RawSpan,
         _ range: Range<Int>

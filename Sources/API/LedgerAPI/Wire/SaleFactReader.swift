@@ -1,9 +1,9 @@
 import Bytes
 import Ledger
 
-/// Reads the payload of a sale, which nearly all facts are, without the generated messages.
+/// Decodes the payload of a sale, by far the most common fact, without the generated messages.
 ///
-/// It knows what an agent writes for a sale without a payment; all else is unusual.
+/// It throws `UnusualMessage` for anything but a sale without a payment.
 enum SaleFactReader {
     static func fact(_ bytes: RawSpan) throws(UnusualMessage) -> Fact {
         var epoch: UInt32?

@@ -3,7 +3,7 @@ import Ledger
 import SwiftProtobuf
 
 extension SessionCodec {
-    /// Reads a `SessionRequest`; throws the problem to end the call with when it is none.
+    /// Decodes a `SessionRequest`, or throws the `Problem` with which to end the call.
     package static func sessionRequests(
         from bytes: RawSpan
     ) throws(Problem) -> [TaggedRequest] {
@@ -14,8 +14,7 @@ extension SessionCodec {
         return proto.commands.map { TaggedRequest(tag: $0.tag, $0.command) }
     }
 
-    /// Reads a `BatchRequest`, tagging the commands with their indices; throws the problem to
-    /// answer with when it is none.
+    /// Decodes a `BatchRequest` and tags each command with its index, or throws the `Problem` to reply with.
     package static func batchRequests(
         from bytes: RawSpan
     ) throws(Problem) -> [TaggedRequest] {
@@ -31,8 +30,7 @@ extension SessionCodec {
         return proto.commands.enumerated().map { TaggedRequest(tag: UInt64($0), $1) }
     }
 
-    /// Reads a `SessionResponse` or a `BatchResponse`; nil when it is none, or an answer in it makes
-    /// no sense here.
+    /// Decodes a `SessionResponse` or a `BatchResponse`, or returns nil if it or any answer in it is invalid.
     package static func results(from bytes: RawSpan) -> [TaggedResult]? {
         if let results = try? entries(bytes, taggedResult) { return results }
         guard let proto: ProtoSessionResponse = try? message(bytes) else { return nil }
@@ -58,7 +56,7 @@ extension SessionCodec {
         }
     }
 
-    /// Counts as far as the fast readers could read.
+    /// Rejects a message with too many commands before decoding it; counting stops at the first malformed field.
     private static func checkCount(_ bytes: RawSpan) throws(Problem) {
         if LongLists.has(moreThan: APILimits.commandsPerMessageMax, of: 1, in: bytes) {
             throw tooMany
@@ -71,13 +69,13 @@ extension SessionCodec {
         return Problem(InvalidRequest(violations: [violation]))
     }
 
-    /// The entries of a list that is all there is in the message, in field 1.
+    /// Decodes a message that consists only of a repeated field with the number 1.
     private static func entries<Entry>(
         _ bytes: RawSpan,
         _ read: (RawSpan, Range<Int>) throws(UnusualMessage) -> Entry
     ) throws(UnusualMessage) -> [Entry] {
         var entries: [Entry] = []
-        // A guess that is right for small commands.
+        // Estimates 128 bytes per entry, which suits small commands.
         entries.reserveCapacity(bytes.byteCount / 128 + 1)
         var cursor = ProtobufCursor(0..<bytes.byteCount)
         while let key = try cursor.key(bytes) {
@@ -105,8 +103,7 @@ extension SessionCodec {
         return TaggedRequest(tag: tag ?? 0, request: try command(bytes, block))
     }
 
-    /// One command, fast or by way of its generated message; bytes that are no `Command` make the
-    /// whole message unusual.
+    /// Decodes one `Command`, by the fast path if possible; throws only if the bytes aren't a `Command` at all.
     private static func command(
         _ bytes: RawSpan,
         _ range: Range<Int>

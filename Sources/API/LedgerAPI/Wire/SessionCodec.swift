@@ -1,14 +1,14 @@
 package import Ledger
 
-/// A command of a Session or a Batch, as a node got it.
+/// One decoded command of a Session or a Batch, as a node receives it.
 package struct TaggedRequest: Sendable {
     /// The client's tag in a Session, the index in a Batch.
     package var tag: UInt64
-    /// The request, or what is wrong with it; the others of the message are not touched by that.
+    /// The request, or its validation error, which doesn't affect the other commands in the message.
     package var request: Result<IncomingRequest, InvalidRequest>
 }
 
-/// What became of a command of a Session or a Batch, as a client learns it.
+/// The result of one command of a Session or a Batch, as a client receives it.
 package struct TaggedResult: Equatable, Sendable {
     package var tag: UInt64
     package var result: CommandResult
@@ -19,10 +19,10 @@ package struct TaggedResult: Equatable, Sendable {
     }
 }
 
-/// The bytes of Session's and Batch's messages.
+/// Encodes and decodes the messages of the Session and Batch methods.
 ///
-/// Each message is a list of one kind of entry, so that it is written by appending entries to a
-/// buffer: a node appends answers as they come, and sends the buffer when it flushes.
+/// Each message is a single repeated field, so it can be built by appending entries to a buffer. A node appends answers
+/// as they arrive, and sends the buffer when it flushes.
 package enum SessionCodec {
     /// Appends an answer to a `SessionResponse` or a `BatchResponse`.
     package static func append(

@@ -1,10 +1,11 @@
 public import Ledger
 import LedgerAPI
 
-/// The past, and whole tables, from a node's database: it follows what the node has applied, and each answer
-/// says its position.
+/// History and list queries, answered from a node's database.
+///
+/// The database lags slightly behind the node's memory, and each result states its position.
 extension EstoqueClient {
-    /// A page of history.
+    /// Returns one page of the journal entries that match the query.
     public func history(
         _ query: HistoryQuestion,
         timeout: Duration? = nil
@@ -19,7 +20,7 @@ extension EstoqueClient {
         return try await list(ServicePath.listHistory, request, page, rows, JournalEntry.init)
     }
 
-    /// What there was of an item, at one location or everywhere.
+    /// Returns an item's stock at a past moment, at one location or at all of them.
     public func stock(
         of sku: SKU,
         at location: LocationID? = nil,
@@ -40,7 +41,7 @@ extension EstoqueClient {
         return ReadResult(past, answer.stamp)
     }
 
-    /// Items by words of their titles, or by the beginning of their SKU.
+    /// Searches items by words in their titles, or by a SKU prefix.
     public func searchItems(
         _ text: String? = nil,
         skuPrefix: String? = nil,
@@ -78,7 +79,7 @@ extension EstoqueClient {
         return try await list(ServicePath.searchItems, query, page, rows, Item.init)
     }
 
-    /// A page of all locations.
+    /// Returns one page of all locations.
     public func locations(
         _ page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<
@@ -87,12 +88,12 @@ extension EstoqueClient {
         try await table(.locations, page, \.locations, Location.init)
     }
 
-    /// A page of all offers.
+    /// Returns one page of all offers.
     public func offers(_ page: PageRequest) async throws(EstoqueError) -> ReadResult<Page<Offer>> {
         try await table(.offers, page, \.offers, Offer.init)
     }
 
-    /// A page of all levels.
+    /// Returns one page of all stock levels.
     public func levels(
         _ page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<
@@ -101,14 +102,14 @@ extension EstoqueClient {
         try await table(.levels, page, \.levels, LevelView.init)
     }
 
-    /// A page of all reservations: those in volumes as they ended, then the others as they were made.
+    /// Returns one page of all reservations: first those in volumes, by closing time, then the rest by creation.
     public func reservations(
         _ page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<Page<Reservation>> {
         try await table(.reservations, page, \.reservations, Reservation.init)
     }
 
-    /// A page of all transfers: those in volumes as they ended, then the others as they were made.
+    /// Returns one page of all transfers: first those in volumes, by closing time, then the rest by creation.
     public func transfers(
         _ page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<Page<Transfer>> {
@@ -127,18 +128,18 @@ extension EstoqueClient {
     }
 }
 
-/// Which page of a table.
+/// Selects one page of a list.
 public struct PageRequest: Sendable {
-    /// Rows at most; nil: as many as the node likes.
+    /// The maximum number of rows, or nil for the node's default.
     public var size: Int?
-    /// From the page before.
+    /// The previous page's `nextPageToken`, or nil for the first page.
     public var token: String?
-    /// What the node must have before it answers.
+    /// The log position that the node's database must have reached before it answers.
     public var minPosition: Position?
-    /// How long to try.
+    /// The timeout for all attempts together, or nil for the client's default.
     public var timeout: Duration?
 
-    /// Puts a request together.
+    /// Creates a page request; the defaults select the first page.
     public init(
         size: Int? = nil,
         token: String? = nil,

@@ -1,9 +1,9 @@
 public import Ledger
 import LedgerAPI
 
-/// How long what is over stays in the nodes' databases.
+/// Retention: how long closed documents and old journal rows stay in the nodes' databases.
 extension EstoqueClient {
-    /// Chooses the days; 0 keeps everything from now on.
+    /// Sets the retention period in days; 0 keeps everything from then on.
     public func setRetention(
         days: UInt32,
         id: RequestID = .mint(),
@@ -12,7 +12,7 @@ extension EstoqueClient {
         try await send(.setRetention(SetRetention(days: days)), id: id, timeout: timeout)
     }
 
-    /// The choice, and the volumes of the node that answers.
+    /// Returns the retention setting, and the state of the volumes on the node that answers.
     public func retention(
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<RetentionStatus> {
@@ -22,21 +22,21 @@ extension EstoqueClient {
     }
 }
 
-/// Where one node has the rows of the journal.
+/// The retention setting, and how one node's journal rows are divided between its database and volumes.
 public struct RetentionStatus: Equatable, Sendable {
-    /// The days that were chosen, and before when things have retired.
+    /// The retention period, and the horizon before which closed documents are retired.
     public var retention: Retention
-    /// Rows in its database.
+    /// The number of journal rows in the node's database.
     public var rowsInDatabase: UInt64
-    /// Rows that have moved into volumes.
+    /// The number of journal rows that have moved into volumes.
     public var rowsInVolumes: UInt64
-    /// Rows whose volumes it has dropped.
+    /// The number of journal rows in volumes that the node has deleted.
     public var rowsDropped: UInt64
-    /// Where it keeps its volumes.
+    /// The directory that holds the node's volumes.
     public var directory: String
-    /// How many are there.
+    /// The number of volumes that the node has.
     public var volumes: Int
-    /// How many should be, and aren't.
+    /// The number of volumes that the node should have but lacks.
     public var volumesMissing: Int
 
     init(_ proto: ProtoGetRetentionResponse) {

@@ -5,21 +5,21 @@ import NIOCore
 package import SwiftProtobuf
 import Synchronization
 
-/// Streams from one node.
+/// Server-streaming calls, each served by one node.
 extension EstoqueClient {
-    /// Takes part in what changes, in order, from a position on; nil: from now on.
+    /// Streams the journal's changes in order.
     ///
-    /// Goes on until `onChanges` returns false, the task is cancelled or the stream breaks: then
-    /// whoever wants to go on asks again, at any node, behind the last position that was told.
-    ///
+    /// It runs until `onChanges` returns false, the task is cancelled or the stream breaks. To resume, call it again,
+    /// on any node, with the last position that `onChanges` received.
     /// - Parameters:
-    ///   - position: Everything up to it is known already.
-    ///   - location: Only what concerns this location: its stock, its offers, the location itself,
-    ///     and items; nil: everything. Positions go on all the same.
-    ///   - node: Whom to ask; nil: whoever answers, and the next when that one's state has grown seconds old.
-    ///   - onChanges: Rows that come together, none when nothing has changed for a while, and the
-    ///     position behind which to go on; says whether to.
-    /// - Throws: Why the stream ended.
+    ///   - position: The last position that the caller has seen, or nil to start from now.
+    ///   - location: Limits the changes to items and to this location, with its stock and offers.
+    ///     Positions advance even if nothing matches. Nil delivers every change.
+    ///   - node: The node to stream from. If nil, the client picks one, and switches to another when
+    ///     that node's state becomes several seconds stale.
+    ///   - onChanges: Receives a batch of entries (empty for a heartbeat) and the position to resume
+    ///     after. Returns whether to continue.
+    /// - Throws: The error that ended the stream.
     public func watch(
         after position: Position?,
         of location: LocationID? = nil,
@@ -45,10 +45,11 @@ extension EstoqueClient {
         }
     }
 
-    /// One stream of changes, for those who go on by themselves.
+    /// Runs a single change stream, for callers that reconnect by themselves.
     ///
-    /// Unless it `staysWhenStale` it fails at a node whose state has grown old, if there is another. Unless it
-    /// `staysWhenLeft` it ends well when the client has left the node, so that whoever goes on needs no second connection.
+    /// Unless `staysWhenStale` is set, it fails if the node's state becomes stale and another node is known. Unless
+    /// `staysWhenLeft` is set, it returns normally once the client has left the node, so that the caller can resume
+    /// without a second connection.
     package func follow(
         after position: Position?,
         of location: LocationID? = nil,
@@ -63,7 +64,7 @@ extension EstoqueClient {
         query.locationID = location?.text ?? ""
         let mayLeave = !staysWhenStale && failover.nodes.count > 1
         let ageMax = failover.options.watchedAgeMax
-        // Without a quorum all nodes are old, and none is left sooner than that.
+        // Without a quorum every node is stale, so stay at least this long to avoid cycling through the nodes.
         let stayUntil = ContinuousClock.now + ageMax
         try await stream(
             ServicePath.watchChanges,
@@ -81,12 +82,12 @@ extension EstoqueClient {
         }
     }
 
-    /// For how long no byte has come from a node; nil without a connection.
+    /// Returns the time since the last byte arrived from a node, or nil if there is no connection to it.
     package func silence(of node: NodeAddress) async -> Duration? {
         await failover.nodes.existingLink(to: node)?.silence()
     }
 
-    /// Has a node check its whole ledger.
+    /// Makes a node verify its whole ledger, and returns the report.
     package func verify(
         at node: NodeAddress,
         onProgress: @escaping @Sendable (ProtoVerifyProgress) -> Void
@@ -107,8 +108,9 @@ extension EstoqueClient {
         return report
     }
 
-    /// One call that is answered by many messages, at one node; ends well when `onMessage` has enough, and unless it
-    /// `staysThere` when the client has left the node.
+    /// Runs a server-streaming call on one node until `onMessage` returns false.
+    ///
+    /// Unless `staysThere` is set, it also returns normally once the client has left that node.
     package func stream<Query: Message, Answer: Message & Sendable>(
         _ path: String,
         _ query: Query,
@@ -165,10 +167,10 @@ extension EstoqueClient {
     }
 }
 
-/// Reads one stream, on its connection's loop.
+/// Reads one response stream, on its connection's event loop.
 ///
-/// Once something has come the attempt is done, however it ends: asked again the same way, another node would begin
-/// where this one did.
+/// After the first message a failure isn't retried, because the same request to another node would deliver the stream
+/// from its start again.
 private final class StreamReader<Answer: Message & Sendable> {
     typealias Attempt = Failover.Attempt<Result<Void, Problem>>
 
@@ -215,7 +217,7 @@ private final class StreamReader<Answer: Message & Sendable> {
     }
 }
 
-/// The call that a cancelled task puts an end to.
+/// Holds a call's handle so that task cancellation can cancel the call, whichever of the two comes first.
 private final class CancelBox: Sendable {
     private struct State {
         var handle: GRPCClientCallHandle?

@@ -1,41 +1,41 @@
 public import Ledger
 
-/// A question for the past: what happened to something, a page at a time.
+/// A query for one page of the journal entries about a subject.
 public struct HistoryQuestion: Equatable, Sendable {
-    /// What the rows of the journal are to concern.
+    /// Selects the journal entries to return.
     public enum Subject: Equatable, Sendable {
-        /// Everything.
+        /// Every journal entry.
         case all
-        /// The item itself and its stock everywhere.
+        /// Entries about the item itself, and about its stock at any location.
         case item(SKU)
-        /// The location itself and all stock there.
+        /// Entries about the location itself, and about any stock there.
         case location(LocationID)
-        /// The stock of an item at a location.
+        /// Entries about the stock of one item at one location.
         case level(SKU, LocationID)
         case reservation(ReservationID)
-        /// A document elsewhere, such as an order or a delivery note.
+        /// Entries that refer to an external document, such as an order or a delivery note.
         case document(Reference)
         case request(RequestID)
         case sale(SaleID)
         case transfer(TransferID)
     }
 
-    /// What the rows are to concern.
+    /// The subject that the entries must concern.
     public var subject: Subject
-    /// The newest come first otherwise.
+    /// Whether the oldest entries come first; by default the newest do.
     public var oldestFirst: Bool
-    /// Nothing from before this time.
+    /// The start of the time range, inclusive.
     public var from: LogTime?
-    /// Nothing from this time on.
+    /// The end of the time range, exclusive.
     public var until: LogTime?
-    /// Rows of a page at most; nil: as many as the node likes.
+    /// The maximum number of entries in a page, or nil for the node's default.
     public var pageSize: Int?
-    /// From the page before.
+    /// The previous page's `nextPageToken`, or nil for the first page.
     public var pageToken: String?
-    /// What the node must have before it answers, such as the position of the last write.
+    /// The position that the node's database must have reached before it answers, such as that of the last write.
     public var minPosition: Position?
 
-    /// Puts a question together.
+    /// Creates a query; by default it returns the newest entries first.
     public init(
         _ subject: Subject,
         oldestFirst: Bool = false,
@@ -55,14 +55,14 @@ public struct HistoryQuestion: Equatable, Sendable {
     }
 }
 
-/// Some rows of something long.
+/// One page of a long list.
 public struct Page<Row: Sendable>: Sendable {
-    /// In order.
+    /// The page's rows, in the list's order.
     public var rows: [Row]
-    /// Asks for the next page; nil at the end.
+    /// The token that requests the next page, or nil on the last page.
     public var nextPageToken: String?
 
-    /// Puts a page together.
+    /// Creates a page from its rows and the next page's token.
     public init(rows: [Row], nextPageToken: String?) {
         self.rows = rows
         self.nextPageToken = nextPageToken
@@ -71,18 +71,18 @@ public struct Page<Row: Sendable>: Sendable {
 
 extension Page: Equatable where Row: Equatable {}
 
-/// A moment of the past.
+/// A point in the ledger's history.
 public enum PastMoment: Equatable, Sendable {
-    /// After the entry at a position.
+    /// The state just after the log entry at this position.
     case position(Position)
-    /// After the last entry at or before a time.
+    /// The state just after the last log entry at or before this time.
     case time(LogTime)
 }
 
-/// Levels as they were.
+/// An item's stock levels at a past moment.
 public struct PastLevels: Equatable, Sendable {
-    /// By location; where there had never been stock by then is left out.
+    /// One level for each location that had stocked the item by then.
     public var levels: [LevelView]
-    /// The last entry that they include.
+    /// The position of the last log entry that the levels reflect.
     public var position: Position
 }

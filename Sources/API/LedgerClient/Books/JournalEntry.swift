@@ -3,75 +3,74 @@ public import LedgerAPI
 
 /// One row of the journal: who changed what, when, why, and by which request.
 public struct JournalEntry: Equatable, Sendable {
-    /// What came of it.
+    /// The result of the command or event that the entry records.
     public enum Result: Equatable, Sendable {
         case done(Outcome)
         case refused(Problem)
-        /// A hold ran out; the reservation as it was afterwards.
+        /// A hold expired; the value is the reservation after the expiry.
         case expired(Reservation)
-        /// A hold was released, since this fact had taken what it promised; the reservation as it was
-        /// afterwards.
+        /// A hold was released because the given fact took its stock; the value is the reservation afterwards.
         case cured(Reservation, by: FactMark)
-        /// This version doesn't know what.
+        /// A result of a kind that this client doesn't know.
         case unknown
     }
 
-    /// The change of one level.
+    /// The change to one item's stock at one location.
     public struct Movement: Equatable, Sendable {
         /// The item.
         public var sku: SKU
-        /// Where.
+        /// The location whose stock changed.
         public var location: LocationID
-        /// The change of each bucket.
+        /// The amount by which each quantity changed.
         public var change: Buckets
-        /// Each bucket afterwards.
+        /// The quantities after the change.
         public var balance: Buckets
     }
 
-    /// The buckets of a level.
+    /// The five quantities that make up a stock level.
     public struct Buckets: Equatable, Sendable {
-        /// Physically there.
+        /// The units that are physically present.
         public var onHand: Quantity
-        /// Promised to customers and orders.
+        /// The units that are reserved for customers and orders.
         public var reserved: Quantity
-        /// Granted to the store's agent.
+        /// The units that are allotted to the store's agent.
         public var allotted: Quantity
-        /// Damaged or on hold.
+        /// The units that are present but can't be sold, such as damaged ones.
         public var unavailable: Quantity
-        /// On its way.
+        /// The units that are in transit to this location.
         public var incoming: Quantity
     }
 
-    /// 1, 2, 3 and so on: the order in which rows were appended.
+    /// The entry's number in the journal, counting from 1.
     public var sequence: UInt64
-    /// The entry of the log that caused it.
+    /// The position of the log entry that caused this journal entry.
     public var position: Position
-    /// The time of that.
+    /// The timestamp of the log entry that caused this journal entry.
     public var logTime: LogTime
-    /// In capitals, such as RECEIVE.
+    /// The kind of command or event, in upper case, such as `RECEIVE`.
     public var kind: String
-    /// Nil for an expiry, a fact and a cure.
+    /// The request's id; nil for an expiry, a store's fact, or a hold that a fact released.
     public var request: RequestID?
-    /// Of a command of an atomic batch.
+    /// The command's index, if it was part of an atomic batch.
     public var batchIndex: Int?
-    /// Who asked; nil for an expiry and a cure.
+    /// The caller who sent the request; nil for an expiry, or a hold that a fact released.
     public var actor: Ledger.Actor?
-    /// Why, as a code.
+    /// The reason code that the command gave, if any.
     public var reason: Reference?
-    /// A document elsewhere.
+    /// The reference of an external document, such as a delivery note.
     public var document: Reference?
-    /// The sale that it made.
+    /// The id of the sale that the command created, if any.
     public var sale: SaleID?
-    /// Of a fact of a store: which one, and what became of it.
+    /// If the entry records a store's fact, that fact's identity and how it was applied.
     public var fact: FactTrace?
-    /// What moved; empty for a refusal and for edits of the catalogue.
+    /// The stock changes; empty for a refusal and for catalogue edits.
     public var movements: [Movement]
-    /// What came of it.
+    /// The result of the command or event.
     public var result: Result
 }
 
 extension JournalEntry {
-    /// Nil when it makes no sense here.
+    /// Returns nil if any part of the message is invalid.
     init?(_ proto: ProtoJournalEntry) {
         let movements = proto.movements.compactMap(Movement.init)
         guard movements.count == proto.movements.count else { return nil }
@@ -111,7 +110,7 @@ extension JournalEntry {
 }
 
 extension JournalEntry.Movement {
-    /// Nil when it names no level.
+    /// Returns nil if the SKU or the location id is invalid.
     init?(_ proto: ProtoMovement) {
         guard let sku = SKU(proto.sku), let location = LocationID(proto.locationID) else {
             return nil

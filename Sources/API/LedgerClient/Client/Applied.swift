@@ -1,14 +1,14 @@
 public import Ledger
 
-/// What a command did.
+/// The result of a command that was applied.
 public struct Applied<Value: Sendable>: Sendable {
-    /// What it left behind.
+    /// The command's outcome, such as the new stock levels or the reservation.
     public var value: Value
-    /// Where in the log it was applied: a read from here on shows it.
+    /// The log position of the command; a read at or after this position sees its effect.
     public var position: Position
-    /// When, by the ledger's own time.
+    /// The time at which the command was applied, by the ledger's clock.
     public var logTime: LogTime
-    /// The same request had been applied before; this is the answer it got then.
+    /// Whether the request had already been applied, in which case this is its original answer.
     public var isReplay: Bool
 
     init(_ value: Value, _ answer: Answer) {

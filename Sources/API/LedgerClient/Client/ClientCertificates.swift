@@ -1,21 +1,23 @@
 package import NIOCore
 package import SecureWire
 
-/// The certificates by which a client knows its cluster, and by which it is known.
+/// The TLS certificates with which a client verifies the cluster and, optionally, identifies itself.
 public struct ClientCertificates: Sendable {
-    /// What secures the connections.
+    /// The TLS configuration for the client's connections.
     package let wire: SecureWire
 
-    /// Reads a folder: `authority.pem` has the authorities whose certificates are trusted; where the client has a
-    /// certificate of its own, that is `certificate.pem`, and its key `key.pem`.
+    /// Loads the certificates from a folder.
+    ///
+    /// `authority.pem` holds the trusted authorities. If the client has its own certificate, that is `certificate.pem`,
+    /// with its key in `key.pem`.
     public init(folder: String) throws {
         wire = try SecureWire(folder: CertificateFolder(path: folder))
     }
 
-    /// Those that a program uses for other connections, too.
+    /// Shares a TLS configuration that the program already uses for other connections.
     package init(_ wire: SecureWire) { self.wire = wire }
 
-    /// What a connection to a node needs below HTTP/2.
+    /// Returns the closure that adds TLS to a new channel to the node.
     package func preparation(
         for address: NodeAddress
     ) -> @Sendable (any Channel) throws -> Void {

@@ -2,63 +2,63 @@ package import GRPCWire
 public import LedgerAPI
 import NIOCore
 
-/// What may be set on a client; the defaults suit a till.
+/// A client's settings, whose defaults suit a till.
 public struct ClientOptions: Sendable {
-    /// How long a call may take in all, with every attempt.
+    /// The timeout for a whole call, including every retry.
     public var timeout: Duration = .seconds(10)
-    /// How long one attempt at one node may take before another is asked; three times as long with a store's facts.
+    /// The timeout for one attempt at one node, before trying another; it is tripled when submitting facts.
     ///
-    /// An answer that is arriving over a slow line is waited for beyond it, within ``timeout``; not in a session.
-    /// A node that has fallen silent while another answers is left after some three tenths of it, 0.6 s at the least;
-    /// so is one that knows no leader while another does.
+    /// Outside a session, an answer that is still arriving over a slow link may take longer, up to ``timeout``. The
+    /// client leaves a node sooner, after about 30% of this time but at least 0.6 s, if the node is silent while
+    /// another responds, or knows no leader while another does.
     public var attemptTimeout: Duration = .seconds(2)
-    /// A call isn't begun again with less time than this left: cut off in its middle, it would turn a clear refusal
-    /// into an unknown outcome.
+    /// The minimum time that must remain for a retry to start.
     ///
-    /// For what may be asked twice it is a quarter of the call's time at most, so that short calls try other nodes too.
+    /// A retry that timed out halfway would turn a definite failure into an unknown outcome. For idempotent calls this
+    /// is capped at a quarter of the call's timeout, so that short calls also try other nodes.
     public var lastAttemptMin: Duration = .milliseconds(100)
-    /// How long a connection may take to come about.
+    /// The timeout for establishing a connection.
     public var connectTimeout: Duration = .seconds(2)
-    /// The pause before the second attempt, on average half of it; it doubles with each further one.
+    /// The upper limit of the random pause before the first retry; it doubles with each further retry.
     public var backoffBase: Duration = .milliseconds(20)
     /// The longest pause between attempts.
     public var backoffMax: Duration = .seconds(1)
-    /// How much may be under way in a session.
+    /// The limits on what a session may have in flight.
     public var session = SessionLimits()
-    /// Which node is asked first; nil: the first that is named.
+    /// A name from which the client derives its order of nodes; if nil, it starts with the first node given.
     ///
-    /// Clients with different names here spread over the nodes, each always beginning at the same. One that had to go
-    /// elsewhere comes back after some minutes.
+    /// Clients with different names spread evenly over the nodes, and each always starts at the same one. After a
+    /// failover, a client returns to that node within a few minutes.
     public var spreadBy: String?
-    /// Nil: plain text, which a cluster with certificates doesn't answer.
+    /// The TLS certificates, or nil for plaintext, which a cluster that uses TLS doesn't accept.
     public var certificates: ClientCertificates?
-    /// By what the cluster knows who asks, beside a certificate.
+    /// A token that identifies the caller, as an alternative to a client certificate.
     public var token: BearerToken?
-    /// Whether long batches go at full speed even while others write, who then wait longer.
+    /// Whether long batches run at full speed even while others are writing, which delays those writers.
     public var isHurried = false
 
-    /// How long each step of finding a node silent takes; nil: it follows from ``attemptTimeout``.
+    /// The duration of each step of failure detection; if nil, it is derived from ``attemptTimeout``.
     package var failureDetectorDelay: Duration?
-    /// Whether an answer that is arriving is waited for even beyond the time of its call.
+    /// Whether the client keeps waiting, even past the call's timeout, while an answer is still arriving.
     package var waitsForArrivingAnswer = false
-    /// So much of one answer or stream may be on the line, ahead of the answers to later calls.
+    /// The flow-control window of one stream: how many of its bytes can be queued ahead of later calls' answers.
     package var aheadBytesMax = GRPCLimits().streamWindowBytes
-    /// Who follows changes leaves a node whose state is older than this.
+    /// A change stream switches to another node when its node's staleness bound exceeds this.
     package var watchedAgeMax: Duration = .seconds(5)
-    /// After so long connections to nodes that aren't preferred any more end with their last call.
+    /// The delay after which connections to nodes other than the preferred one are drained and closed.
     package var settleTime: Duration = .seconds(5)
-    /// About so long a client that spreads stays away from its own node before it looks there again.
+    /// The average time after a failover before a client with ``spreadBy`` tries its first node again.
     package var homeAfter: Duration = .seconds(180)
 
-    /// The defaults.
+    /// Creates options with the default values.
     public init() {}
 
-    /// The bounds of a connection.
+    /// The gRPC limits of each connection.
     package var wireLimits: GRPCLimits {
         var limits = GRPCLimits()
         limits.handshakeTimeout = TimeAmount(connectTimeout)
         limits.streamWindowBytes = aheadBytesMax
-        // A page, or all that one entry has changed, is many times as long as a request may be.
+        // A page, or all the changes of one log entry, can be many times larger than the largest request.
         limits.receivedMessageBytesMax = 1 << 30
         limits.bufferedInputBytesMax = limits.receivedMessageBytesMax
         limits.keepaliveInterval = .seconds(10)
@@ -67,15 +67,15 @@ public struct ClientOptions: Sendable {
     }
 }
 
-/// How much may be under way in one session.
+/// The limits on what one session may have in flight.
 public struct SessionLimits: Sendable {
-    /// Messages that no answer has come to; what is asked meanwhile goes together in the next one.
+    /// The maximum number of unanswered messages; further commands are collected for the next message.
     public var messagesUnansweredMax = 4
-    /// Commands in one message.
+    /// The maximum number of commands in one message.
     public var commandsPerMessageMax = 1_024
-    /// Commands that wait or are under way; more are refused as OVERLOADED without being sent.
+    /// The maximum number of queued and in-flight commands; more fail with `OVERLOADED` without being sent.
     public var commandsMax = 16_384
 
-    /// The defaults.
+    /// Creates limits with the default values.
     public init() {}
 }

@@ -3,7 +3,7 @@ import LedgerAPI
 
 /// The commands about returns, counts, transfers and offers.
 extension CommandSender {
-    /// Units that are there but damaged or on hold, or no longer.
+    /// Marks units as unavailable for sale, such as damaged ones, or makes them available again.
     public func markUnavailable(
         _ command: MarkUnavailable,
         id: RequestID = .mint()
@@ -11,7 +11,7 @@ extension CommandSender {
         try await levels(.markUnavailable(command), id)
     }
 
-    /// Unavailable units are gone for good.
+    /// Removes unavailable units from stock permanently.
     public func writeOff(
         _ command: WriteOff,
         id: RequestID = .mint()
@@ -19,7 +19,7 @@ extension CommandSender {
         try await levels(.writeOff(command), id)
     }
 
-    /// How much of a level may be promised.
+    /// Sets the safety stock and the backorder limit of an item at a location.
     public func setStockPolicy(
         _ command: SetStockPolicy,
         id: RequestID = .mint()
@@ -27,7 +27,7 @@ extension CommandSender {
         try await levels(.setStockPolicy(command), id)
     }
 
-    /// What was sold came back.
+    /// Records the return of goods from a sale or an order.
     public func returnGoods(
         _ command: ReturnGoods,
         id: RequestID = .mint()
@@ -35,7 +35,7 @@ extension CommandSender {
         try await outcome(.returnGoods(command), id)
     }
 
-    /// A stock-take.
+    /// Records a physical stock count.
     public func count(
         _ command: Count,
         id: RequestID = .mint()
@@ -43,7 +43,7 @@ extension CommandSender {
         try await outcome(.count(command), id)
     }
 
-    /// Plans to move goods.
+    /// Creates a planned transfer of goods between two locations.
     public func createTransfer(
         _ command: CreateTransfer,
         id: RequestID = .mint()
@@ -51,7 +51,7 @@ extension CommandSender {
         try await transfer(.createTransfer(command), id)
     }
 
-    /// Goods left the source.
+    /// Records that a transfer's goods have left the source.
     public func shipTransfer(
         _ command: ShipTransfer,
         id: RequestID = .mint()
@@ -59,7 +59,7 @@ extension CommandSender {
         try await transfer(.shipTransfer(command), id)
     }
 
-    /// Goods arrived at the destination.
+    /// Records that a transfer's goods have arrived at the destination.
     public func receiveTransfer(
         _ command: ReceiveTransfer,
         id: RequestID = .mint()
@@ -67,7 +67,7 @@ extension CommandSender {
         try await transfer(.receiveTransfer(command), id)
     }
 
-    /// Ends a transfer; what is in transit goes back.
+    /// Cancels a transfer, returning any goods in transit to the source.
     public func cancelTransfer(
         _ command: CancelTransfer,
         id: RequestID = .mint()
@@ -75,10 +75,10 @@ extension CommandSender {
         try await transfer(.cancelTransfer(command), id)
     }
 
-    /// A price that a store has set, based on one that it saw maybe long ago.
+    /// Submits a store's price change, which is based on a price that may be outdated.
     ///
-    /// Nil: it was changed elsewhere meanwhile, and the ledger's stands; where the two differ a conflict
-    /// keeps both.
+    /// The value is nil if the price has since been changed elsewhere. The ledger's price then stays, and if the two
+    /// differ, a conflict records both.
     public func proposeOffer(
         _ command: SetOffer,
         id: RequestID = .mint()
@@ -91,9 +91,9 @@ extension CommandSender {
         }
     }
 
-    /// What is different about an item at one location.
+    /// Sets an item's price and attributes at one location.
     ///
-    /// For a command without a base price: see ``proposeOffer(_:id:)``.
+    /// For a command with a base price, use ``proposeOffer(_:id:)``.
     public func setOffer(
         _ command: SetOffer,
         id: RequestID = .mint()
@@ -103,7 +103,7 @@ extension CommandSender {
         return Applied(offer, answer)
     }
 
-    /// Several commands as one: all, or none; gives what each did.
+    /// Applies several commands atomically, and returns the outcome of each.
     public func together(
         _ commands: [Command],
         id: RequestID = .mint()

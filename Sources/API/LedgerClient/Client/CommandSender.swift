@@ -1,23 +1,22 @@
 public import Ledger
 import LedgerAPI
 
-/// What takes commands to the ledger: a client, a call for each; or a session, which is cheaper for many.
+/// Sends commands to the ledger: `EstoqueClient` makes one call for each, and `Session` batches them.
 public protocol CommandSender: Sendable {
-    /// Who asks, in the journal.
+    /// The name that the journal records as the sender of the commands.
     var actor: Ledger.Actor { get }
 
-    /// Sends a request until it is answered or the timeout is over, always with its one id.
-    ///
+    /// Sends a request, and retries with the same id until it is answered or the timeout expires.
     /// - Parameters:
-    ///   - request: The command with its identity.
-    ///   - timeout: For all attempts together; the client's own when nil.
-    /// - Returns: The ledger's answer, which is no refusal.
-    /// - Throws: A refusal, or why there is no answer.
+    ///   - request: The command, with its request id and actor.
+    ///   - timeout: The timeout for all attempts together, or nil for the client's default.
+    /// - Returns: The ledger's answer, which is never a refusal.
+    /// - Throws: The ledger's refusal, or the failure that prevented an answer.
     func send(_ request: Request, timeout: Duration?) async throws(EstoqueError) -> Answer
 }
 
 extension CommandSender {
-    /// Sends a command with an id of its own.
+    /// Sends a command as this sender's actor, with a new request id unless one is given.
     public func send(
         _ command: Command,
         id: RequestID = .mint(),
@@ -26,7 +25,7 @@ extension CommandSender {
         try await send(Request(id: id, actor: actor, command: command), timeout: timeout)
     }
 
-    /// Creates or replaces an item; gives its new version.
+    /// Creates or updates an item, and returns its new version.
     public func upsert(
         _ item: UpsertItem,
         id: RequestID = .mint()
@@ -34,7 +33,7 @@ extension CommandSender {
         try await version(.upsertItem(item), id)
     }
 
-    /// Creates or replaces a location; gives its new version.
+    /// Creates or updates a location, and returns its new version.
     public func upsert(
         _ location: UpsertLocation,
         id: RequestID = .mint()
@@ -42,7 +41,7 @@ extension CommandSender {
         try await version(.upsertLocation(location), id)
     }
 
-    /// Goods arrived.
+    /// Records the arrival of goods.
     public func receive(
         _ receive: Receive,
         id: RequestID = .mint()
@@ -50,7 +49,7 @@ extension CommandSender {
         try await levels(.receive(receive), id)
     }
 
-    /// A correction with a reason.
+    /// Corrects the stock on hand, which requires a reason.
     public func adjust(
         _ adjust: Adjust,
         id: RequestID = .mint()
@@ -58,7 +57,7 @@ extension CommandSender {
         try await levels(.adjust(adjust), id)
     }
 
-    /// Sold at a till: all lines, or none.
+    /// Records a sale, which succeeds for all of its lines or for none.
     public func sell(
         _ sell: Sell,
         id: RequestID = .mint()
@@ -66,7 +65,7 @@ extension CommandSender {
         try await levels(.sell(sell), id)
     }
 
-    /// A hold on all lines, or on none.
+    /// Places a hold on stock, for all of the lines or for none.
     public func reserve(
         _ reserve: Reserve,
         id: RequestID = .mint()
@@ -74,7 +73,7 @@ extension CommandSender {
         try await reservation(.reserve(reserve), id)
     }
 
-    /// Moves the expiry of a hold.
+    /// Extends the expiry time of a hold.
     public func extend(
         _ extend: Extend,
         id: RequestID = .mint()
@@ -82,7 +81,7 @@ extension CommandSender {
         try await reservation(.extend(extend), id)
     }
 
-    /// Turns a hold into a promise without an end.
+    /// Confirms a hold, turning it into an order that doesn't expire.
     public func confirm(
         _ confirm: Confirm,
         id: RequestID = .mint()
@@ -98,7 +97,7 @@ extension CommandSender {
         try await reservation(.markPaid(command), id)
     }
 
-    /// The goods left.
+    /// Records that reserved goods have been handed over or shipped.
     public func fulfill(
         _ fulfill: Fulfill,
         id: RequestID = .mint()
@@ -106,7 +105,7 @@ extension CommandSender {
         try await reservation(.fulfill(fulfill), id)
     }
 
-    /// Gives stock back.
+    /// Releases reserved stock, making it available again.
     public func release(
         _ release: Release,
         id: RequestID = .mint()
@@ -145,7 +144,7 @@ extension CommandSender {
 }
 
 extension EstoqueError {
-    /// An answer of another command's kind: applied, but not what was asked for.
+    /// The error for an answer whose type doesn't match the command; the command may have been applied.
     static func unreadable(_ id: RequestID) -> EstoqueError {
         EstoqueError(.unreadableAnswer, isOutcomeUnknown: true, requestID: id)
     }

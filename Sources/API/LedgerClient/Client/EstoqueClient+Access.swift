@@ -1,9 +1,9 @@
 public import Ledger
 import LedgerAPI
 
-/// Who may do what, of a cluster whose nodes don't let everybody do everything.
+/// Manages access grants, which apply on clusters that enforce roles.
 extension EstoqueClient {
-    /// Gives a name a role, changes it, or takes everything from it.
+    /// Grants a role to a name, changes its role, or revokes all of its access.
     public func setAccess(
         _ command: SetAccess,
         id: RequestID = .mint(),
@@ -12,7 +12,7 @@ extension EstoqueClient {
         try await send(.setAccess(command), id: id, timeout: timeout)
     }
 
-    /// Every grant, as of the state of the node that answers.
+    /// Returns every grant that the answering node knows.
     public func accessGrants(
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> [AccessEntry] {
@@ -21,7 +21,7 @@ extension EstoqueClient {
         return answer.grants.map(AccessEntry.init)
     }
 
-    /// Who may do anything at a location, with how they are known: what its agent needs to let in its tills.
+    /// Returns the grants that apply at a location, with their token digests, so its agent can authenticate tills.
     package func storeAccess(
         at location: LocationID,
         timeout: Duration? = nil
@@ -34,15 +34,15 @@ extension EstoqueClient {
     }
 }
 
-/// A grant as it is shown: without the tokens.
+/// An access grant as it is listed, without its tokens.
 public struct AccessEntry: Equatable, Sendable {
-    /// For whom.
+    /// The name of the grant's holder.
     public var name: String
-    /// What they may do; nil when this program doesn't know the role.
+    /// The holder's role, or nil if this client doesn't know the role.
     public var role: AccessRole?
-    /// Of a store: where.
+    /// The locations to which a store role is limited.
     public var locations: [String]
-    /// How many tokens they are known by.
+    /// The number of tokens that identify the holder.
     public var tokens: Int
 
     init(_ proto: ProtoAccessGrant) {

@@ -2,22 +2,20 @@ public import Ledger
 package import LedgerAPI
 import SwiftProtobuf
 
-/// An admin's changes of the cluster: any node takes them and hands them to the leader.
+/// Changes of the cluster's membership and leader, which any node accepts and forwards to the leader.
 ///
-/// They have no request id, so a change is asked for again only after an attempt that certainly did
-/// nothing. When an attempt leaves it open, the call ends, ``EstoqueError/isOutcomeUnknown``, and its message tells what
-/// the cluster's status shows. A change that is bound to a configuration can be asked for again even then: it is not made
-/// twice.
+/// These calls have no request id, so the client retries only if an attempt certainly had no effect. Otherwise the call
+/// fails with ``EstoqueError/isOutcomeUnknown``, and the message says what the cluster's status shows. A change that
+/// names an expected configuration is safe to repeat even then, because it can't be applied twice.
 extension EstoqueClient {
-    /// Begins a change of members; how it goes on is seen in the cluster's status.
-    ///
+    /// Starts a membership change, whose progress the cluster's status then shows.
     /// - Parameters:
-    ///   - change: What is wanted.
-    ///   - configuration: Where the log has the configuration that the caller has seen: if it is another
-    ///     by now, nothing is changed (CONFIGURATION_MOVED). Nil takes any.
-    ///   - timeout: For all attempts together; the client's own when nil.
-    /// - Returns: Where the leader's log has the change's first entry.
-    /// - Throws: Why it was not begun, or that nobody knows.
+    ///   - change: The change to make.
+    ///   - configuration: The log position of the configuration that the caller has seen. If the current
+    ///     one differs, the call fails with `CONFIGURATION_MOVED`. Nil skips this check.
+    ///   - timeout: The timeout for all attempts together, or nil for the client's default.
+    /// - Returns: The position of the change's first entry in the leader's log.
+    /// - Throws: The reason why the change didn't start, or that its outcome is unknown.
     public func change(
         _ change: MemberChange,
         expecting configuration: Position? = nil,
@@ -33,9 +31,8 @@ extension EstoqueClient {
         return Position(answer.configurationPosition)
     }
 
-    /// Has another voter lead: the one that is named, or the one that has the most of the log.
-    ///
-    /// - Returns: To whom leadership is on its way.
+    /// Transfers leadership to the named voter, or else to the voter with the most complete log.
+    /// - Returns: The id of the node to which leadership is being transferred.
     public func transferLeadership(
         to node: String? = nil,
         timeout: Duration? = nil
@@ -52,7 +49,7 @@ extension EstoqueClient {
         return answer.nodeID
     }
 
-    /// What the leader says of itself and of the others, whichever node is asked for it.
+    /// Returns the leader's view of the cluster; a follower forwards the query to the leader.
     package func leaderStatus(
         through node: NodeAddress? = nil,
         timeout: Duration? = nil
@@ -79,14 +76,14 @@ extension EstoqueClient {
         }
     }
 
-    /// The error that says what the status shows of a change whose outcome is unknown.
+    /// Builds the error for a change with an unknown outcome, adding whether the leader's status shows the change.
     private func whatIsKnown(
         after problem: Problem,
         _ isSeen: (ProtoGetStatusResponse) -> Bool
     ) async -> EstoqueError {
         var problem = problem
         problem.reason = .outcomeUnknown
-        let said = "it is not known whether the change was begun (\(problem.message))"
+        let said = "the change may or may not have started (\(problem.message))"
         do throws(EstoqueError) {
             let status = try await leaderStatus(timeout: failover.options.attemptTimeout)
             let isSeen = isSeen(status)
@@ -96,10 +93,11 @@ extension EstoqueClient {
             problem.message =
                 "\(said); "
                 + (isSeen
-                    ? "the leader, \(status.nodeID), shows it"
-                    : "the leader, \(status.nodeID), shows nothing of it so far")
+                    ? "the status of the leader, \(status.nodeID), shows the change"
+                    : "the status of the leader, \(status.nodeID), doesn't show the change yet")
         } catch {
-            problem.message = "\(said), and no leader tells how things stand"
+            problem.message =
+                "\(said), and the leader's status is not available; check later with `estoque cluster status`"
         }
         return EstoqueError(problem, isOutcomeUnknown: true)
     }

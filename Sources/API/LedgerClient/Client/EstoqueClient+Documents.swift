@@ -3,7 +3,7 @@ import LedgerAPI
 
 /// Reads of sales, transfers and offers.
 extension EstoqueClient {
-    /// A sale.
+    /// Returns the sale with this id.
     public func sale(
         _ id: SaleID,
         _ consistency: ReadConsistency = .stale,
@@ -17,7 +17,7 @@ extension EstoqueClient {
         return ReadResult(try readable(Sale(answer.sale)), answer.stamp)
     }
 
-    /// A transfer.
+    /// Returns the transfer with this id.
     public func transfer(
         _ id: TransferID,
         _ consistency: ReadConsistency = .stale,
@@ -31,7 +31,7 @@ extension EstoqueClient {
         return ReadResult(try readable(Transfer(answer.transfer)), answer.stamp)
     }
 
-    /// What is different about an item at a location.
+    /// Returns an item's offer at a location: its local price and attributes.
     public func offer(
         _ sku: SKU,
         at location: LocationID,

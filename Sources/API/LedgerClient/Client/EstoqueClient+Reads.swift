@@ -4,10 +4,11 @@ import LedgerAPI
 import NIOCore
 package import SwiftProtobuf
 
-/// Reads go to the node that answered last, and to another when that one can't answer at the level
-/// asked for. What is not there is an error with code NOT_FOUND.
+/// Reads, which go to the node that answered last, and fail over if it can't meet the requested consistency.
+///
+/// Reading something that doesn't exist throws an error with the code `NOT_FOUND`.
 extension EstoqueClient {
-    /// An item with its stock everywhere.
+    /// Returns an item with its stock at every location.
     public func item(
         _ sku: SKU,
         _ consistency: ReadConsistency = .stale,
@@ -23,7 +24,7 @@ extension EstoqueClient {
         return ReadResult(StockedItem(item: item, levels: levels), answer.stamp)
     }
 
-    /// Up to 100 items without their stock; those that there are, in the order asked for.
+    /// Returns up to 100 items, without their stock, in the order requested; unknown SKUs are omitted.
     public func items(
         _ skus: [SKU],
         _ consistency: ReadConsistency = .stale,
@@ -37,7 +38,7 @@ extension EstoqueClient {
         return ReadResult(try readable(answer.items.mapAll(Item.init)), answer.stamp)
     }
 
-    /// A location.
+    /// Returns the location with this id.
     public func location(
         _ id: LocationID,
         _ consistency: ReadConsistency = .stale,
@@ -51,7 +52,7 @@ extension EstoqueClient {
         return ReadResult(try readable(Location(answer.location)), answer.stamp)
     }
 
-    /// The stock of one item at one location.
+    /// Returns the stock of one item at one location.
     public func stockLevel(
         _ sku: SKU,
         at location: LocationID,
@@ -67,7 +68,7 @@ extension EstoqueClient {
         return ReadResult(try readable(LevelView(answer.level)), answer.stamp)
     }
 
-    /// What may be sold of up to 100 items, at one location or everywhere.
+    /// Returns the availability for sale of up to 100 items, at one location or over all of them.
     public func availability(
         _ skus: [SKU],
         at location: LocationID? = nil,
@@ -84,7 +85,7 @@ extension EstoqueClient {
         return ReadResult(availabilities, answer.stamp)
     }
 
-    /// A reservation.
+    /// Returns the reservation with this id.
     public func reservation(
         _ id: ReservationID,
         _ consistency: ReadConsistency = .stale,
@@ -105,7 +106,7 @@ extension EstoqueClient {
 }
 
 extension EstoqueClient {
-    /// Asks what may be asked twice: of any node, or of one that is named, which alone is asked then.
+    /// Sends an idempotent query with retries, to any node or only to `node` if one is given.
     package func ask<Query: Message, Answer: Message>(
         _ path: String,
         _ query: Query,
@@ -119,7 +120,7 @@ extension EstoqueClient {
         }
     }
 
-    /// Makes a unary call, again and again if it `isRepeatable`.
+    /// Makes a unary call with failover; after an unknown outcome it retries only if `isRepeatable` is set.
     func call<Query: Message, Answer: Message>(
         _ path: String,
         _ query: Query,

@@ -4,30 +4,27 @@ import LedgerAPI
 public import NIOCore
 public import NIOPosix
 
-/// A client of a cluster: asks any node, finds another when one fails, and never applies a command
-/// twice.
+/// A cluster client that fails over between nodes and never causes a command to be applied twice.
 ///
-/// Every command has a request id, minted here unless the caller brings one, and is asked again with
-/// the same id until it is answered or its time is over. A call that ends with
-/// ``EstoqueError/isOutcomeUnknown`` can be repeated by the caller in the same way.
-///
-/// Cancelling the caller's task stops further attempts. The one that is under way is waited for, as
-/// ``ClientOptions/attemptTimeout`` says: a command may be applied whether its caller waits or not.
+/// Every command has a request id, which the client generates unless the caller supplies one. The client retries with
+/// the same id until it gets an answer or times out. If a call fails with ``EstoqueError/isOutcomeUnknown``, the caller
+/// can safely repeat it with that id.
+/// Cancelling the caller's task stops further retries, but the attempt in flight runs until
+/// ``ClientOptions/attemptTimeout``, because its command may be applied whether or not the caller waits.
 public final class EstoqueClient: CommandSender {
-    /// Who asks, in the journal.
+    /// The name that the journal records as the sender of the commands.
     public let actor: Ledger.Actor
     private let nodes: NodeDirectory
     let failover: Failover
-    /// Commands of many callers, together in few messages.
+    /// A sender that batches the commands of concurrent callers into few messages.
     public let session: Session
 
-    /// A client that connects when it is first used.
-    ///
+    /// Creates a client, which connects on first use.
     /// - Parameters:
-    ///   - nodes: Some of the cluster's nodes, at least one; a leader among the others is found.
-    ///   - actor: Who asks, in the journal.
-    ///   - options: Timeouts and bounds.
-    ///   - group: Whose loops carry the connections.
+    ///   - nodes: At least one of the cluster's nodes. The client can find a leader that isn't listed.
+    ///   - actor: The name that the journal records as the sender of the commands.
+    ///   - options: Timeouts, limits and credentials.
+    ///   - group: The event loops that run the connections.
     public init(
         nodes: [NodeAddress],
         actor: Ledger.Actor,
@@ -40,10 +37,10 @@ public final class EstoqueClient: CommandSender {
         session = Session(actor: actor, failover: failover)
     }
 
-    /// Closes every connection; calls under way fail.
+    /// Closes every connection, which fails the calls in flight.
     public func close() async { await nodes.close() }
 
-    /// Sends a request in a call of its own; see ``CommandSender``.
+    /// Sends a request as a unary call, with the retries that ``CommandSender`` describes.
     public func send(
         _ request: Request,
         timeout: Duration? = nil
@@ -57,10 +54,9 @@ public final class EstoqueClient: CommandSender {
         )
     }
 
-    /// Asks what the answer to a request would be; nothing is done, and the request's id stays free.
-    ///
-    /// - Returns: The answer, which is no refusal, marked as `validated`.
-    /// - Throws: The refusal, or why there is no answer.
+    /// Makes a dry run of a request, which changes nothing and doesn't use up the request id.
+    /// - Returns: The answer that the request would get, marked as `validated`; never a refusal.
+    /// - Throws: The refusal that the request would get, or the failure that prevented an answer.
     public func validate(
         _ request: Request,
         timeout: Duration? = nil
@@ -74,7 +70,7 @@ public final class EstoqueClient: CommandSender {
         )
     }
 
-    /// Sends a command's message in unary calls until it is answered.
+    /// Sends an encoded command as a unary call, and retries until it is answered or times out.
     func send(
         _ method: CommandMethod,
         _ bytes: [UInt8],
@@ -92,11 +88,10 @@ public final class EstoqueClient: CommandSender {
         }
     }
 
-    /// Sends several requests in one call, each for itself: not atomic.
-    ///
-    /// - Returns: What became of each, in their order. Those that a change of leader has cut off are not repeated: send
-    ///   them again, with their ids.
-    /// - Throws: Why there is no answer to any.
+    /// Sends several independent requests in one call, which is not atomic.
+    /// - Returns: The result of each request, in order. Requests that a change of leader interrupted aren't retried;
+    ///   send them again with the same ids.
+    /// - Throws: The failure of the call as a whole.
     public func batch(
         _ requests: [Request],
         timeout: Duration? = nil
@@ -123,7 +118,7 @@ public final class EstoqueClient: CommandSender {
 }
 
 extension Failover {
-    /// Sends a request until it is answered.
+    /// Runs attempts to send a command until one is answered, and throws if the answer is a refusal.
     func send(
         _ id: RequestID,
         timeout: Duration?,
@@ -158,7 +153,7 @@ extension Failover.Attempt {
 }
 
 extension CommandResult {
-    /// The answer, unless it is a refusal or there is none.
+    /// Returns the answer, or throws an `EstoqueError` for a refusal or a failure.
     fileprivate func answer(to id: RequestID) throws(EstoqueError) -> Answer {
         switch self {
         case .failed(let problem):

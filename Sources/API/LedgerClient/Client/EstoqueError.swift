@@ -1,20 +1,20 @@
 public import Ledger
 public import LedgerAPI
 
-/// Why a call failed: refused by the ledger, or not done at all, or nobody knows.
+/// The failure of a call: the ledger refused it, it wasn't applied, or its outcome is unknown.
 public struct EstoqueError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Everything that was said about it.
+    /// The full description of the error.
     public var problem: Problem
-    /// The ledger's answer, if the ledger refused; it says at which position.
+    /// The ledger's answer, with its log position, if the ledger refused the command.
     public var refused: Answer?
     /// Whether the command may have been applied, or may still be.
     ///
-    /// Ask again with the same ``requestID`` to learn the answer.
+    /// Retry with the same ``requestID`` to learn the answer.
     public var isOutcomeUnknown: Bool
     /// The id that the command was sent with; nil for reads.
     public var requestID: RequestID?
 
-    /// For whatever stands in for a client, as in tests.
+    /// Creates an error, for use in test doubles of the client.
     public init(
         _ problem: Problem,
         refused: Answer? = nil,
@@ -27,18 +27,18 @@ public struct EstoqueError: Error, Equatable, Sendable, CustomStringConvertible 
         self.requestID = requestID
     }
 
-    /// The kind of error, for gRPC.
+    /// The gRPC status code.
     public var code: StatusCode { problem.code }
-    /// The kind of error, for programs.
+    /// The stable identifier of the error, which programs should switch on.
     public var reason: Reason { problem.reason }
-    /// In English, for people.
+    /// An explanation in English, for people.
     public var message: String { problem.message }
-    /// How long to wait before asking again, where that helps.
+    /// How long to wait before retrying, or nil if waiting won't help.
     public var retryDelay: Duration? {
         problem.retryDelay.map { .milliseconds(Int64(clamping: $0.rawValue)) }
     }
 
-    /// The lines that fell short, if that is what was refused.
+    /// The lines whose quantities couldn't be met; empty for other kinds of error.
     public var shortages: [Shortage] {
         switch problem.detail {
         case .insufficientStock(let shortages)?, .exceedsOpenQuantity(let shortages)?,
@@ -55,6 +55,6 @@ public struct EstoqueError: Error, Equatable, Sendable, CustomStringConvertible 
         return refusal
     }
 
-    /// For example: `INSUFFICIENT_STOCK: not enough stock: 3 of A-1 at store-7 asked for, …`.
+    /// The reason and the message, such as `INSUFFICIENT_STOCK: not enough stock: 3 of A-1 at store-7 …`.
     public var description: String { "\(reason): \(message)" }
 }

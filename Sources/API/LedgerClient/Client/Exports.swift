@@ -1,2 +1,2 @@
-// What a client's commands and answers consist of comes with it: one import does.
+// Re-exports the types of commands and answers, so that `import LedgerClient` is enough.
 @_exported public import Ledger

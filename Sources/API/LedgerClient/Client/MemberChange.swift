@@ -1,24 +1,24 @@
 import LedgerAPI
 import SwiftProtobuf
 
-/// An admin's change of who belongs to the cluster.
+/// A change to the cluster's membership.
 public enum MemberChange: Equatable, Sendable {
-    /// A new node, at the address where the others reach it: a voter as soon as it has caught up, unless
-    /// it is to stay a learner.
+    /// Adds a node with its peer address; it becomes a voter once it has caught up, unless `asLearner` is set.
     case add(String, at: String, asLearner: Bool)
-    /// A member goes, for good.
+    /// Removes a member permanently.
     case remove(String)
-    /// A new node takes a voter's place in one step, as soon as it has caught up. For one that is a
-    /// learner already the address may be nil.
+    /// Replaces a voter with a new node in one step, once the new node has caught up.
+    ///
+    /// The address may be nil if the new node is already a learner.
     case replace(String, with: String, at: String?)
-    /// A learner becomes a voter, as soon as it has caught up.
+    /// Makes a learner a voter, once it has caught up.
     case promote(String)
-    /// A voter becomes a learner.
+    /// Makes a voter a learner.
     case demote(String)
 }
 
 extension MemberChange {
-    /// The method that asks for it.
+    /// The path of the gRPC method that requests this change.
     var path: String {
         switch self {
         case .add: ServicePath.addMember
@@ -29,7 +29,7 @@ extension MemberChange {
         }
     }
 
-    /// Its message.
+    /// Builds the gRPC request message for this change.
     func request(expecting configuration: UInt64?) -> any Message {
         switch self {
         case .add(let node, let address, let asLearner):
@@ -64,7 +64,7 @@ extension MemberChange {
         }
     }
 
-    /// Whether a status shows the change, begun or done.
+    /// Returns whether the status shows this change as started or finished.
     func isSeen(in status: ProtoGetStatusResponse) -> Bool {
         func part(_ node: String) -> ProtoMember.Part? {
             status.members.first { $0.nodeID == node }?.part

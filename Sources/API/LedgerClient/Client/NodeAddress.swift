@@ -1,17 +1,17 @@
-/// Where a node answers gRPC.
+/// The address of a node's gRPC port.
 public struct NodeAddress: Hashable, Sendable, CustomStringConvertible {
-    /// A name or an address.
+    /// A host name or an IP address.
     public var host: String
-    /// 1…65535.
+    /// The TCP port, from 1 to 65535.
     public var port: Int
 
-    /// Nothing is looked up or checked before the first call.
+    /// Creates an address, which isn't resolved or checked until the first call.
     public init(host: String, port: Int) {
         self.host = host
         self.port = port
     }
 
-    /// Reads `host:port` or `[IPv6]:port`; nil when it is neither.
+    /// Parses `host:port` or `[IPv6]:port`, or returns nil for any other text.
     public init?(_ text: String) {
         guard let colon = text.lastIndex(of: ":"),
             let port = UInt16(text[text.index(after: colon)...]),
@@ -27,7 +27,7 @@ public struct NodeAddress: Hashable, Sendable, CustomStringConvertible {
         self.init(host: String(host), port: Int(port))
     }
 
-    /// As it is read.
+    /// The address as `host:port` or `[IPv6]:port`.
     public var description: String {
         host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
     }

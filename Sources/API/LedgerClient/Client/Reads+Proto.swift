@@ -51,7 +51,7 @@ extension ReadResult.Role {
 }
 
 extension ItemAvailability {
-    /// Nil when it makes no sense here.
+    /// Returns nil if the SKU is invalid or the status is unknown.
     init?(_ proto: ProtoAvailability) {
         guard let sku = SKU(proto.sku), let status = Status(proto.status) else { return nil }
         self.init(
@@ -62,7 +62,7 @@ extension ItemAvailability {
             currency: proto.currency,
             version: proto.version
         )
-        // Nodes of earlier releases show only guaranteed units, and have none of these fields.
+        // Older nodes don't send these fields, and their `available` counts only guaranteed units.
         guaranteed = proto.hasConnected ? proto.guaranteed : proto.available
         isConnected = proto.connected || !proto.hasConnected
         if proto.knownThroughUs > 0 { knownThrough = LogTime(microseconds: proto.knownThroughUs) }

@@ -1,10 +1,10 @@
 public import Ledger
 
-/// What a read promises about its age.
+/// The consistency that a read requires.
 public enum ReadConsistency: Equatable, Sendable {
-    /// A consistent prefix of the log; its age is stated.
+    /// Reads whatever the node has applied, and reports the staleness bound.
     case stale
-    /// No older than asked.
+    /// Fails unless the node's state is at most `maxStaleness` out of date.
     case bounded(maxStaleness: Duration)
     /// Includes everything up to a position that the caller has seen.
     case session(minPosition: Position)
@@ -12,49 +12,49 @@ public enum ReadConsistency: Equatable, Sendable {
     case linearizable
 }
 
-/// What a read found, and how old that may be.
+/// The value that a read returned, with its log position and staleness bound.
 public struct ReadResult<Value: Sendable>: Sendable {
-    /// What was found.
+    /// The value that was read.
     public var value: Value
-    /// Every entry of the log up to here is in it, and none after.
+    /// The value reflects every log entry up to this position, and no later one.
     public var position: Position
-    /// An upper bound on its age; nil when unknown.
+    /// The most by which the value can be out of date, or nil if that is unknown.
     public var staleness: Duration?
     /// The node that answered.
     public var node: String
-    /// Its part in the cluster.
+    /// The Raft role of the node that answered.
     public var role: Role
 
-    /// A node's part in its cluster.
+    /// A node's Raft role.
     public enum Role: Sendable {
         case leader
         case follower
         case candidate
         case learner
-        /// One that this version doesn't know.
+        /// A role that this client doesn't know.
         case other
     }
 }
 
 extension ReadResult: Equatable where Value: Equatable {}
 
-/// An item with its stock everywhere.
+/// An item with its stock at every location.
 public struct StockedItem: Equatable, Sendable {
     /// The item.
     public var item: Item
-    /// By location; where it never had stock is left out.
+    /// One level for each location that has ever stocked the item.
     public var levels: [LevelView]
 
-    /// The levels must be of that item, and of the same position.
+    /// Pairs an item with its levels, which must have been read at the same position.
     public init(item: Item, levels: [LevelView]) {
         self.item = item
         self.levels = levels
     }
 }
 
-/// What the digital channel may sell of one item.
+/// One item's availability for online sale.
 public struct ItemAvailability: Equatable, Sendable {
-    /// In a word.
+    /// A summary of an item's availability.
     public enum Status: Sendable {
         case inStock
         case lowStock
@@ -66,11 +66,11 @@ public struct ItemAvailability: Equatable, Sendable {
 
     /// The item.
     public var sku: SKU
-    /// In a word.
+    /// A summary of the availability, such as in stock or low stock.
     public var status: Status
     /// The units on the shelf as the ledger last knew it, including those allotted to stores; at most 100.
     public var available: Quantity
-    /// The part of ``available`` that the cluster can promise without asking any store.
+    /// The part of ``available`` that the cluster can reserve without contacting any store.
     public var guaranteed: Quantity = 0
     /// False if a store with some of the units is offline.
     ///
@@ -78,12 +78,12 @@ public struct ItemAvailability: Equatable, Sendable {
     public var isConnected = true
     /// The time up to which the stores' sales are included.
     ///
-    /// Nil without agents, or if one has never reported.
+    /// It is nil if no store with an agent is involved, or if one of the agents has never reported.
     public var knownThrough: LogTime?
-    /// Minor units of `currency`.
+    /// The price, in minor units of `currency`.
     public var price: Int64
-    /// ISO 4217; empty without a price.
+    /// The ISO 4217 currency code, or empty if the item has no price.
     public var currency: String
-    /// Of the item.
+    /// The version of the item's catalogue record.
     public var version: UInt64
 }

@@ -1,12 +1,11 @@
 public import Ledger
 import LedgerAPI
 
-/// Commands of many callers, sent together: what is asked while a message is on its way goes in the
-/// next one.
+/// Batches the commands of concurrent callers: those sent while a message is in flight share the next one.
 ///
-/// A tenth of what calls of their own cost; for tills that share a process, and for imports.
+/// A command costs about a tenth of a unary call. Use it for tills that share a process, and for imports.
 public final class Session: CommandSender {
-    /// Who asks, in the journal.
+    /// The name that the journal records as the sender of the commands.
     public let actor: Ledger.Actor
     private let failover: Failover
 
@@ -15,7 +14,7 @@ public final class Session: CommandSender {
         self.failover = failover
     }
 
-    /// Sends a request with the session's next message; see ``CommandSender``.
+    /// Sends a request in the session's next message, with the retries that ``CommandSender`` describes.
     public func send(
         _ request: Request,
         timeout: Duration? = nil

@@ -1,14 +1,14 @@
 import LedgerAPI
 import NIOCore
 
-/// The commands of a session that are under way, found by the tag that their answer will have.
+/// A session's in-flight commands, looked up by the tag that their answers will carry.
 ///
-/// A tag is a slot and how often that slot was used before, so that a late answer to a command that
-/// was given up never meets its successor.
+/// A tag combines a slot's index with its reuse count, so a late answer to a timed-out command can't be mistaken for
+/// the answer to the slot's next command.
 struct CommandSlots {
     /// A command whose answer is awaited.
     struct Sent {
-        /// The number of the message that it went in, from 1.
+        /// The number of the message that carried the command, counting from 1.
         var message: UInt64
         var deadline: NIODeadline
         var completion: (CommandResult) -> Void
@@ -21,7 +21,7 @@ struct CommandSlots {
     var count: Int { slots.count - free.count }
     var isEmpty: Bool { count == 0 }
 
-    /// Keeps a command, and returns its tag.
+    /// Stores a command, and returns its tag.
     mutating func insert(_ sent: Sent) -> UInt64 {
         let slot: Int
         if let last = free.popLast() {
@@ -35,7 +35,7 @@ struct CommandSlots {
         return UInt64(uses[slot]) << 32 | UInt64(slot)
     }
 
-    /// Takes the command out that has the tag; nil when it is gone already.
+    /// Removes and returns the command with this tag, or nil if it was already removed.
     mutating func remove(_ tag: UInt64) -> Sent? {
         let slot = Int(tag & 0xFFFF_FFFF)
         guard slot < slots.count, uses[slot] == tag >> 32, let sent = slots[slot] else {
@@ -45,7 +45,7 @@ struct CommandSlots {
         return sent
     }
 
-    /// Takes out all whose deadline has come, in the order of their slots.
+    /// Removes and returns the commands whose deadline has passed, in slot order.
     mutating func removeExpired(at now: NIODeadline) -> [Sent] {
         var expired: [Sent] = []
         for slot in slots.indices {
@@ -56,7 +56,6 @@ struct CommandSlots {
         return expired
     }
 
-    /// Takes out all.
     mutating func removeAll() -> [Sent] {
         removeExpired(at: .distantFuture)
     }

@@ -5,15 +5,13 @@ import Synchronization
 
 /// A connection to one node, with its unary calls and its session.
 package final class NodeLink: Sendable {
-    /// Where it leads.
     package let address: NodeAddress
-    /// What carries it.
     package let connection: GRPCClientConnection
-    /// Calls for one command each.
+    /// Sends commands as unary calls.
     let unary: UnaryConnection
-    /// The stream for many.
+    /// Sends commands over one shared Session stream.
     package let session: SessionConnection
-    /// How long it took to come about.
+    /// The time that it took to establish the connection.
     let connectTime: Duration
     let callers = Callers()
     private let state: LinkState
@@ -77,20 +75,20 @@ package final class NodeLink: Sendable {
         unary = UnaryConnection(connection: connection)
     }
 
-    /// Whether new calls may begin: false once the node said goodbye or the connection broke.
+    /// Whether new calls may start; false once the node has sent GOAWAY or the connection has broken.
     package var isUsable: Bool { state.isUsable }
 
-    /// For how long no byte has come.
+    /// Returns the time since the last byte arrived from the node.
     func silence() async -> Duration { .nanoseconds(await connection.silence().nanoseconds) }
 
-    /// Begins no more calls, and closes after the last one.
+    /// Stops new calls, and closes the connection when the last call ends.
     func drain() async { await connection.drain() }
 
-    /// Ends every call and closes.
+    /// Closes the connection at once, which fails the calls in flight.
     package func close() async { await connection.close() }
 }
 
-/// What a connection's state means to its link; told on the loop, asked from anywhere.
+/// Tracks whether a `NodeLink` is usable; the event loop updates it, and any thread can read it.
 private final class LinkState: Sendable {
     private struct State {
         var isUsable = true

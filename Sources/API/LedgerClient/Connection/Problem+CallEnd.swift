@@ -3,7 +3,7 @@ import Ledger
 package import LedgerAPI
 
 extension CommandResult {
-    /// What a call's end says about its command.
+    /// Converts the final status of a failed call to a refusal or a problem.
     package init(_ end: GRPCCallEnd) {
         guard let decoded = Problem.decode(statusBytes: end.status.details) else {
             self = .failed(Problem(bare: end))
@@ -22,10 +22,10 @@ extension CommandResult {
 }
 
 extension Problem {
-    /// The trailer in which a node names the leader's address.
+    /// The trailer in which a node sends the leader's address.
     package static let leaderTrailer = "estoque-leader"
 
-    /// What a call's end says.
+    /// Converts the final status of a failed call to a problem, even if it is a refusal.
     package init(_ end: GRPCCallEnd) {
         switch CommandResult(end) {
         case .failed(let problem): self = problem
@@ -33,7 +33,7 @@ extension Problem {
         }
     }
 
-    /// An end without details: the wire's own, or a proxy's.
+    /// Converts a status that has no Estoque details, such as one from the transport or a proxy.
     fileprivate init(bare end: GRPCCallEnd) {
         let code = end.status.code
         self.init(
@@ -54,7 +54,7 @@ extension Problem {
         }
     }
 
-    /// The leader's address, where the node that answered knows it.
+    /// The leader's address, if the node that replied knows it.
     package var leader: String? {
         get { metadata[Self.leaderName] }
         set { metadata[Self.leaderName] = newValue }
@@ -69,7 +69,7 @@ extension Problem {
     static var unreadableAnswer: Problem {
         Problem(
             reason: .unreadableAnswer,
-            message: "the answer is none that this version can read"
+            message: "this client can't decode the answer; it may be older than the node"
         )
     }
 
@@ -77,20 +77,20 @@ extension Problem {
         Problem(reason: .cancelled, message: "the caller's task was cancelled")
     }
 
-    /// More is under way than the session may have; nothing was sent.
+    /// The session already has its maximum number of commands in flight, so this one wasn't sent.
     static var tooManyInFlight: Problem {
         Problem(
             reason: .overloaded,
-            message: "too many commands are under way in this session"
+            message: "too many commands are in flight in this session"
         )
     }
 
-    /// Its deadline passed before it was sent.
+    /// The command's deadline passed before it was sent.
     static var neverSent: Problem {
         .unreachable("the command could not be sent before its deadline")
     }
 
-    /// Its deadline passed while its answer was awaited.
+    /// The command was sent, but its deadline passed before the answer arrived.
     static var noAnswerInTime: Problem {
         Problem(
             reason: .outcomeUnknown,

@@ -4,29 +4,29 @@ package import LedgerAPI
 package import NIOCore
 import Synchronization
 
-/// A Session at one node, for commands from many callers; the stream opens with the first one.
+/// A thread-safe Session with one node, whose stream opens when the first command is submitted.
 ///
-/// It makes one attempt and tells how that went: asking again is its owner's to do.
+/// It makes a single attempt for each command, and leaves retries to its owner.
 package final class SessionConnection: Sendable {
-    /// The loop on which everything happens.
+    /// The event loop that runs the stream and the completions.
     package let eventLoop: any EventLoop
     private let stream: NIOLoopBound<SessionStream>
     private let inbox = Mutex(Inbox())
 
     private struct Inbox {
         var commands: [Handed] = []
-        /// A turn of the loop will come for them.
+        /// Whether a task that drains the inbox is already scheduled on the event loop.
         var isAwaited = false
     }
 
-    /// A command on its way to the loop.
+    /// A command that another thread has queued for the event loop.
     private struct Handed: Sendable {
         var request: Request
         var deadline: NIODeadline
         var completion: @Sendable (CommandResult) -> Void
     }
 
-    /// A session on a connection; only on the connection's loop.
+    /// Creates a session; must be called on the connection's event loop.
     package init(on connection: GRPCClientConnection, limits: SessionLimits = SessionLimits()) {
         eventLoop = connection.eventLoop
         stream = NIOLoopBound(
@@ -35,9 +35,9 @@ package final class SessionConnection: Sendable {
         )
     }
 
-    /// Submits a command; only on `eventLoop`.
+    /// Submits a command; must be called on `eventLoop`.
     ///
-    /// `completion` runs once, on the loop; commands that it submits leave with the next message.
+    /// `completion` runs once, on the loop. Any commands that it submits go into the next message.
     package func submit(
         _ request: Request,
         deadline: NIODeadline,
@@ -79,6 +79,6 @@ package final class SessionConnection: Sendable {
         }
     }
 
-    /// Sends no more; only on `eventLoop`.
+    /// Stops sending new commands; must be called on `eventLoop`.
     func drain() { stream.value.drain() }
 }

@@ -3,14 +3,12 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// One Session stream at one node, confined to the connection's event loop.
+/// One Session stream to one node, confined to the connection's event loop.
 ///
-/// What is submitted in one turn of the loop leaves in one message at the turn's end. While
-/// `messagesUnansweredMax` messages have had no answer, it gathers instead: the slower the node,
-/// the larger its messages.
-///
-/// States: idle (no call) → open → idle; draining from either. A call that ends fails what it carried;
-/// the next submission begins another one.
+/// The commands submitted during one turn of the loop are sent as one message at the end of that turn. While
+/// `messagesUnansweredMax` messages are unanswered, commands accumulate instead, so a slower node gets larger messages.
+/// The states are idle (no call), open, and draining, which can follow either. When a call ends, its commands fail, and
+/// the next submission starts a new call.
 final class SessionStream {
     /// A command that has not been sent yet.
     struct Submission {
@@ -26,7 +24,7 @@ final class SessionStream {
     private var waiting = CircularBuffer<Submission>()
     private var sent = CommandSlots()
     private var messagesSent: UInt64 = 0
-    /// No message up to this one is waited for.
+    /// The number of the newest message that counts as answered, along with all earlier ones.
     ///
     /// Invariant: `messagesAnswered <= messagesSent`.
     private var messagesAnswered: UInt64 = 0
@@ -35,9 +33,9 @@ final class SessionStream {
     private var sweep: Scheduled<Void>?
     private var bytes: [UInt8] = []
 
-    /// How often overdue commands are looked for.
+    /// The interval between checks for commands whose deadline has passed.
     private static let sweepInterval = TimeAmount.milliseconds(25)
-    /// A message is closed when it has this many bytes, well under what a node takes.
+    /// No more commands are added to a message of this size, which is well under a node's limit.
     private static let messageBytesMax = 1_024 * 1_024
 
     init(connection: GRPCClientConnection, limits: SessionLimits) {
@@ -76,8 +74,8 @@ final class SessionStream {
             messagesSent - messagesAnswered < UInt64(limits.messagesUnansweredMax)
         {
             let call = openCall()
-            // A call that ended at once has failed all that waited; one that is full says later
-            // that it is writable.
+            // A call that ended at once has already failed the waiting commands. A call that isn't writable triggers
+            // another flush when it becomes writable.
             guard !call.isFinished, call.isWritable, !waiting.isEmpty else { return }
             guard call.send(nextMessage()) else {
                 call.cancel()
@@ -118,7 +116,7 @@ final class SessionStream {
         return opened
     }
 
-    /// Sends no more: the node says goodbye, and answers what it has.
+    /// Stops sending because the node has sent GOAWAY; the node still answers the commands that it has received.
     func drain() {
         isDraining = true
         call?.closeSending()
@@ -146,7 +144,7 @@ final class SessionStream {
 
     private func receive(_ message: ByteBuffer) {
         guard let results = SessionCodec.results(from: message.readableBytesSpan) else {
-            // Which commands it answers is not known, so none of them can be waited for.
+            // There is no telling which commands an unreadable message answers, so fail them all.
             call?.cancel()
             return
         }
@@ -159,7 +157,7 @@ final class SessionStream {
         if !waiting.isEmpty { scheduleFlush() }
     }
 
-    /// Nothing is under way: what is left of old messages will never be answered.
+    /// Counts every sent message as answered once no command is in flight, even if its commands timed out.
     private func noteQuiet() {
         if sent.isEmpty { messagesAnswered = messagesSent }
     }
@@ -201,7 +199,7 @@ final class SessionStream {
 }
 
 extension Problem {
-    /// What ended a stream, for a command that it carried: that one's fate is unknown, whatever it was.
+    /// The stream's error as it applies to a command that was already sent, whose outcome is therefore unknown.
     fileprivate var orLost: Problem {
         guard reason == .unreachable || reason == .cancelled || code == .ok else { return self }
         var lost = self
@@ -210,11 +208,11 @@ extension Problem {
         return lost
     }
 
-    /// What ended a stream, for a command that it had not carried yet.
+    /// The stream's error as it applies to a command that wasn't sent yet, and so certainly wasn't applied.
     fileprivate var orNeverSent: Problem {
         guard reason == .connectionLost || reason == .cancelled || code == .ok else { return self }
         return .unreachable(message)
     }
 
-    fileprivate static var goingAway: Problem { .unreachable("the connection is going away") }
+    fileprivate static var goingAway: Problem { .unreachable("the connection is closing") }
 }

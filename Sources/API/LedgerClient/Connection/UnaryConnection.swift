@@ -3,14 +3,13 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// Unary calls at one node, a command each.
+/// Makes unary calls to one node.
 ///
-/// It makes one attempt and tells how that went: asking again is its owner's to do.
+/// It makes a single attempt for each call, and leaves retries to its owner.
 struct UnaryConnection: Sendable {
-    /// What carries the calls.
     let connection: GRPCClientConnection
 
-    /// Submits facts; the completion is told the credit too.
+    /// Submits facts; `completion` also receives the number of facts that the store may have in flight.
     func submit(
         _ request: Request,
         within time: AttemptTime,
@@ -32,7 +31,7 @@ struct UnaryConnection: Sendable {
         }
     }
 
-    /// Sends a method's message; only on the connection's loop, where `completion` runs once.
+    /// Sends an encoded command; must be called on the connection's event loop, where `completion` runs once.
     func call(
         _ method: CommandMethod,
         _ bytes: [UInt8],
@@ -49,10 +48,9 @@ struct UnaryConnection: Sendable {
         }
     }
 
-    /// Sends several commands in one call, answered together; only on the connection's loop.
+    /// Sends several commands in one Batch call; must be called on the connection's event loop.
     ///
-    /// `completion` runs once, on the loop, with a result for each command in their order, or with
-    /// the problem that all of them have.
+    /// `completion` runs once, on the loop, with each command's result in order, or with the failure of the whole call.
     func batch(
         _ requests: [Request],
         within time: AttemptTime,

@@ -1,8 +1,6 @@
 import NIOCore
 
-/// How long to wait before each further attempt: a random part of a pause that doubles.
-///
-/// Random, so that clients that failed together don't come back together.
+/// Exponential backoff with full jitter, so that clients that failed together don't retry together.
 struct Backoff {
     private let base: Duration
     private let max: Duration
@@ -13,7 +11,7 @@ struct Backoff {
         max = options.backoffMax
     }
 
-    /// The next pause, at least as long as the node asked for.
+    /// Returns the next pause, which is at least as long as the delay that the node requested.
     mutating func next(
         atLeast requestedDelay: Duration?,
         using random: inout some RandomNumberGenerator
@@ -24,7 +22,7 @@ struct Backoff {
         let part = Double.random(in: 0...1, using: &random)
         let pause = ceiling * part
         guard let requestedDelay else { return pause }
-        // On top of what was asked for, for the same reason.
+        // Adds jitter to the requested delay too, so that clients don't all retry at once.
         return requestedDelay + pause
     }
 }

@@ -3,68 +3,70 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// The time of one attempt at one node.
+/// The deadline of one attempt at one node, and how it may be extended while an answer is arriving.
 struct AttemptTime: Sendable {
     var deadline: NIODeadline
     var deadlineExtension: GRPCDeadlineExtension
 }
 
-/// Asks node after node until one answers, within one deadline.
+/// Tries one node after another until one answers or the call's deadline passes.
 ///
-/// What may be asked twice goes on until it is answered: reads, and commands, which are sent with the same
-/// request id each time, so that the ledger applies them once. What may not ends with the first attempt that
-/// may have done something.
+/// Reads and commands are retried until they are answered. A command keeps its request id, so the ledger applies it
+/// only once. A call that isn't idempotent stops at the first attempt that may have had an effect.
 struct Failover: Sendable {
     let nodes: NodeDirectory
     private(set) var options: ClientOptions
 
-    /// The same for calls that wait for their turn at a node that is well.
+    /// A copy with three times the attempt timeout, for calls that may be queued even at a healthy node.
     var patient: Failover {
         var patient = self
         patient.options.attemptTimeout *= 3
         return patient
     }
 
-    /// Less than an attempt, so that a node which stops is left no later for having spoken just before the call.
+    /// The longest silence tolerated while an attempt runs past its deadline.
+    ///
+    /// It is shorter than an attempt, so that data received just before the call doesn't delay failover from a dead
+    /// node.
     private var overtimeSilenceMax: TimeAmount {
         TimeAmount(min(options.attemptTimeout / 2, .seconds(1)))
     }
 
-    /// When a node that is found silent is left before the attempt's time is over.
+    /// The stage at which an attempt may abandon a node that is found to be silent, before its timeout.
     private enum Leaving {
         case never, beforeSending, anyTime
     }
 
-    /// How one attempt went.
+    /// The result of one attempt.
     enum Attempt<Value: Sendable>: Sendable {
         case done(Value)
         case failed(Problem)
     }
 
-    /// What is known when no attempt succeeded.
+    /// The combined result of a call in which no attempt succeeded.
     struct Failure: Error {
         var problem: Problem
-        /// One of the attempts may have been written.
+        /// Whether any of the attempts may have been applied.
         var isOutcomeUnknown = false
         private var attempts = 0
 
         init(problem: Problem) { self.problem = problem }
 
-        /// Takes in how another attempt failed.
+        /// Records the problem of another failed attempt.
         mutating func add(_ problem: Problem, isOutOfTime: Bool) {
             attempts += 1
             if problem.leavesOutcomeUnknown { isOutcomeUnknown = true }
-            // That there was no time left for the last attempt says less than what went before.
+            // Keeps the earlier problem, which is more informative than a last attempt that ran out of time.
             if isOutOfTime, problem.reason == .unreachable, attempts > 1 { return }
             self.problem = problem
         }
     }
 
-    /// Runs attempts until one is done or it makes no sense to go on; if `only` names a node, all at
-    /// that one.
+    /// Runs attempts until one succeeds, the error is final or time runs out; `only` pins them to one node.
     ///
-    /// Unless the call `isRepeatable`, an attempt whose outcome is unknown is the last. As long as the outcome is
-    /// known, none is begun that hardly has time. No ``FailureDetector`` is posted for a stream, whose silence means nothing.
+    /// Unless `isRepeatable` is set, an attempt with an unknown outcome is the last. While the outcome is still known,
+    /// no attempt starts with less than `lastAttemptMin` left. Streams get no ``FailureDetector``, because silence is
+    /// normal for them.
     func run<Value: Sendable>(
         timeout: Duration?,
         at only: NodeAddress? = nil,
@@ -80,7 +82,7 @@ struct Failover: Sendable {
         var failure = Failure(problem: .neverSent)
         let pinned = only.flatMap(nodes.node(at:))
         if only != nil, pinned == nil {
-            failure.problem = .unreachable("too many nodes are known already")
+            failure.problem = .unreachable("the client already knows the maximum number of nodes")
             throw failure
         }
         var node = pinned ?? nodes.preferred
@@ -95,7 +97,7 @@ struct Failover: Sendable {
                 pinned != nil ? .never : isRepeatable && !isStream ? .anyTime : .beforeSending
             switch await run(attempt, at: node, leaving, by: deadline) {
             case .done(let value):
-                // A stream is done long after it was answered, and others may have moved on since.
+                // A stream ends long after it started, and other calls may have chosen a better node since.
                 if pinned == nil, !isStream { nodes.prefer(node) }
                 return value
             case .failed(let reported): problem = reported
@@ -107,7 +109,7 @@ struct Failover: Sendable {
             case .final: throw failure
             case _ where pinned != nil: break
             case .follow(let leader) where hintsFollowed < 3:
-                // Nodes that point at each other while they elect are asked at leisure.
+                // Nodes may name each other as leader during an election, so only three hints skip the backoff.
                 hintsFollowed += 1
                 if let hinted = nodes.node(named: leader), hinted != node {
                     node = hinted

@@ -3,14 +3,15 @@ import LedgerAPI
 import NIOCore
 import SwiftProtobuf
 
-/// A node that its callers reach and its leader doesn't.
+/// Detects a node that clients can reach but that is cut off from the leader.
 ///
-/// It can't tell that from an election, and has requests wait. A client can: it asks the other nodes.
+/// Such a node can't distinguish the partition from an election, so it keeps requests waiting. The client can, by
+/// querying the other nodes.
 extension FailureDetector {
-    /// With growing pauses they outlast an election that takes two attempts.
+    /// With the growing pauses, this many checks outlast an election that needs two rounds.
     private static let checksMax = 5
 
-    /// Whether the node knows no leader, while a quorum has confirmed another node well after this one.
+    /// Returns whether the node knows no leader, while another node has one and is clearly less stale.
     func isCutOff(_ link: NodeLink) async -> Bool {
         var wait = pause
         var othersQueried = 0
@@ -18,12 +19,12 @@ extension FailureDetector {
             guard link.callers.areWaiting, let own = await link.health(within: timeout),
                 !own.hasLeader || own.age >= pause
             else { return false }
-            // One that has a leader still may be about to miss it, or merely busy.
+            // A stale node that still has a leader may be about to lose it or may just be busy, so check again later.
             if !own.hasLeader {
                 let other = await healthOfOther(othersQueried)
                 othersQueried += 1
                 if let other, other.hasLeader, other.age + pause < own.age {
-                    // An election may have ended between the two questions.
+                    // An election may have ended between the two queries.
                     return await link.health(within: timeout)?.hasLeader == false
                 }
             }
@@ -35,7 +36,7 @@ extension FailureDetector {
 
     private var timeout: Duration { options.attemptTimeout / 2 }
 
-    /// Each in turn, over the link that callers would go on with.
+    /// Queries one of the other nodes, chosen round-robin by `turn`, over the link that calls would fail over to.
     private func healthOfOther(_ turn: Int) async -> NodeHealth? {
         let count = nodes.count
         let other = (node + 1 + turn % (count - 1)) % count
@@ -49,12 +50,12 @@ extension FailureDetector {
 /// What a node reports about its contact with the cluster.
 struct NodeHealth {
     var hasLeader: Bool
-    /// Of its state; as long as can be when it doesn't know.
+    /// The node's staleness bound, or the maximum duration if the node doesn't know it.
     var age: Duration
 }
 
 extension NodeLink {
-    /// Nil when the node doesn't say.
+    /// Queries the node's status, or returns nil if there is no valid reply in time.
     func health(within time: Duration) async -> NodeHealth? {
         let reply = try? await connection.call(
             ServicePath.getStatus,

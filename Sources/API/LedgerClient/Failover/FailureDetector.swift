@@ -7,29 +7,29 @@ import Synchronization
 /// Silence alone proves nothing: the node may be waiting for an election, or the link may be slow or down. So the
 /// client leaves a node only if it accepts no new connection while another node does.
 struct FailureDetector: Sendable {
-    /// The one that is watched over, in `nodes`.
+    /// The index in `nodes` of the node that is being monitored.
     let node: Int
-    /// Those that would be asked next.
+    /// The nodes that the client would fail over to.
     let others: [NodeAddress]
     let nodes: NodeDirectory
     let group: any EventLoopGroup
     let options: ClientOptions
 
-    /// On a slow line every long request is a false alarm, which costs two handshakes.
+    /// The pause after a false alarm; on a slow link every large request causes one, at the cost of two handshakes.
     private static let delayAfterAlarm = Duration.seconds(60)
 
-    /// Three of them are as long as the longest election timeout.
+    /// The duration of one detection step; three steps together cover the longest election timeout.
     var pause: Duration {
         options.failureDetectorDelay ?? max(options.attemptTimeout / 10, .milliseconds(200))
     }
 
-    /// Whether a connection that is being made is still not there well after one to another node, begun later.
+    /// Returns whether a connection attempt is still pending well after a later one to another node has succeeded.
     func isOvertaken(_ isConnecting: () -> Bool) async -> Bool {
         try? await Task.sleep(for: pause)
         return await isOvertakenFromNow(isConnecting)
     }
 
-    /// Closes the link if its node is gone or cut off; returns when nobody waits for that node any more.
+    /// Monitors the link until no call is waiting on it, and closes it if its node is dead or cut off.
     func watch(over link: NodeLink) async {
         let pause = max(pause, link.connectTime)
         var wait = pause
@@ -46,10 +46,12 @@ struct FailureDetector: Sendable {
             try? await Task.sleep(for: pause)
             guard link.callers.needDetector() else { return }
             if await link.silence() <= .now - pingedAt {
-                // A busy node has many who wait, and isn't asked by all of them all the time.
+                // The node is alive but busy, so back off rather than let all its waiting clients keep pinging it.
                 wait = max(wait, pause) * 2
             } else if await isGone(link, silentSince: pingedAt) {
-                return await link.connection.close(because: "\(link.address) has fallen silent")
+                return await link.connection.close(
+                    because: "\(link.address) has stopped responding"
+                )
             } else {
                 wait = Self.delayAfterAlarm
             }
@@ -61,7 +63,7 @@ struct FailureDetector: Sendable {
     }
 
     private func isGone(_ link: NodeLink, silentSince: ContinuousClock.Instant) async -> Bool {
-        // The ping may wait behind a long request, which a new connection doesn't.
+        // The ping may be queued behind a large request, so test the node with a new connection.
         let isConnecting = Atomic(true)
         Task {
             _ = await takesConnection(link.address)
@@ -79,7 +81,7 @@ struct FailureDetector: Sendable {
         return isConnecting()
     }
 
-    /// One pause after the other, so that the first answer mostly spares the rest their handshakes.
+    /// Returns whether another node accepts a connection; attempts are staggered, so usually only one is made.
     private func anotherTakesConnection() async -> Bool {
         let (answers, sender) = AsyncStream.makeStream(of: Bool.self)
         let attempts = others.enumerated().map { rank, other in
@@ -99,7 +101,7 @@ struct FailureDetector: Sendable {
     }
 }
 
-/// Those who wait for an answer over one link, and would ask elsewhere; they share one ``FailureDetector``.
+/// Counts the calls that are waiting on one link and could fail over; they share one ``FailureDetector``.
 final class Callers: Sendable {
     private let state = Mutex((count: 0, hasDetector: false))
 
@@ -115,7 +117,7 @@ final class Callers: Sendable {
 
     var areWaiting: Bool { state.withLock { $0.count > 0 } }
 
-    /// Returns false once the detector is no longer needed, after which it counts as ended.
+    /// Returns whether any call is still waiting; if not, the detector must stop, and the next call starts a new one.
     func needDetector() -> Bool {
         state.withLock { state in
             state.hasDetector = state.count > 0

@@ -2,10 +2,10 @@ import LedgerAPI
 import NIOCore
 import Synchronization
 
-/// The nodes of a cluster as a client knows them, with its links to them and the one it prefers.
+/// The nodes that a client knows, its links to them, and the node that it prefers.
 ///
-/// A link is made when it is first needed; callers that need it meanwhile wait for the same one. One is enough,
-/// beside those to nodes that were asked for by name: the others end soon.
+/// A link is opened on first use, and concurrent callers wait for the same connection attempt. Only links to the
+/// preferred node and to explicitly requested nodes stay open; the others are closed soon.
 final class NodeDirectory: Sendable {
     private struct Waiter {
         var continuation: CheckedContinuation<Result<NodeLink, Problem>, Never>
@@ -13,10 +13,10 @@ final class NodeDirectory: Sendable {
     }
 
     private struct Connecting {
-        /// That of the waiter who began it.
+        /// The number of the waiter that started this connection attempt.
         let number: Int
         var waiters: [Int: Waiter]
-        /// Another node has taken a connection meanwhile, and long ago.
+        /// Whether another node accepted a connection well before this attempt could finish.
         var isOvertaken = false
     }
 
@@ -32,9 +32,9 @@ final class NodeDirectory: Sendable {
         var nodes: [NodeAddress]
         var slots: [Slot]
         var preferred = 0
-        /// Nodes that callers have asked for by name.
+        /// The nodes that callers have requested explicitly, whose links stay open.
         var named: Set<Int> = []
-        /// Links that end with their last call.
+        /// Links that are draining, and close when their last call ends.
         var leaving: [ObjectIdentifier: NodeLink] = [:]
         var isSettling = false
         var isGoingHome = false
@@ -46,10 +46,9 @@ final class NodeDirectory: Sendable {
     private let options: ClientOptions
     private let state: Mutex<State>
 
-    /// Leaders may name themselves by addresses that the client wasn't given; no more than this.
+    /// The maximum number of known nodes, since leader hints can add addresses that the client wasn't given.
     private static let nodesMax = 64
 
-    /// At least one node.
     init(_ nodes: [NodeAddress], group: any EventLoopGroup, options: ClientOptions) {
         precondition(!nodes.isEmpty, "a client needs the address of a node")
         self.group = group
@@ -58,18 +57,18 @@ final class NodeDirectory: Sendable {
         state = Mutex(State(nodes: nodes, slots: nodes.map { _ in .empty }))
     }
 
-    /// How many are known.
+    /// The number of known nodes.
     var count: Int { state.withLock { $0.nodes.count } }
 
-    /// The node to ask first: the one that answered last.
+    /// The node to try first, which is the one that answered last.
     var preferred: Int { state.withLock { $0.preferred } }
 
-    /// Remembers a node that answered.
+    /// Makes a node that has just answered the preferred one.
     func prefer(_ node: Int) {
         state.withLock { $0.preferred = node }
     }
 
-    /// The node after one that failed; others that failed meanwhile have moved the preference already.
+    /// Returns the node to try after `failed`, and prefers it unless another call has already moved the preference.
     func node(after failed: Int) -> Int {
         state.withLock { state in
             if state.preferred == failed { state.preferred = (failed + 1) % state.nodes.count }
@@ -77,19 +76,19 @@ final class NodeDirectory: Sendable {
         }
     }
 
-    /// Prefers it no longer.
+    /// Moves the preference to the next node if this address is the preferred one.
     func passOver(_ address: NodeAddress) {
         if let known = state.withLock({ $0.nodes.firstIndex(of: address) }) {
             _ = node(after: known)
         }
     }
 
-    /// The node at an address that another node named; nil when it is no address.
+    /// Returns the node for a leader hint, adding it if it is new; nil if the address is invalid or the list is full.
     func node(named text: String) -> Int? {
         NodeAddress(text).flatMap { address in state.withLock { Self.node(at: address, &$0) } }
     }
 
-    /// The node at an address that a caller wants, known from now on; nil when too many are known already.
+    /// Returns the node that a caller has requested explicitly, adding it if it is new; nil if the list is full.
     func node(at address: NodeAddress) -> Int? {
         state.withLock { state in
             let node = Self.node(at: address, &state)
@@ -106,19 +105,19 @@ final class NodeDirectory: Sendable {
         return state.nodes.count - 1
     }
 
-    /// The link that there is to an address.
+    /// Returns the current link to an address, without opening one.
     func existingLink(to address: NodeAddress) -> NodeLink? {
         state.withLock { state in
             state.nodes.firstIndex(of: address).flatMap { state.slots[$0].link }
         }
     }
 
-    /// Who watches over a node; nil when there is no other to go to.
+    /// Returns a failure detector for a node, or nil if there is no other node to fail over to.
     func detector(at node: Int) -> FailureDetector? {
         state.withLock { state in
             let count = state.nodes.count
             guard count > 1 else { return nil }
-            // Of five, the next may have gone together with this one.
+            // In a cluster of five, two nodes can fail together, so probe two others.
             let others = (count > 3 ? [1, 2] : [1]).map { state.nodes[(node + $0) % count] }
             return FailureDetector(
                 node: node,
@@ -130,7 +129,9 @@ final class NodeDirectory: Sendable {
         }
     }
 
-    /// The link to a node, made if need be; who `mayMoveOn` doesn't wait for one that is overtaken.
+    /// Returns the link to a node, connecting if necessary.
+    ///
+    /// With `mayMoveOn`, it fails early if the connection stalls while another node accepts one.
     func link(
         to node: Int,
         by deadline: NIODeadline,
@@ -181,7 +182,7 @@ final class NodeDirectory: Sendable {
                 }
             }
         case .wait(let number):
-            // Most often nobody waits any more when it runs.
+            // By the deadline the waiter has usually been resumed, and then this does nothing.
             group.next().scheduleTask(deadline: deadline) { [self] in
                 dismissWaiters(at: node, .neverSent) { _ in [number] }
             }
@@ -225,7 +226,7 @@ final class NodeDirectory: Sendable {
         }
     }
 
-    /// Ends the waiting of some, by their numbers; the connection goes on being made.
+    /// Fails the waiters whose numbers `choose` returns, while the connection attempt continues.
     private func dismissWaiters(
         at node: Int,
         _ problem: Problem,
@@ -239,7 +240,7 @@ final class NodeDirectory: Sendable {
         for waiter in waiters { waiter.continuation.resume(returning: .failure(problem)) }
     }
 
-    /// Closes every link; whoever asks for one from now on is told that the client is closed.
+    /// Closes every link, after which requests for a link fail with `Problem.closed`.
     func close() async {
         let links = state.withLock { state in
             state.isClosed = true
@@ -256,7 +257,7 @@ final class NodeDirectory: Sendable {
 extension NodeDirectory {
     // MARK: - One connection
 
-    /// Not at once: while a leader is elected callers go from node to node.
+    /// Schedules `settle` after a delay, because calls move from node to node during an election.
     private func settleSoon() {
         let isFirst = state.withLock { state in
             defer { state.isSettling = true }
@@ -268,7 +269,7 @@ extension NodeDirectory {
         }
     }
 
-    /// Lets go of the links that nobody needs.
+    /// Drains the links to nodes that are neither preferred nor explicitly requested.
     private func settle() {
         let (links, isAway) = state.withLock { state -> ([NodeLink], Bool) in
             state.isSettling = false
@@ -292,7 +293,7 @@ extension NodeDirectory {
         if isAway { goHomeLater() }
     }
 
-    /// At a random time, since all who were there have lost it together.
+    /// Schedules a return to the client's first node, with jitter because all of that node's clients left together.
     private func goHomeLater() {
         let isFirst = state.withLock { state in
             defer { state.isGoingHome = true }
@@ -306,7 +307,7 @@ extension NodeDirectory {
         }
     }
 
-    /// Prefers the client's own node again, if it takes a connection and doesn't lack a leader.
+    /// Prefers the client's first node again, if it accepts a connection and doesn't report having no leader.
     private func goHome() async {
         state.withLock { $0.isGoingHome = false }
         let deadline = NIODeadline.now() + TimeAmount(options.connectTimeout)
@@ -314,14 +315,14 @@ extension NodeDirectory {
         if let link, await link.health(within: options.attemptTimeout)?.hasLeader != false {
             prefer(0)
         }
-        // The other link is let go of, or it is tried again later.
+        // Closes whichever link is no longer preferred, and schedules another return if this one failed.
         settleSoon()
     }
 }
 
 extension Problem {
     fileprivate static func overtaken(_ node: NodeAddress) -> Problem {
-        .unreachable("\(node): it takes no connection, while another node does")
+        .unreachable("\(node): this node accepts no connection, while another node does")
     }
 
     static var closed: Problem {

@@ -1,9 +1,9 @@
-/// In which order a client asks the nodes that it knows.
+/// Decides the order in which a client tries its nodes.
 enum NodeOrder {
-    /// The order for a client of a name: always the same, and any other for other names.
+    /// Orders the nodes by rendezvous hashing: by the hash of the client's name with each node's address.
     ///
-    /// So clients spread over the nodes by themselves, and those of a node that is gone over all the others: each pair
-    /// of a name and a node has a number of its own, and the order is that of the numbers.
+    /// The order is stable for one name and differs between names. Clients therefore spread over the nodes, and a
+    /// failed node's clients spread over all the others.
     static func nodes(_ nodes: [NodeAddress], for name: String?) -> [NodeAddress] {
         guard let name else { return nodes }
         return nodes.map { ($0, number(of: "\(name) \($0)")) }
@@ -11,7 +11,7 @@ enum NodeOrder {
             .map(\.0)
     }
 
-    /// FNV-1a, and a last stir, since addresses differ in their last letters.
+    /// Hashes with FNV-1a plus a final mixing step, because addresses often differ only in their last characters.
     private static func number(of text: String) -> UInt64 {
         var hash: UInt64 = 0xcbf2_9ce4_8422_2325
         for byte in text.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3 }

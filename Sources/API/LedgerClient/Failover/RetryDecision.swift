@@ -2,13 +2,13 @@ import LedgerAPI
 
 /// Whether and where to retry after a problem, always with the same request id.
 enum RetryDecision: Equatable {
-    /// Nobody else would say otherwise.
+    /// Don't retry, because every node would give the same error.
     case final
-    /// Ask the leader that the node named, at once.
+    /// Retry at once at the leader whose address the node sent.
     case follow(String)
-    /// Ask another node, after a pause.
+    /// Retry at another node, after a pause.
     case elsewhere
-    /// Ask again after a pause; any node will say the same, this one as well as another.
+    /// Retry at the same node after a pause, because another node would be no better.
     case later
 
     init(_ problem: Problem) {
@@ -20,7 +20,7 @@ enum RetryDecision: Equatable {
                 self = .elsewhere
             }
         case .deadlineExceeded: self = .elsewhere
-        // Refusals for a quota are answers, and never come here.
+        // This means overload. Quota refusals share the code, but they arrive as answers and never get here.
         case .resourceExhausted: self = .later
         default: self = .final
         }

@@ -1,9 +1,9 @@
 public import Ledger
 import LedgerAPI
 
-/// What the ledger knows of stores, from a node's database, page by page.
+/// Paged queries about stores, answered from a node's database.
 extension EstoqueClient {
-    /// The agents of all stores, or of one.
+    /// Returns the agents of all stores, or of one store.
     public func stores(
         at location: LocationID? = nil,
         _ page: PageRequest = PageRequest()
@@ -14,7 +14,7 @@ extension EstoqueClient {
         return try await list(ServicePath.listStores, query, page, rows, StoreReport.init)
     }
 
-    /// The conflicts that are open, everywhere or at one store.
+    /// Returns the open conflicts of all stores, or of one store.
     public func conflicts(
         at location: LocationID? = nil,
         _ page: PageRequest = PageRequest()
@@ -25,7 +25,7 @@ extension EstoqueClient {
         return try await list(ServicePath.listConflicts, query, page, rows, OpenConflict.init)
     }
 
-    /// The facts that were put aside, everywhere or at one store.
+    /// Returns the quarantined facts of all stores, or of one store.
     public func quarantined(
         at location: LocationID? = nil,
         _ page: PageRequest = PageRequest()
@@ -36,7 +36,7 @@ extension EstoqueClient {
         return try await list(ServicePath.listQuarantined, query, page, rows, QuarantinedFact.init)
     }
 
-    /// The rights of a store's agent.
+    /// Returns the allotments of a store's agent.
     public func allotments(
         at location: LocationID,
         _ page: PageRequest = PageRequest()
@@ -47,7 +47,7 @@ extension EstoqueClient {
         return try await list(ServicePath.listAllotments, query, page, rows, AllotmentView.init)
     }
 
-    /// The levels of one location.
+    /// Returns the stock levels of one location.
     public func levels(
         at location: LocationID,
         _ page: PageRequest = PageRequest()
@@ -55,7 +55,7 @@ extension EstoqueClient {
         try await rows(.levels, location, page, \.levels, LevelView.init)
     }
 
-    /// The offers of one location.
+    /// Returns the offers of one location.
     public func offers(
         at location: LocationID,
         _ page: PageRequest = PageRequest()
@@ -63,7 +63,7 @@ extension EstoqueClient {
         try await rows(.offers, location, page, \.offers, Offer.init)
     }
 
-    /// The open reservations that hold units of one location.
+    /// Returns the open reservations that hold units of one location.
     public func openReservations(
         at location: LocationID,
         _ page: PageRequest = PageRequest()
@@ -71,7 +71,7 @@ extension EstoqueClient {
         try await rows(.openReservations, location, page, \.reservations, Reservation.init)
     }
 
-    /// The open transfers from or to one location.
+    /// Returns the open transfers from or to one location.
     public func openTransfers(
         at location: LocationID,
         _ page: PageRequest = PageRequest()
@@ -93,16 +93,16 @@ extension EstoqueClient {
     }
 }
 
-/// A conflict under the name by which it is resolved.
+/// An open conflict with its id.
 public struct OpenConflict: Equatable, Sendable {
-    /// Names it.
+    /// The id to pass to `resolveConflict`.
     public var id: StoreRecordKey
-    /// What is wrong.
+    /// The conflict's details.
     public var conflict: Conflict
 }
 
 extension OpenConflict {
-    /// Nil when it makes no sense here.
+    /// Returns nil if any part of the message is invalid.
     init?(_ proto: ProtoConflict) {
         guard let id = StoreRecordKey(proto.conflictID), let conflict = Conflict(proto) else {
             return nil
@@ -111,18 +111,18 @@ extension OpenConflict {
     }
 }
 
-/// A store's agent, with what waits there for a person.
+/// A store's agent, with the number of conflicts and quarantined facts that need an operator.
 public struct StoreReport: Equatable, Sendable {
     /// The agent.
     public var agent: StoreAgent
-    /// Conflicts that are open; the count ends at 1,000.
+    /// The number of open conflicts, capped at 1,000.
     public var openConflicts: Int
-    /// Facts that are put aside; the count ends at 1,000.
+    /// The number of quarantined facts, capped at 1,000.
     public var quarantined: Int
 }
 
 extension StoreReport {
-    /// Nil when it makes no sense here.
+    /// Returns nil if the agent's message is invalid.
     init?(_ proto: ProtoStoreReport) {
         guard let agent = StoreAgent(proto.agent) else { return nil }
         self.init(

@@ -2,9 +2,9 @@ import GRPCWire
 public import Ledger
 import LedgerAPI
 
-/// The commands about agents of stores. Each has an id of its own, which is kept when it is sent again.
+/// Commands about stores' agents; as with other commands, retries reuse the request id.
 extension EstoqueClient {
-    /// Makes a store's agent known, renews what is known of it, or lets another take over.
+    /// Registers a store's agent, renews its registration, or lets a new agent take over.
     public func registerStore(
         _ command: RegisterStore,
         id: RequestID = .mint(),
@@ -15,7 +15,7 @@ extension EstoqueClient {
         return Applied(agent, answer)
     }
 
-    /// Tells what happened at a store.
+    /// Sends a store's facts to the cluster.
     public func submitFacts(
         _ submission: FactSubmission,
         id: RequestID = .mint(),
@@ -40,7 +40,7 @@ extension EstoqueClient {
         return Applied(FactsTaken(receipt: receipt, credit: Int(credit)), answer)
     }
 
-    /// Asks for rights to sell without asking; less may be granted.
+    /// Requests an allotment, the units that an agent may sell on its own; the cluster may grant less.
     public func grantAllotment(
         _ command: GrantAllotment,
         id: RequestID = .mint(),
@@ -49,7 +49,7 @@ extension EstoqueClient {
         try await allotments(.grantAllotment(command), id, timeout)
     }
 
-    /// Asks an agent to give rights back, when it is heard of next.
+    /// Asks an agent to return allotted units the next time that it is in contact.
     public func recallAllotment(
         _ command: RecallAllotment,
         id: RequestID = .mint(),
@@ -58,7 +58,7 @@ extension EstoqueClient {
         try await allotments(.recallAllotment(command), id, timeout)
     }
 
-    /// Takes rights from an agent that can't be asked, and may have used them.
+    /// Takes an allotment away from an unreachable agent, which may already have sold the units.
     public func revokeAllotment(
         _ command: RevokeAllotment,
         id: RequestID = .mint(),
@@ -67,7 +67,7 @@ extension EstoqueClient {
         try await allotments(.revokeAllotment(command), id, timeout)
     }
 
-    /// A person's word on a conflict; gives what came of it.
+    /// Records an operator's decision on a conflict, and returns the outcome.
     public func resolveConflict(
         _ command: ResolveConflict,
         id: RequestID = .mint(),
@@ -77,9 +77,9 @@ extension EstoqueClient {
         return Applied(answer.outcome, answer)
     }
 
-    /// Settles a fact that was put aside, or drops it.
+    /// Applies a quarantined fact, or discards it if `drop` is set.
     ///
-    /// The node reads what it has kept of it.
+    /// The node reads the fact's content from its own database.
     public func replayFact(
         _ mark: FactMark,
         reason: Reference,
@@ -104,26 +104,29 @@ extension EstoqueClient {
     }
 }
 
-/// Rights of a store's agent as they are now.
+/// The allotments of a store's agent after a command.
 public struct StoreAllotments: Equatable, Sendable {
-    /// The epoch of the store.
+    /// The current epoch of the store's agent.
     public var epoch: UInt32
-    /// Of the items asked for; after a revocation `frozen` is what was freed.
+    /// The allotments of the items in the command; after a revocation, `frozen` is the quantity that was freed.
     public var allotments: [AllotmentView]
 }
 
 extension Request {
-    /// What is told inside of facts is no command of its own.
+    /// Rejects `returnAllotment`, which can only be sent inside a fact.
     func checkIsCommand() throws(EstoqueError) {
         guard case .returnAllotment = command else { return }
-        throw unfit("command", "rights are given back in a fact")
+        throw unfit("command", "an allotment can only be returned in a fact")
     }
 
-    /// Commands about stores are sent one by one.
+    /// Rejects commands that a Session or a Batch can't carry, such as those about stores.
     func checkIsCommon() throws(EstoqueError) {
         try checkIsCommand()
         guard CommandMethod(command).isOnlyUnary else { return }
-        throw unfit("command", "what is about stores isn't sent in a session or a batch")
+        throw unfit(
+            "command",
+            "can't be sent in a session or a batch; send it as a call of its own"
+        )
     }
 
     private func unfit(_ field: String, _ description: String) -> EstoqueError {

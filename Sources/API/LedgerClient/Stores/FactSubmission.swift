@@ -1,17 +1,17 @@
 public import Ledger
 
-/// A fact as its agent wrote it.
+/// A fact in the encoded form in which its agent stored it.
 public struct WrittenFact: Equatable, Sendable {
-    /// When it happened, by the agent's clock.
+    /// The time at which the fact happened, by the agent's clock.
     public var claimedTime: LogTime
-    /// What the agent calls it.
+    /// The number of the fact's kind of command, such as a sale or a receipt.
     public var kind: UInt32
-    /// Of the payload's form.
+    /// The version of the payload's format.
     public var version: UInt32
-    /// Sent as it is, to the byte.
+    /// The encoded fact, which is sent unchanged because the hash chain covers these bytes.
     public var payload: [UInt8]
 
-    /// For a payload that is encoded already, as `stores.proto` describes it.
+    /// Wraps a payload that is already encoded as `stores.proto` describes.
     public init(claimedTime: LogTime, kind: UInt32, version: UInt32, payload: [UInt8]) {
         self.claimedTime = claimedTime
         self.kind = kind
@@ -20,25 +20,26 @@ public struct WrittenFact: Equatable, Sendable {
     }
 }
 
-/// Some links of a store's chain, in order.
+/// A run of consecutive facts from a store's hash chain.
 public struct FactSubmission: Equatable, Sendable {
     /// The store.
     public var location: LocationID
-    /// As the ledger gave it.
+    /// The agent's epoch, which the ledger assigned at registration.
     public var epoch: UInt32
-    /// Of the first fact; without facts, that of the next one to come.
+    /// The sequence number of the first fact, or of the next fact to come if `facts` is empty.
     public var firstSequence: UInt64
-    /// The link before the first fact.
+    /// The hash of the fact that precedes the first one.
     public var previousHash: FactHash
-    /// None: only says how things stand.
+    /// The facts in order; an empty list makes the submission a heartbeat.
     public var facts: [WrittenFact]
-    /// When there is nothing more to tell: the log time of the last answer that the agent had before it
-    /// looked.
+    /// The log time up to which the store has reported everything; set only if no further facts are waiting.
+    ///
+    /// It is the time of the last answer that the agent received before it checked for waiting facts.
     public var completeThrough: LogTime?
-    /// Facts of an epoch that is over, from a disk that was thought lost.
+    /// Whether the facts belong to an ended epoch, and were recovered from a disk that was thought lost.
     public var isSalvage: Bool
 
-    /// The facts must follow each other without a gap.
+    /// Creates a submission, whose facts must have consecutive sequence numbers.
     public init(
         location: LocationID,
         epoch: UInt32,
@@ -57,7 +58,7 @@ public struct FactSubmission: Equatable, Sendable {
         self.isSalvage = isSalvage
     }
 
-    /// The command that says it; nobody looks at its links but the node, which makes them itself.
+    /// The submission as a command, with placeholder hashes because the node computes the real ones.
     var command: SubmitFacts {
         SubmitFacts(
             location: location,
@@ -79,10 +80,10 @@ public struct FactSubmission: Equatable, Sendable {
     }
 }
 
-/// What became of a submission.
+/// The cluster's reply to a submission of facts.
 public struct FactsTaken: Equatable, Sendable {
     /// The ledger's answer.
     public var receipt: FactsReceipt
-    /// How many facts the store may have under way from now on.
+    /// The number of facts that the store may have in flight from now on.
     public var credit: Int
 }
