@@ -2,11 +2,11 @@ import Ledger
 package import NodeInterface
 
 extension Feed {
-    /// What the feed does, in the node's form.
+    /// The feed's metrics.
     package var samples: [NodeMetrics.Sample] {
         let counts = metrics.snapshot
         let progress = ring.progress
-        // While nobody follows there is nothing that it would have to tell.
+        // A suspended feed has no watchers to lag behind, so it reports the node's position.
         let position = max(
             progress.position,
             idleState.isSuspended ? node.status.applied : Position(0)

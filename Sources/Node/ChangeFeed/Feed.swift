@@ -5,11 +5,11 @@ import NetSupport
 package import NodeInterface
 import Synchronization
 
-/// The stream of changes of one node: a source, a ring, and a hub for each loop.
+/// A node's change feed, made of one source, one shared ring, and a hub for each event loop.
 ///
 /// ```
-///  node's books ──▶ FeedSource ──▶ FeedRing ──▶ FeedHub ──▶ connections of its loop
-///                   (one loop)    (shared)      (each loop)
+///  journal ──▶ FeedSource ──▶ FeedRing ──▶ FeedHub ──▶ connections of its loop
+///              (one loop)     (shared)     (each loop)
 /// ```
 package final class Feed: Sendable {
     let node: any LedgerNode
@@ -47,10 +47,10 @@ package final class Feed: Sendable {
         idleState = FeedIdleState(watchers: { metrics.watchers })
     }
 
-    /// Whether there is anything to follow.
+    /// Whether the feed has started, and so can accept watchers.
     package var hasStarted: Bool { parts.withLock { $0.hasStarted } }
 
-    /// Begins to follow the node's changes on a loop.
+    /// Starts the source on the given event loop, where it stays suspended until there is a watcher.
     package func start(on eventLoop: any EventLoop) {
         guard let queries else { return }
         let applied = node.status.applied.rawValue
@@ -78,18 +78,18 @@ package final class Feed: Sendable {
                 parts.source = (eventLoop, NIOLoopBound(source, eventLoop: eventLoop))
                 return true
             }
-            // Somebody may have come already.
+            // A watcher may have arrived before the source existed.
             if isRunning, metrics.watchers > 0, idleState.resume() { source.wake() }
         }
     }
 
-    /// Somebody follows the changes: if nobody did, the source is woken.
+    /// Wakes the source for a new watcher, if it is suspended.
     func wakeSource() {
         guard let source = parts.withLock({ $0.source }), idleState.resume() else { return }
         source.eventLoop.execute { source.bound.value.wake() }
     }
 
-    /// Follows no more; the hubs stay for the connections that they have.
+    /// Stops the source; the hubs remain, to serve their open connections.
     package func stop(on eventLoop: any EventLoop) {
         let source = parts.withLock { parts in
             parts.hasStopped = true
@@ -100,7 +100,7 @@ package final class Feed: Sendable {
         eventLoop.execute { source.bound.value.stop() }
     }
 
-    /// The hub of a loop; called on that loop.
+    /// Returns an event loop's hub, creating it on first use; must be called on that loop.
     package func hub(on eventLoop: any EventLoop) -> FeedHub {
         eventLoop.preconditionInEventLoop()
         let id = ObjectIdentifier(eventLoop)
@@ -119,7 +119,7 @@ package final class Feed: Sendable {
         return hub
     }
 
-    /// Asks one hub after the other which items its watchers name; nil when there are more than `max`.
+    /// Collects the SKUs in all hubs' filters, one hub at a time; the result is nil if there are more than `max`.
     private func collectWatchedSKUs(
         max: Int,
         _ completion: @escaping @Sendable (Set<SKU>?) -> Void
@@ -148,7 +148,7 @@ package final class Feed: Sendable {
     }
 }
 
-/// A hub as other threads see it: something that can be woken, once for all that has gathered.
+/// A thread-safe handle for waking a hub, which coalesces wake-ups until the hub has run.
 private final class HubHandle: Sendable {
     let eventLoop: any EventLoop
     let hub: NIOLoopBound<FeedHub>

@@ -8,7 +8,7 @@ import Synchronization
 final class FeedIdleState: Sendable {
     private struct State {
         var isSuspended = true
-        /// Since when nobody follows.
+        /// When the source first saw that there were no watchers.
         var unwatchedSince: NIODeadline?
     }
 
@@ -19,7 +19,7 @@ final class FeedIdleState: Sendable {
 
     var isSuspended: Bool { state.withLock { $0.isSuspended } }
 
-    /// Whether the source is to rest from now on: nobody has followed for so long.
+    /// Suspends the source and returns true if there has been no watcher for `delay`.
     func suspend(after delay: TimeAmount) -> Bool {
         let now = NIODeadline.now()
         return state.withLock { state in
@@ -36,7 +36,7 @@ final class FeedIdleState: Sendable {
         }
     }
 
-    /// Somebody has come; true when the source rested, and is to be woken by the caller.
+    /// Clears the suspension for a new watcher, and returns true if the caller must wake the source.
     func resume() -> Bool {
         state.withLock { state in
             defer { state.isSuspended = false }

@@ -1,57 +1,59 @@
 package import NIOCore
 
-/// A limit on everything that watchers of the feed may cost.
+/// The limits on the memory and time that the change feed's watchers may use.
 package struct FeedLimits: Sendable {
-    /// Streams and polls at once, over all loops; more are answered 503.
+    /// The maximum number of open streams and polls on the node; further ones get 503.
     package var watchersMax = 8_192
-    /// SKUs, locations and pairs of both that one watcher may name.
+    /// The maximum number of SKUs, of locations, and of their pairs in one watcher's filter.
     package var keysMax = 1_000
-    /// Changes that stay in memory for whoever comes back with a cursor.
+    /// The number of changes kept in memory for clients that resume with a cursor.
     package var recordsMax = 131_072
-    /// When the feed begins, so many positions before are read back from the journal.
+    /// The number of past log positions that the feed reads back from the journal when it starts.
     package var refillPositions: UInt64 = 65_536
-    /// So long after the last watcher has gone, the feed rests until another comes.
+    /// The time without watchers after which the source is suspended.
     package var idleAfter = TimeAmount.seconds(60)
-    /// Further behind the node than this, the feed begins anew and its watchers are reset.
+    /// If the feed falls more positions than this behind the node, it skips ahead and resets its watchers.
     package var lagMax: UInt64 = 131_072
-    /// Rows of the journal read at once.
+    /// The maximum number of journal rows in one read.
     package var rowsPerRead = 1_000
-    /// The pause between two batches, so that a watcher takes several changes in one write.
+    /// The pause between batches, which lets one socket write carry several changes.
     package var pace = TimeAmount.milliseconds(10)
-    /// How soon the feed asks again for what it could not read.
+    /// The delay before retrying a failed read.
     package var retry = TimeAmount.milliseconds(250)
-    /// How often the feed looks how complete it is, when nothing changes.
+    /// The interval at which the feed renews its staleness bound while nothing changes.
     package var idle = TimeAmount.milliseconds(100)
-    /// Items whose levels the feed keeps, so that each change shows the state at its own position.
+    /// The maximum number of items in the `FeedItemCache`, which lets each event show the stock at its own position.
     package var cachedItemsMax = 16_384
-    /// About what those may take in memory: an item grows with the locations that have it.
+    /// The approximate memory limit of the `FeedItemCache`; an item grows with the number of its locations.
     package var cachedItemBytesMax = 64 << 20
-    /// Items at a location that has changed; with more, whoever watches it or everything is reset, and the
-    /// others are told of the items that they name, as long as they all name no more.
+    /// The maximum number of items for which a location's change produces events.
+    ///
+    /// Beyond it, watchers of that whole location or of everything are reset. The others get events for the SKUs in
+    /// their filters, provided that those total no more than this.
     package var itemsPerLocationMax = 20_000
 
-    /// A stream gets a bookmark so often, among events too: they don't tell their age.
+    /// The interval between a stream's bookmarks, which are sent even among events because events carry no staleness.
     package var bookmarkInterval = TimeAmount.seconds(1)
-    /// Events that wait for a slow watcher, after those that a later one makes needless are gone; with more it falls behind.
+    /// The maximum number of events queued for a slow watcher after conflation; beyond it, the watcher falls behind.
     package var pendingMax = 4_096
-    /// Events that one who is behind takes from the ring at once; enough for a poll.
+    /// The number of events that a watcher that is behind reads from the ring at once; enough to fill a poll.
     var partMax: Int { max(pendingMax / 4, 1) }
-    /// Bytes of events that are handed to a connection at once.
+    /// The target size of one write of events to a connection.
     package var writeBytes = 32_768
-    /// The socket's own buffer for a stream; the kernel takes twice of it.
+    /// The `SO_SNDBUF` of a stream's socket, which the kernel doubles.
     package var socketBytes = 65_536
-    /// A watcher that takes nothing for so long is reset.
+    /// A watcher that reads nothing for this long is reset.
     package var stallMax = TimeAmount.seconds(10)
-    /// A stream ends about then, and its client comes back, perhaps to another node.
+    /// The approximate lifetime of a stream, after which its client reconnects, possibly to another node.
     package var streamLifetimeMax = TimeAmount.minutes(15)
-    /// A cursor ahead of this node waits so long for it.
+    /// How long a watcher whose cursor is ahead of this node waits for the node to catch up.
     package var aheadMax = TimeAmount.seconds(30)
-    /// The longest `wait` of a poll, and that of a poll that names none.
+    /// The largest `wait` that a poll may request; `pollWait` is the default.
     package var pollWaitMax = TimeAmount.seconds(60)
     package var pollWait = TimeAmount.seconds(20)
-    /// Events in the answer to one poll, but for the rest of the last position.
+    /// The maximum number of events in a poll's reply, exceeded only to complete the last position.
     package var pollEventsMax = 1_000
-    /// What a stream tells its client to wait before it comes back, at least; up to twice of it.
+    /// The minimum reconnection delay that a stream sends to its client; jitter adds up to as much again.
     package var reconnect = TimeAmount.seconds(1)
 
     package init() {}

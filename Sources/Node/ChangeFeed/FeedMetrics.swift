@@ -1,16 +1,16 @@
 import Synchronization
 
-/// Why a stream was told to begin anew.
+/// The reason in a `reset` event, which tells a client to start over without a cursor.
 enum FeedReset: String, CaseIterable, Sendable {
-    /// The client took its events too slowly.
+    /// The client stopped reading its events for too long.
     case slow = "SLOW"
-    /// What it had not been told yet is not kept any more.
+    /// Changes that the client hasn't received are no longer in the ring.
     case compacted = "COMPACTED"
-    /// This node did not get to its cursor in time.
+    /// This node didn't reach the client's cursor in time.
     case ahead = "AHEAD"
 }
 
-/// Counts what the feed does, for `/metrics`; a hub adds what one of its turns came to.
+/// The feed's counters for `/metrics`; each hub adds its own counts after each run.
 final class FeedMetrics: Sendable {
     struct Counts: Sendable {
         var streams: UInt64 = 0
@@ -19,9 +19,9 @@ final class FeedMetrics: Sendable {
         var refusedCursors: UInt64 = 0
         var events: UInt64 = 0
         var bookmarks: UInt64 = 0
-        /// Left out, as a later one of the same key made them needless.
+        /// The number of events dropped because a later event with the same key superseded them.
         var conflated: UInt64 = 0
-        /// Of those, for watchers that could take nothing then.
+        /// The part of `conflated` that was dropped from the queues of slow watchers.
         var conflatedSlow: UInt64 = 0
         var resets = [UInt64](repeating: 0, count: FeedReset.allCases.count)
         var aged: UInt64 = 0
@@ -48,12 +48,12 @@ final class FeedMetrics: Sendable {
     private let watching = Atomic<Int>(0)
 
     var snapshot: Counts { counts.withLock { $0 } }
-    /// Streams and polls that are open now.
+    /// The number of open streams and polls.
     var watchers: Int { watching.load(ordering: .relaxed) }
 
     func add(_ more: Counts) { counts.withLock { $0 += more } }
 
-    /// Lets another watcher in, unless there are so many.
+    /// Counts a new watcher and returns true, or returns false if there are already `max`.
     func admit(max: Int) -> Bool {
         guard watching.add(1, ordering: .relaxed).newValue <= max else {
             watching.subtract(1, ordering: .relaxed)

@@ -1,7 +1,6 @@
-/// A file of the pages, as the generator put it into the program.
+/// A web asset that `WebAssets/generate` has embedded in the program.
 struct EmbeddedFile: Sendable {
-    /// The name under `Web`.
+    /// The file's name in the `Web` folder.
     let name: StaticString
-    /// The content.
     let text: StaticString
 }

@@ -1,14 +1,13 @@
 import HTTPSupport
 package import NIOCore
 
-/// The files that browsers load, ready to be sent; made once, of what is in the program.
+/// The embedded web assets, prepared once with their content types, ETags and compressed bodies.
 package struct PageFiles: Sendable {
-    /// One of them.
     package struct File: Sendable {
         package let contentType: String
         let tag: EntityTag
         package let body: ByteBuffer
-        /// The body compressed, for nearly every browser.
+        /// The gzipped body, which nearly every browser accepts.
         let compressed: ByteBuffer?
 
         init(_ name: String, _ body: ByteBuffer) {
@@ -36,9 +35,9 @@ package struct PageFiles: Sendable {
     private static let store = Array("store.html".utf8)
     private static let operations = Array("ops.html".utf8)
 
-    /// The file that answers a page's path; nil when it is none.
+    /// Returns the name of the HTML file for a page's path, or nil if the path isn't a page.
     ///
-    /// The storefront's pages are one file: which of them is shown, its script reads from the address.
+    /// All storefront pages share one file, whose script chooses the view from the URL.
     package static func page(at path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         if path.elementsEqual("/".utf8) || path.elementsEqual("/cart".utf8) { return store[...] }
         if path.elementsEqual("/ops".utf8) { return operations[...] }

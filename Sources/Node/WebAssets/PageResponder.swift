@@ -2,16 +2,16 @@ import HTTPCommon
 package import HTTPSupport
 import NIOHTTP1
 
-/// Answers with the storefront, the operations page, and the files that they are made of.
+/// Serves the web pages and their assets.
 ///
-/// Browsers ask again each time and mostly get a 304: after an upgrade nobody mixes old files with new.
+/// Browsers must revalidate each file, and usually get a 304, so an upgrade never mixes old files with new ones.
 package struct PageResponder {
     private let files = PageFiles.shared
     private let storefront: Storefront
 
     package init(_ storefront: Storefront = Storefront()) { self.storefront = storefront }
 
-    /// The answer with a file by its name.
+    /// Serves the file with this name, preferring the storefront's customized version.
     package func respond(to request: HTTPRequest, file name: String) -> HTTPResponse {
         guard let file = storefront.files[name] ?? files.files[name] else {
             return HTTPProblem.notFound.reply.response(isShared: true)
@@ -34,9 +34,9 @@ package struct PageResponder {
         return HTTPResponse(status: 200, headers: headers, body: .bytes(compressed ?? file.body))
     }
 
-    /// What a page may do: load from here, and nothing else.
+    /// The default Content-Security-Policy, which lets a page load resources only from this server.
     ///
-    /// No inline script or style, so that nothing that came out of the ledger can ever run.
+    /// It forbids inline scripts and styles, so that text from the ledger can never run as code.
     static let contentSecurityPolicy = policy(imageHosts: [])
 
     private static func policy(imageHosts: [String]) -> String {

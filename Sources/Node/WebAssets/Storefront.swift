@@ -3,7 +3,7 @@ import HTTPSupport
 import JSON
 import NIOCore
 
-/// A shop's own name, logo, colours and texts, as files that are served in place of the program's.
+/// A retailer's own name, logo, colours and texts, as files that replace the built-in ones.
 package struct Storefront: Sendable {
     /// The reason why the storefront file cannot be used.
     package struct InvalidFile: Error, CustomStringConvertible {
@@ -11,7 +11,7 @@ package struct Storefront: Sendable {
     }
 
     package private(set) var name = "Estoque"
-    /// The origins that pictures may come from.
+    /// The other origins from which the storefront may load images.
     private(set) var imageHosts: [String] = []
     private(set) var files: [String: PageFiles.File] = [:]
 
@@ -20,10 +20,10 @@ package struct Storefront: Sendable {
         "field",
     ]
 
-    /// As the program has it.
+    /// Creates the default storefront, without customization.
     package init() {}
 
-    /// Reads settings in JSON; `read` gives a file that they name.
+    /// Parses the storefront's JSON settings; `read` loads a file that they refer to, such as the logo.
     package init(_ json: [UInt8], read: (String) -> [UInt8]?) throws(InvalidFile) {
         let value: BodyValue
         do {
@@ -44,7 +44,7 @@ package struct Storefront: Sendable {
                 throw settings.problem("name", "must have 1 to 60 characters")
             }
             imageHosts = try settings.texts(ifAny: "imageHosts") ?? []
-            // They become a part of the policy, where anything more could switch it off.
+            // These go into the Content-Security-Policy, where anything but a plain origin could disable it.
             let origin = #/https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/#
             guard imageHosts.allSatisfy({ $0.wholeMatch(of: origin) != nil }) else {
                 throw settings.problem(
@@ -141,7 +141,7 @@ package struct Storefront: Sendable {
         return sheet
     }
 
-    /// A setting that has texts by group and key.
+    /// Parses a two-level table of strings, such as texts by language and key, allowing only the given names.
     private static func table(
         _ settings: BodyMembers,
         _ name: String,

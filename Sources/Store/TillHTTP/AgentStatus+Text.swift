@@ -4,7 +4,7 @@ import Ledger
 import LedgerAPI
 
 extension AgentStatus {
-    /// One word for people and programs.
+    /// The agent's state as an upper-case name, such as `CONNECTED` or `CUT_OFF`.
     package var word: String {
         switch trouble {
         case .frozen: "FROZEN"
@@ -15,10 +15,10 @@ extension AgentStatus {
         }
     }
 
-    /// Why nothing can be done; nil: it can.
+    /// An explanation of why the agent can't accept requests, or nil if it can.
     package var detail: String? { trouble?.problem.detail }
 
-    /// What stands between it and the ledger; nil: nothing does, or no attempt has ended yet.
+    /// The error that keeps the agent from reaching the cluster; nil if it is connected or no attempt has failed yet.
     package var cutOffBy: String? {
         guard isCutOff else { return nil }
         return callFailure ?? registrationRefusal.map(Self.describe)

@@ -4,12 +4,12 @@ import Ledger
 import NIOCore
 import Synchronization
 
-/// The status of an agent as server-sent events: at once, whenever it has changed, and now and then.
+/// Streams an agent's status as server-sent events: at once, on each change, and as a periodic heartbeat.
 struct StatusEvents: Sendable {
     let agent: any TillService
     let limits: TillLimits
     let caller: TillCaller
-    /// Held as long as somebody follows.
+    /// Holds one of the limited stream slots for as long as the stream exists.
     let slot: FollowerSlot
 
     /// Sends events until the task is cancelled, the agent has ended, or the caller has lost its access.
@@ -20,7 +20,7 @@ struct StatusEvents: Sendable {
         while true {
             try await caller.check()
             let status = try await agent.status()
-            // That time has passed is no change by itself.
+            // Encodes with a fixed time, so that the passing of time alone doesn't count as a change.
             var state = ByteBuffer()
             state.writeTillStatus(status, policy: policy, now: LogTime(microseconds: 0))
             if state != lastSent || quiet >= limits.heartbeatEvery {

@@ -5,9 +5,9 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// What a store's server tells, as JSON.
+/// Writes the responses of the till's API as JSON.
 extension ByteBuffer {
-    /// What was done; with its sale, what has come back of each line.
+    /// Writes the receipt of a till's request; with `sale`, each line also has its returned quantity.
     mutating func writeTillReceipt(_ receipt: TillReceipt, of sale: Sale? = nil) {
         writeStaticString("{\"epoch\":")
         writeDecimal(UInt64(receipt.epoch))
@@ -64,7 +64,7 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// What there is of an item: on the shelf, promised, and what may be sold without asking.
+    /// Writes an item with its stock at the store, including the allotment that may be sold offline.
     mutating func writeTillStock(_ stock: AgentStock, units: Quantity = 1) {
         writeText("{\"sku\":", stock.item.sku.text)
         writeText(",\"title\":", stock.item.title)
@@ -78,12 +78,12 @@ extension ByteBuffer {
         writeNumber("reserved", stock.reserved)
         writeNumber("incoming", stock.incoming)
         writeNumber("allotted", stock.usableAllotment)
-        // It was asked for by the code of a case.
+        // `units` is above 1 if the item was looked up by the barcode of a case.
         if units > 1 { writeNumber("units", units) }
         writeStaticString("}")
     }
 
-    /// How it stands with the agent, by its own clock.
+    /// Writes the agent's status; `now` is the time by the agent's own clock.
     mutating func writeTillStatus(
         _ status: AgentStatus,
         policy: AgentSettings.CutOffPolicy,
@@ -120,7 +120,7 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// What the agent has done since it was started.
+    /// Writes the agent's counters since it started.
     private mutating func writeCounts(_ counts: AgentCounts) {
         writeStaticString(",\"sinceStart\":{\"sales\":")
         writeDecimal(counts.sales)
@@ -138,7 +138,7 @@ extension ByteBuffer {
 }
 
 extension AgentUnavailability {
-    /// Why, in one word of capitals; nil: the state says it all.
+    /// The upper-case name of the reason why the agent is frozen, or nil if it isn't frozen.
     var reason: String? {
         guard case .frozen(let reason) = self else { return nil }
         return switch reason {
@@ -150,7 +150,7 @@ extension AgentUnavailability {
         }
     }
 
-    /// What a till is told.
+    /// The HTTP error that a till receives.
     var problem: HTTPProblem {
         switch self {
         case .notReady:
@@ -180,7 +180,7 @@ extension AgentUnavailability {
 }
 
 extension AgentHead.Frozen {
-    /// For people.
+    /// An explanation in English, for people.
     fileprivate var text: String {
         switch self {
         case .oldCopy:

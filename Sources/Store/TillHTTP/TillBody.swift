@@ -3,9 +3,9 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 
-/// What a body asks of a store's agent.
+/// Parses the JSON bodies of a till's writes.
 enum TillBody {
-    /// The request that a body makes; every field that breaks a limit is named.
+    /// Parses and validates a body into a `TillRequest`; the error names every field that breaks a limit.
     static func request(
         _ write: ShopWrite,
         _ value: BodyValue,
@@ -32,7 +32,7 @@ enum TillBody {
         return request
     }
 
-    /// `2026-12-25` as receipts have it: `261225`.
+    /// Converts a date like `2026-12-25` to the form in receipt numbers, `261225`.
     static func day(_ text: String, _ field: String) throws(HTTPProblem) -> String {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.map(\.utf8.count) == [4, 2, 2], !text.contains("+"),
@@ -68,7 +68,7 @@ enum TillBody {
 }
 
 extension ShopBody {
-    /// What units are sold for, where the till says so.
+    /// Returns the sale prices of the lines for which the till sent one.
     func prices() throws(HTTPProblem) -> [ItemPrice] {
         var prices: [ItemPrice] = []
         for line in try lines(saleMembers) {

@@ -5,9 +5,9 @@ import Ledger
 import NIOCore
 import NIOHTTP1
 
-/// Who asks something of a store's agent over HTTP.
+/// The credentials of a request to a store's agent, and the permission that its route needs.
 struct TillCaller: Sendable {
-    /// Nil where everybody may do everything.
+    /// Nil if access control is off.
     private let authorizer: Authorizer?
     private let channel: any Channel
     private let token: TokenDigest?
@@ -28,10 +28,10 @@ struct TillCaller: Sendable {
         path = String(request.head.uri.prefix { $0 != "?" })
     }
 
-    /// Throws unless they may do it now; what takes long asks again.
+    /// Throws unless the caller currently has the permission; long-lived streams call this repeatedly.
     func check() async throws {
         guard let authorizer, need != .nothing else { return }
-        // Only there is it known which certificate came with the connection.
+        // The connection's certificate can only be read on its event loop.
         try await channel.eventLoop.submit { [self] in
             do throws(Authorizer.AuthorizationError) {
                 _ = try authorizer.authorize(

@@ -4,9 +4,9 @@ import Ledger
 import NIOCore
 import NodeInterface
 
-/// An agent's numbers, as Prometheus reads them.
+/// Formats an agent's metrics for Prometheus.
 enum TillMetrics {
-    /// The text for a scrape.
+    /// Returns the body of `/metrics`.
     static func text(
         _ status: AgentStatus,
         units: Quantity,
@@ -83,7 +83,7 @@ enum TillMetrics {
         )
     }
 
-    /// 0 when there is no such time, or the clock was set back.
+    /// Returns the seconds elapsed since `time`, or 0 if it is nil or the clock was set back.
     private static func seconds(since time: LogTime?, _ now: LogTime) -> Double {
         guard let time, time < now else { return 0 }
         return Double(now.microseconds - time.microseconds) / 1_000_000

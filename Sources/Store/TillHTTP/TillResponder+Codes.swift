@@ -7,7 +7,7 @@ import NIOCore
 import NodeInterface
 
 extension TillResponder {
-    /// Adds a code to an item of the catalogue, where alone it is known whether another has it.
+    /// Adds a barcode to an item, which is forwarded to the cluster because only it can check for duplicates.
     func attachCode(_ value: BodyValue, id: RequestID) async throws -> Reply {
         let members = try BodyMembers(value, allowing: ["sku", "code", "units"])
         let (code, units) = (try members.text("code"), try members.integer(ifAny: "units") ?? 1)

@@ -8,7 +8,7 @@ import NIOCore
 import NIOHTTP1
 import Synchronization
 
-/// What is looked at.
+/// The read routes of the till's API.
 extension TillResponder {
     func read(_ route: TillRoute, _ query: ArraySlice<UInt8>) async throws -> Reply {
         let listQuery = try ListQuery(query, route, limits)
@@ -82,7 +82,7 @@ extension TillResponder {
         return Reply(status: 200, contentType: Self.json, body: body)
     }
 
-    /// Server-sent events: the status at once, and again whenever it has changed.
+    /// Streams the agent's status as server-sent events: at once, and again on each change.
     func follow(as caller: TillCaller) throws(HTTPProblem) -> HTTPResponse {
         let following = followers.add(1, ordering: .relaxed).newValue
         guard following <= limits.followersMax else {
@@ -102,15 +102,15 @@ extension TillResponder {
     }
 }
 
-/// The parameters of a list.
+/// The query parameters of the till API's lists.
 struct ListQuery {
-    /// Words of a title, or the beginning of an SKU.
+    /// The search text: words of a title, or a SKU prefix.
     private(set) var text = ""
-    /// The name after which a list goes on.
+    /// The id after which the page starts.
     private(set) var after: String?
     private(set) var limit: Int
 
-    /// Reads a query; what the route doesn't know is refused by name.
+    /// Parses a query, and throws an error that names any parameter that the route doesn't accept.
     init(
         _ query: ArraySlice<UInt8>,
         _ route: TillRoute,
@@ -145,7 +145,7 @@ struct ListQuery {
         }
     }
 
-    /// After which name the next page begins; nil: this one wasn't full.
+    /// Returns the `after` value for the next page, or nil if this page wasn't full.
     func next(_ last: String?, _ count: Int) -> String? { count < limit ? nil : last }
 
     private static let textBytesMax = 200

@@ -15,13 +15,13 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// Answers the tills of a store, and whoever looks at them.
+/// Handles the HTTP requests to a store's agent: the till's API and page, and monitoring.
 final class TillResponder: HTTPResponder {
     let agent: any TillService
     let limits: TillLimits
-    /// It listens on this machine alone, and so is known by its names alone.
+    /// Whether the server listens only on this machine, in which case `Host` must be a local name.
     private let isLocal: Bool
-    /// Nil where everybody may do everything.
+    /// Nil if access control is off.
     let authorizer: Authorizer?
     let forward: TillServer.Forward
     private let session: SessionResponder
@@ -111,7 +111,7 @@ final class TillResponder: HTTPResponder {
         }
     }
 
-    /// An agent that stops meanwhile may have done it: the same request asks again.
+    /// Submits a request to the agent; if the agent stops meanwhile, the outcome is unknown and the till must retry.
     private func answer(_ request: TillRequest) async throws(HTTPProblem) -> TillAnswer {
         do {
             return try await agent.submit(request)
@@ -123,7 +123,7 @@ final class TillResponder: HTTPResponder {
         }
     }
 
-    /// Says with a shortage whether the cluster could have been asked for more.
+    /// Converts a refusal to an HTTP error; a shortage also says since when the store has been offline, if it is.
     private func problem(_ refusal: Refusal) async throws(AgentStopped) -> HTTPProblem {
         var problem = HTTPProblem(refusal)
         guard case .insufficientStock = refusal else { return problem }
@@ -139,7 +139,7 @@ final class TillResponder: HTTPResponder {
 
     static let json = "application/json"
 
-    /// By this machine's clock.
+    /// Returns the current time by this machine's clock.
     static func now() -> LogTime {
         LogTime(microseconds: UInt64(max(0, Date().timeIntervalSince1970) * 1_000_000))
     }

@@ -2,10 +2,10 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 
-/// What a path means at a store.
+/// The routes of a store's agent.
 enum TillRoute: Equatable {
     case write(ShopWrite)
-    /// Attaches a code to an item.
+    /// Adds a barcode to an item.
     case codes
     case sale(SaleID)
     /// The takings of a day.
@@ -20,11 +20,11 @@ enum TillRoute: Equatable {
     case metrics
     case live
     case session
-    /// A page or a file of it, by its name.
+    /// The till's page or one of its assets, by file name.
     case file(String)
     case other
 
-    /// Reads a path; a name that can't be one leads nowhere.
+    /// Parses a path; one with an invalid identifier becomes `other`.
     init(_ path: ArraySlice<UInt8>) {
         let parts = path.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
             .dropFirst().map { PercentEncoding.decode($0) ?? "" }
@@ -84,7 +84,7 @@ enum TillRoute: Equatable {
         }
     }
 
-    /// The methods that it knows.
+    /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
         case .write, .codes, .session: "POST"
@@ -92,14 +92,14 @@ enum TillRoute: Equatable {
         }
     }
 
-    /// What it is for; who may ask follows from that.
+    /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
         case .write, .codes: .shop
         case .items, .item: .goods
         case .pickUps, .transfers, .status, .changes, .sale, .day, .openCount: .books
         case .metrics: .operations
-        // The page has nothing in it but what it asks for; probes come from machines.
+        // The page is static and fetches its data separately, and health probes have no credentials.
         case .live, .session, .file, .other: .nothing
         }
     }

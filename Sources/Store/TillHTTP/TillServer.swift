@@ -10,43 +10,42 @@ import ServiceLifecycle
 /// The limits on what tills may do over HTTP.
 package struct TillLimits: Sendable {
     package var listener: ListenerLimits
-    /// Bytes of a request's body.
+    /// The maximum size of a request body.
     package var bodyBytesMax = 65_536
-    /// Writes under way at once; more are answered 503.
+    /// The maximum number of writes in flight; further ones get 503.
     package var writesMax = 256
-    /// Those who follow the status at once; more are answered 503.
+    /// The maximum number of open status streams; further ones get 503.
     package var followersMax = 64
-    /// Entries of a list when no size is asked for.
+    /// The page size if the request has no `limit`.
     package var pageSizeDefault = 24
-    /// Entries of a list.
+    /// The largest `limit` that a request may give.
     package var pageSizeMax = 200
-    /// How often those who follow the status are told what has changed.
+    /// The interval at which a status stream checks for changes.
     package var followEvery = Duration.milliseconds(500)
-    /// How often they are told that nothing has.
+    /// The interval at which a status stream repeats an unchanged status.
     package var heartbeatEvery = Duration.seconds(10)
 
     package init(listener: ListenerLimits = ListenerLimits()) { self.listener = listener }
 }
 
-/// Serves the tills of one store over HTTP/1.1, with the page that they show, until it is told to stop.
+/// Serves one store's till API and till page over HTTP/1.1.
 package struct TillServer: Service {
     package typealias Forward =
         @Sendable (Ledger.Request, _ timeout: Duration) async -> SubmitResult
 
     private let server: HTTPListener
 
-    /// Prepares a server; nothing listens before `run`.
-    ///
+    /// Creates the server, which starts listening in `run`.
     /// - Parameters:
-    ///   - agent: The store agent.
-    ///   - host: Where it listens: this machine alone, unless somebody says otherwise.
-    ///   - port: 0 lets the system choose.
-    ///   - limits: What tills may do.
-    ///   - authorizer: Lets tills in; nil where everybody may do everything.
+    ///   - agent: The store's agent.
+    ///   - host: The address to listen on; by default, this machine only.
+    ///   - port: The port to listen on; 0 lets the system choose.
+    ///   - limits: The limits on tills' requests and connections.
+    ///   - authorizer: Authorizes tills; nil if access control is off.
     ///   - prepareChannel: Adds what each connection needs below HTTP, such as TLS.
-    ///   - forward: Asks the cluster for what only it can do.
-    ///   - eventLoopGroup: Whose loops serve.
-    ///   - onServerRunning: Called once it listens, with the address that it got.
+    ///   - forward: Sends the cluster a request that the agent can't decide itself.
+    ///   - eventLoopGroup: The event loops that run the connections.
+    ///   - onServerRunning: Called with the bound address once the server listens.
     package init(
         agent: any TillService,
         host: String = "127.0.0.1",
@@ -76,6 +75,6 @@ package struct TillServer: Service {
         )
     }
 
-    /// Serves until graceful shutdown or cancellation; throws when the address can't be had.
+    /// Serves until graceful shutdown or cancellation; throws if the address can't be bound.
     package func run() async throws { try await server.run() }
 }

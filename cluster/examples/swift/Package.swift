@@ -4,7 +4,7 @@ import PackageDescription
 let package = Package(
     name: "stock",
     platforms: [.macOS(.v15)],
-    // Elsewhere: .package(url: "…", branch: "main", traits: []) with the repository's address.
+    // In your own project, use .package(url: "…", branch: "main", traits: []) with the repository's URL.
     dependencies: [.package(name: "estoque", path: "../../..", traits: [])],
     targets: [
         .executableTarget(

@@ -4,7 +4,7 @@ import Ledger
 import NIOCore
 
 extension EncodedEvent {
-    /// Encodes a scope that the content has.
+    /// Encodes a record's event for one scope, which the content must have.
     init(_ content: FeedRecord.Content, _ scope: FeedRecord.Scope, _ position: Position) {
         kind =
             switch content {
@@ -19,7 +19,7 @@ extension EncodedEvent {
         buffer.writeStaticString("\ndata: ")
         jsonOffset = buffer.writerIndex
         buffer.writeObject(content, scope)
-        // Every object ends in its closing brace; two more members follow.
+        // Removes the object's closing brace, so that `position` and `prev` can be appended.
         buffer.moveWriterIndex(to: buffer.writerIndex - 1)
         buffer.writeStaticString(",\"position\":")
         buffer.writeDecimal(position.rawValue)
@@ -27,7 +27,7 @@ extension EncodedEvent {
         bytes = buffer
     }
 
-    /// The JSON object, complete with what the watcher was sent before.
+    /// Writes the event's JSON object; `prev` is the position of the watcher's previous event.
     func writeJSON(prev: Position, into buffer: inout ByteBuffer) {
         if let json = bytes.getSlice(at: jsonOffset, length: bytes.writerIndex - jsonOffset) {
             buffer.writeImmutableBuffer(json)
@@ -36,7 +36,7 @@ extension EncodedEvent {
         buffer.writeStaticString("}")
     }
 
-    /// The whole event for a stream; with `id`, everything up to it has been told.
+    /// Writes the server-sent event; an `id` promises that everything up to that position has been sent.
     func writeEvent(prev: Position, id: Position?, into buffer: inout ByteBuffer) {
         buffer.writeImmutableBuffer(bytes)
         buffer.writeDecimal(prev.rawValue)

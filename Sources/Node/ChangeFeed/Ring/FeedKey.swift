@@ -1,18 +1,18 @@
 import Ledger
 
-/// What an event of the feed is about: a later event of the same key makes an earlier one needless.
+/// The subject of a feed event; a later event with the same key supersedes an earlier one.
 enum FeedKey: Hashable, Sendable {
-    /// Over all locations that sell online.
+    /// An item's availability over all locations that sell online.
     case availability(SKU)
     case availabilityAt(SKU, LocationID)
     case price(SKU)
-    /// What is different about an item at a location.
+    /// An item's price and attributes at one location.
     case offer(SKU, LocationID)
     case item(SKU)
     case location(LocationID)
 }
 
-/// An event's type, as `event:` names it.
+/// The type of an event, as sent in its `event:` field.
 enum FeedEventKind: String, Sendable {
     case availability
     case price

@@ -3,10 +3,10 @@ import NIOCore
 import NodeInterface
 import Synchronization
 
-/// One change of one thing at one position of the log: what watchers are told of it.
+/// One change to one item, price, offer or location, at one log position.
 ///
-/// A change of stock has two scopes: the availability over all locations, and at the location where it
-/// happened. A scope is encoded when the first watcher wants it, and once: all share the bytes.
+/// A stock change has two scopes: the availability over all locations, and at the location that changed. Each scope is
+/// encoded once, on first use, and all watchers share the bytes.
 final class FeedRecord: Sendable {
     enum Content: Equatable, Sendable {
         case stock(StockChange)
@@ -18,9 +18,9 @@ final class FeedRecord: Sendable {
 
     /// Whether a watcher sees a record over all locations or at one location.
     enum Scope: Equatable, Sendable {
-        /// Of the whole thing.
+        /// The record as a whole, such as an item's availability over all locations.
         case overall
-        /// At the change's location.
+        /// The record at the location that changed.
         case atLocation
     }
 
@@ -38,7 +38,7 @@ final class FeedRecord: Sendable {
         self.position = position
     }
 
-    /// What it is about, by scope; nil when it has no such scope.
+    /// Returns the record's key in a scope, or nil if the record doesn't have that scope.
     func key(_ scope: Scope) -> FeedKey? {
         switch (content, scope) {
         case (.stock(let stock), .overall):
@@ -49,7 +49,7 @@ final class FeedRecord: Sendable {
         case (.price(let sku, _, version: _), .overall): return .price(sku)
         case (.item(let item), .overall): return .item(item.sku)
         case (.location(let location), .overall): return .location(location.id)
-        // A location's own matter: whoever watches that location is told.
+        // An offer belongs to one location, so it has only that scope.
         case (.offer(let offer), .atLocation): return .offer(offer.sku, offer.location)
         case (.offer, .overall), (.price, .atLocation), (.item, .atLocation),
             (.location, .atLocation):
@@ -57,7 +57,7 @@ final class FeedRecord: Sendable {
         }
     }
 
-    /// The item that it is about.
+    /// The item that the record concerns, if any.
     var sku: SKU? {
         switch content {
         case .stock(let stock): stock.sku
@@ -68,7 +68,7 @@ final class FeedRecord: Sendable {
         }
     }
 
-    /// The location that it is about.
+    /// The location that the record concerns, if any.
     var location: LocationID? {
         switch content {
         case .stock(let stock): stock.atLocation?.location
@@ -78,7 +78,7 @@ final class FeedRecord: Sendable {
         }
     }
 
-    /// The bytes of a scope that it has.
+    /// Returns the encoded event for a scope that the record has, encoding it on first use.
     func encoded(_ scope: Scope) -> EncodedEvent {
         encoded.withLock { encoded in
             switch scope {
@@ -106,12 +106,12 @@ struct StockChange: Equatable, Sendable {
 
     var sku: SKU
     var version: UInt64
-    /// Over all locations that sell online.
+    /// The availability over all locations that sell online.
     var overall: Availability?
-    /// At the location that changed.
+    /// The availability at the location that changed.
     var atLocation: AtLocation?
 
-    /// The facts of an item, over all locations when `overall` is set, and at a location when one is named.
+    /// Computes an item's availability over all locations if `overall` is set, and at `location` if one is given.
     init(
         _ sku: SKU,
         _ view: ItemView?,
@@ -129,11 +129,11 @@ struct StockChange: Equatable, Sendable {
 }
 
 extension Item {
-    /// What it costs, if it has a price.
+    /// The item's price, or nil if it has none.
     var money: Money? { currency.isEmpty ? nil : Money(amount: price, currency: currency) }
 }
 
-/// The bytes of an event that all its watchers share: everything but `prev`, and the `id` behind it.
+/// The bytes of an event that all watchers share: everything up to the value of `prev`, which differs for each.
 ///
 /// ```
 /// event: availability
@@ -141,7 +141,7 @@ extension Item {
 /// ```
 struct EncodedEvent: Sendable {
     let bytes: ByteBuffer
-    /// Where the JSON of `data` begins.
+    /// The offset in `bytes` at which the JSON of `data` begins.
     let jsonOffset: Int
     let kind: FeedEventKind
 }

@@ -3,20 +3,20 @@ import Ledger
 import NIOCore
 import Synchronization
 
-/// What a watcher has missed.
+/// Finds the events that a watcher has missed.
 extension FeedRing {
-    /// What a filter lets through behind a cursor, in order.
+    /// The result of searching for the events after a cursor that match a filter.
     enum Search: Sendable {
         case found([FeedEvent], Progress)
-        /// The first of more, ending with the last one of a position.
+        /// The first of the matching events, ending with a complete position; more remain.
         case part([FeedEvent])
-        /// Something behind the cursor is gone.
+        /// Some changes after the cursor are no longer in the ring.
         case compacted(Progress)
-        /// The node has not got there.
+        /// The ring hasn't reached the cursor yet.
         case ahead(Progress)
     }
 
-    /// Finds `countMax` events at most, and the rest of the last one's position.
+    /// Finds the matching events after `cursor`, up to `countMax` plus the rest of the last position.
     func search(
         _ filter: FeedFilter,
         after cursor: Position,
@@ -31,7 +31,7 @@ extension FeedRing {
                 content.slots[offset: offset].record.position > cursor
             }
             let all = content.first + UInt64(cached)..<progress.next
-            // More lie so close together that looking at all records finds the first of them sooner.
+            // With more matches than this, a linear scan finds the first of them faster than the index does.
             let most = max(countMax, all.count / 16)
             let keys = filter.keys
             let indexed =
@@ -60,7 +60,7 @@ extension FeedRing {
         }
     }
 
-    /// Walks back along the records of each key; nil when they are more than `countMax`.
+    /// Returns the numbers of the keys' records by following their back links, or nil if there are over `countMax`.
     private func numbers(
         of keys: [FeedKey],
         from first: UInt64,
@@ -84,7 +84,7 @@ extension FeedRing {
         return numbers
     }
 
-    /// The same for the records of locations; none stands for all.
+    /// Returns the numbers of the locations' records, or nil if there are over `countMax` or no location is given.
     private func numbers(
         at locations: [LocationID],
         from first: UInt64,
@@ -105,7 +105,7 @@ extension FeedRing {
     }
 }
 
-/// A record as a watcher is told of it.
+/// A record with the scope in which one watcher receives it.
 struct FeedEvent: Sendable {
     var record: FeedRecord
     var scope: FeedRecord.Scope

@@ -4,23 +4,22 @@ import Ledger
 import NIOCore
 import Synchronization
 
-/// The newest changes, in order, shared by the feed's source and by the hubs of all loops.
+/// A ring buffer of the newest changes, which the source appends to and the hubs of all event loops read.
 ///
-/// Records are numbered 1, 2, 3, …; each knows the number of the one before it with the same key, so
-/// that a watcher of few keys finds what it missed without looking through everything; nor does one of locations.
-///
-/// Invariants: whatever changed behind `floor` up to `position` is here, or a gap says that it isn't;
-/// positions never fall.
+/// Records are numbered from 1. Each links to the previous record with the same key, and records are also indexed by
+/// location, so a watcher with a narrow filter finds what it missed without a full scan.
+/// Invariants: every change after `floor` and up to `position` is in the ring or covered by a `FeedGap`, and positions
+/// never decrease.
 final class FeedRing: Sendable {
     /// The range of the log that the ring covers, and how stale its end may be.
     struct Progress: Sendable {
-        /// Everything up to here has been told.
+        /// The ring has every change up to this position.
         var position: Position
-        /// Behind this there is everything; a cursor before it has missed something.
+        /// The oldest usable cursor; the ring has every change after it.
         var floor: Position
         /// The number that the next record gets.
         var next: UInt64
-        /// How old that may be; nil when unknown.
+        /// The staleness bound of the ring's content, or nil if it is unknown.
         var freshness: Freshness?
     }
 
@@ -34,10 +33,10 @@ final class FeedRing: Sendable {
 
     struct Slot {
         var record: FeedRecord
-        /// The numbers of the records before with the same keys; 0 without any.
+        /// The numbers of the previous records with the same keys, or 0 if there is none.
         var previousOverall: UInt64
         var previousAtLocation: UInt64
-        /// No later record has that key.
+        /// Whether this is the newest record with its key in that scope.
         var overallIsLast = true
         var atLocationIsLast = true
     }
@@ -47,7 +46,7 @@ final class FeedRing: Sendable {
         var first: UInt64 = 1
         var last: [FeedKey: UInt64] = [:]
         var locationRows = LocationRows()
-        /// In order, all behind the floor.
+        /// The gaps after the floor, in order.
         var gaps: [FeedGap] = []
         var progress = Progress(position: Position(0), floor: Position(0), next: 1)
 
@@ -69,7 +68,7 @@ final class FeedRing: Sendable {
     var progress: Progress { content.withLock { $0.progress } }
     var count: Int { content.withLock { $0.slots.count } }
 
-    /// The same for one filter: its floor is behind the gaps that concern it.
+    /// Returns the progress for one filter, whose floor is raised past any gap that affects the filter.
     func progress(for filter: FeedFilter) -> Progress {
         content.withLock { Self.progress(for: filter, $0) }
     }
@@ -84,7 +83,7 @@ final class FeedRing: Sendable {
 
     // MARK: - The source's side
 
-    /// Appends what a batch has brought, which ends at `position`; with each gap comes a record at least.
+    /// Appends a batch that ends at `position`; each gap must come with at least one record.
     func append(_ records: [FeedRecord], gaps: [FeedGap] = [], through position: Position) {
         content.withLock { content in
             for var gap in gaps {
@@ -92,25 +91,25 @@ final class FeedRing: Sendable {
                 content.gaps.append(gap)
             }
             for record in records { append(record, &content) }
-            // Who would have to begin anew at one that is forgotten begins anew now.
+            // Forgetting a gap raises the floor past it, so that a cursor from before the gap is still rejected.
             while content.gaps.count > gapsMax { dropFirst(through: content.gaps[0], &content) }
             content.progress.position = max(content.progress.position, position)
         }
     }
 
-    /// What is here is as fresh as this.
+    /// Records the staleness bound of the ring's current content.
     func confirmFreshness(_ freshness: Freshness?) {
         content.withLock { $0.progress.freshness = freshness }
     }
 
-    /// Begins anew behind a position: nothing is known of what was before.
+    /// Empties the ring and restarts it at a position, which makes all earlier cursors too old.
     func clear(at position: Position) {
         content.withLock { content in
             content.slots.removeAll()
             content.last.removeAll()
             content.locationRows = LocationRows()
             content.gaps.removeAll()
-            // A gap in the numbers tells the hubs that they missed something.
+            // Skipping a number tells the hubs that they have missed records.
             content.progress.next += 1
             content.first = content.progress.next
             content.progress.floor = position
@@ -152,7 +151,7 @@ final class FeedRing: Sendable {
         }
     }
 
-    /// Forgets a gap with all records up to its position.
+    /// Drops a gap and all records up to its position.
     private func dropFirst(through gap: FeedGap, _ content: inout Content) {
         while let first = content.slots.first, first.record.position <= gap.position {
             dropFirst(&content)

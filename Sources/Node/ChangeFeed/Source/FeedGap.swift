@@ -1,19 +1,19 @@
 import Ledger
 
-/// Changes that the ring doesn't have: of a location with too many items to tell of each.
+/// Marks changes that are missing from the ring, because a location with too many items changed.
 ///
-/// Whoever watches that location or everything begins anew there. Of the items that somebody named it is told
-/// all the same, so that for those who watch nothing else there is no gap.
+/// Watchers of that whole location, or of everything, are reset. Records are still produced for the SKUs in watchers'
+/// filters, so a watcher of only those SKUs has no gap.
 struct FeedGap: Sendable {
     /// The location that changed.
     let location: LocationID
-    /// The items of which it is told.
+    /// The items for which records were produced despite the gap.
     let reportedSKUs: Set<SKU>
     let position: Position
-    /// The number of the ring's next record when the gap came about.
+    /// The number of the ring's next record at the time of the gap.
     var number: UInt64 = 0
 
-    /// Whether something is missing that a filter lets through.
+    /// Returns whether the gap hides changes that match the filter.
     func concerns(_ filter: FeedFilter) -> Bool {
         guard filter.locations.isEmpty || filter.names(location) else { return false }
         return filter.skus.isEmpty || !filter.skus.allSatisfy(reportedSKUs.contains)

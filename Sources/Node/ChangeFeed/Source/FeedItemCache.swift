@@ -7,9 +7,9 @@ import NodeInterface
 /// has not been used since the previous replacement.
 struct FeedItemCache {
     struct Entry {
-        /// Nil: there is no such item.
+        /// The item, or nil if it doesn't exist.
         var view: ItemView?
-        /// What `view` contains at least; later movements are told to it one by one.
+        /// The position at which `view` was read; later movements are applied to it one by one.
         var asOf: Position
 
         fileprivate var bytes: Int { view?.memoryBytes ?? 0 }
@@ -28,7 +28,7 @@ struct FeedItemCache {
         youngBytes = 0
     }
 
-    /// Asking this doesn't count as needing the item.
+    /// Returns whether the item is cached, without counting as a use of it.
     func contains(_ sku: SKU) -> Bool { young.keys.contains(sku) || old.keys.contains(sku) }
 
     subscript(sku: SKU) -> Entry? {
@@ -40,7 +40,9 @@ struct FeedItemCache {
         old[sku] = nil
     }
 
-    /// Nothing else forgets, so that whatever is needed together can be there together, however large it is.
+    /// Evicts the old generation if the young one is full.
+    ///
+    /// Nothing else evicts, so all the items of one row can be cached together, however large they are.
     mutating func evictIfFull() {
         guard young.count >= generationMax.count || youngBytes >= generationMax.bytes else {
             return
@@ -50,7 +52,7 @@ struct FeedItemCache {
         youngBytes = 0
     }
 
-    /// Tells a movement; false when the item isn't known so well.
+    /// Applies a movement to the cached item, or returns false if the item must be read from the node instead.
     mutating func apply(
         _ movement: Movement,
         movesHold: Bool,
@@ -59,21 +61,21 @@ struct FeedItemCache {
         _ position: Position
     ) -> Bool {
         guard let index = promote(sku) else { return false }
-        // It had that already when it was read.
+        // The cached item already includes this movement.
         if young.values[index].asOf >= position { return true }
         guard var located = young.values[index].view?.level(at: location) else { return false }
         if located.place.agent != nil, movement.allotted != 0 {
-            // The bucket also counts tills' holds and frozen units, and a movement doesn't say which part it changed.
+            // `allotted` also counts tills' holds and frozen units, and a movement doesn't say which part it changed.
             guard !movesHold, located.allotment == located.level.allotted else { return false }
             located.allotment = movement.after.allotted
         }
         located.level = movement.after
-        // In place: the levels must not be copied for each change.
+        // Mutates in place, to avoid copying the levels for each change.
         young.values[index].view?.set(located)
         return true
     }
 
-    /// Moves an item to the young generation, and says where it is there; nil when it isn't known.
+    /// Moves an item to the young generation and returns its index there, or nil if it isn't cached.
     private mutating func promote(_ sku: SKU) -> [SKU: Entry].Index? {
         if let index = young.index(forKey: sku) { return index }
         guard let cached = old.removeValue(forKey: sku) else { return nil }

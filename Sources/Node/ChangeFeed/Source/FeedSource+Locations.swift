@@ -3,12 +3,11 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 
-/// How the change of a location becomes records: what it is decides about every item there.
+/// Converts a location's change into records; it affects the availability of every item stocked there.
 ///
-/// They are looked for in the table of levels, and told of part by part, as there may be more than the feed
-/// keeps.
+/// The items are listed from the database and converted in chunks, because they may not all fit into the item cache.
 extension FeedSource {
-    /// With `isLinkOnly` the location itself is as it was, and only its agent has changed.
+    /// Runs one step of converting a location's change; `isLinkOnly` means that only its agent's connection changed.
     func convert(
         edited id: LocationID,
         isLinkOnly: Bool = false,
@@ -18,7 +17,7 @@ extension FeedSource {
             fetch(id)
             return .waits
         }
-        // A new one has no stock yet.
+        // A newly created location has no stock yet.
         guard location.version > 1 || isLinkOnly else {
             records.append(FeedRecord(.location(location), at: position))
             fetched = nil
@@ -86,7 +85,7 @@ extension FeedSource {
         continueBatch()
     }
 
-    /// There are too many: it is told of those that somebody names, and all who watch more begin anew.
+    /// Handles a location with too many items: reports only the watched SKUs, and records a gap for the rest.
     private func reportWatchedItems(at location: Location, _ position: Position) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         watched(limits.itemsPerLocationMax) { [eventLoop] skus in

@@ -4,14 +4,14 @@ import NIOCore
 import NetSupport
 import NodeInterface
 
-/// How rows of the journal become records.
+/// Converts journal rows into feed records.
 extension FeedSource {
-    /// What came of an attempt to convert a row.
+    /// The result of one attempt to convert a row.
     enum Conversion {
         case done
-        /// Something that it needs has been fetched, or a part of it is done.
+        /// The attempt made progress, and the same row must be converted again.
         case again
-        /// Something is being fetched, after which `continueBatch` goes on.
+        /// A fetch is in flight, and its completion calls `continueBatch`.
         case waits
     }
 
@@ -23,7 +23,7 @@ extension FeedSource {
         return fetchWanted()
     }
 
-    /// The unknown items of the next row, and of some behind it, so that few questions fetch them.
+    /// Returns the uncached items of the next rows, so that one query can fetch many of them.
     private func unknownAhead() -> [SKU] {
         var unknown = Set<SKU>()
         for change in rows {
@@ -48,7 +48,9 @@ extension FeedSource {
         return false
     }
 
-    /// An item's row has a record for each of its locations, so a batch may have more than the ring keeps: it is told in parts.
+    /// Moves on to the next row, first publishing the records so far if there are many and a position is complete.
+    ///
+    /// An item's edit yields a record for each of its locations, so a whole batch could overflow the ring.
     private func finishRow(_ entry: HistoryEntry) {
         rows.removeFirst()
         items.evictIfFull()
@@ -60,7 +62,7 @@ extension FeedSource {
 
     private func convert(_ entry: HistoryEntry) -> Conversion {
         let position = entry.row.position
-        // Before refusals are skipped, because the one that freezes a store also disconnects it.
+        // This comes before refusals are skipped, because a refusal that freezes a store also disconnects it.
         if let id = entry.row.relinkedStore {
             return convert(edited: id, isLinkOnly: true, at: position)
         }
@@ -69,7 +71,7 @@ extension FeedSource {
         if let sku = entry.editedItem { return convert(edited: sku, at: position) }
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
         if let offer = entry.row.offer { return convert(offer, at: position) }
-        // First all, then the records: such an entry is converted whole or not at all.
+        // Applies all movements before adding any record, so that an interrupted row can be converted again.
         for named in entry.movements {
             let movesHold = entry.row.reservation != nil
             guard
@@ -81,7 +83,8 @@ extension FeedSource {
                     position
                 )
             else {
-                // Its first stock at this location, or a change that the row doesn't explain: the item is read anew.
+                // The item is new at this location, or the row doesn't fully describe the change, so read the item
+                // again.
                 return fetch([named.sku])
             }
         }
@@ -118,7 +121,7 @@ extension FeedSource {
         guard let view = cached.view else { return .done }
         let item = view.item
         records.append(FeedRecord(.item(item), at: position))
-        // What it was is known, and it is still that: no change. Else it is told, which does no harm.
+        // Skips the price event only if the old price is known and unchanged; a redundant event is harmless.
         if before?.sku != sku || before?.price != item.money {
             records.append(FeedRecord(.price(sku, item.money, version: item.version), at: position))
         }
@@ -142,7 +145,7 @@ extension FeedSource {
 
     static let itemsPerFetch = 64
 
-    /// Reads what is wanted at a state that has every row that was published.
+    /// Loads the `wanted` items into the cache, from a state that includes every published row.
     private func fetchWanted() -> Conversion {
         let part = missing()
         guard !part.isEmpty else { return .again }
@@ -161,7 +164,7 @@ extension FeedSource {
         return .waits
     }
 
-    /// Takes what the readers' view has; of the others, some that the node's loop has to fetch.
+    /// Caches the wanted items that are in the readers' view, and returns a chunk of those that the node must fetch.
     private func missing() -> [SKU] {
         var missing: [SKU] = []
         while let sku = wanted.popLast() {
@@ -188,21 +191,21 @@ extension FeedSource {
 }
 
 extension HistoryEntry {
-    /// Nothing came of it.
+    /// Whether the row records a refusal, which changed no stock.
     fileprivate var isRefusal: Bool { row.outcome?.isRefusal == true }
 
-    /// The items that its records show.
+    /// The items whose state is needed to convert this row.
     fileprivate var skus: [SKU] {
         guard !isRefusal else { return [] }
         return (editedItem ?? row.offer?.sku).map { [$0] } ?? movements.map(\.sku)
     }
 
-    /// The item that the row has created or replaced.
+    /// The item that the row created or edited, if any.
     fileprivate var editedItem: SKU? {
         row.kind == .upsertItem ? row.document.map { SKU(unchecked: $0.text) } : nil
     }
 
-    /// The location that the row has created or replaced.
+    /// The location that the row created or edited, if any.
     fileprivate var editedLocation: LocationID? {
         row.kind == .upsertLocation ? row.document.map { LocationID(unchecked: $0.text) } : nil
     }

@@ -5,19 +5,17 @@ import NIOCore
 import NetSupport
 import NodeInterface
 
-/// Follows the applied log and turns it into records for the ring; one a node.
+/// Follows the journal and converts its rows into records for the `FeedRing`; each node has one.
 ///
-/// Confined to one loop of the HTTP server. It reads from the node's books like any other follower,
-/// on the readers' threads, so that neither apply nor a writer ever waits for it.
-///
+/// It is confined to one event loop of the HTTP server. It queries the journal on the reader threads like any other
+/// client, so applying and writing never wait for it.
 /// ```
-///  resting ─▶ asking ──▶ working ──▶ pausing ──▶ asking      changes came
-///               ├──────▶ waiting ──────────────▶ asking      none did
-///               ├──────▶ retrying ─────────────▶ asking      they can't be read now
-///               ╰──────▶ resting                             nobody follows any more
+///  suspended ─▶ querying ──▶ converting ──▶ pausing ──▶ querying      there were changes
+///                  ├───────▶ long-polling ────────────▶ querying      there were none
+///                  ├───────▶ retrying ────────────────▶ querying      the query failed
+///                  ╰───────▶ suspended                                no watchers remain
 /// ```
-/// What a record shows is the state at its position, or a later one that the node was at when the
-/// feed read the item.
+/// A record shows the state at its own position, or a later state if the feed had to read the item from the node.
 final class FeedSource {
     let eventLoop: any EventLoop
     let node: any LedgerNode
@@ -28,31 +26,31 @@ final class FeedSource {
     let group: SchedulingGroup
     private let idleState: FeedIdleState
     private let notify: @Sendable () -> Void
-    /// Asks which items are named by those who follow now; there is no answer when they are too many.
+    /// Collects the SKUs in the current watchers' filters; the result is nil if there are too many.
     let watched: Watched
     typealias Watched =
         @Sendable (_ max: Int, _ completion: @escaping @Sendable (Set<SKU>?) -> Void) -> Void
 
     private var cursor: ChangeCursor
     private(set) var isStopped = false
-    /// A certificate that the ring has yet to live up to.
+    /// A staleness proof whose position the ring hasn't reached yet.
     private var pendingProof: Freshness?
 
-    /// Of the last certificate that the ring has reached.
+    /// The sales watermark of the last staleness proof that the ring has reached.
     private var confirmedWatermark: SalesWatermark?
     var items: FeedItemCache
-    /// The rows of the batch that are not converted yet, and what the others have become.
+    /// The batch's unconverted rows; `records` and `gaps` hold the unpublished results of the others.
     var rows: ArraySlice<SharedChange> = []
     var records: [FeedRecord] = []
     var gaps: [FeedGap] = []
     private var batchEnd = Position(0)
-    /// Fetched for the row that is next.
+    /// The location that was fetched for the row being converted.
     var fetched: Location?
-    /// What an item that is being read anew cost before.
+    /// The previous price of an item that is being read again, for detecting a price change.
     var priceBefore: (sku: SKU, price: Money?)?
-    /// Items that are to be read next.
+    /// The items to load into the cache next.
     var wanted: [SKU] = []
-    /// Items at the location of that row of which nothing is told yet, once they are known.
+    /// The changed location's items that still need records; nil until they have been listed.
     var remainingSKUs: ArraySlice<SKU>?
 
     init(
@@ -82,8 +80,9 @@ final class FeedSource {
         cursor = .position(start)
     }
 
-    /// Somebody follows: what happened shortly before is read back, so that a node where nobody did,
-    /// or one that was restarted, can go on with the clients of another.
+    /// Resumes the source for a new watcher, reading back at most `refillPositions` of recent changes.
+    ///
+    /// That lets a node that was idle or restarted serve cursors that clients got from another node.
     func wake() {
         guard !isStopped else { return }
         let applied = node.status.applied.rawValue
@@ -111,15 +110,15 @@ final class FeedSource {
         }
     }
 
-    /// What the node says of its state now: by the way that every read goes.
+    /// Returns the node's current position and staleness bound, obtained in the same way as for a read.
     ///
-    /// It is taken before the changes are asked for, which then contain all that it speaks of.
+    /// It is taken before the changes are queried, so that they include everything that it covers.
     private func stalenessProof() -> Freshness? {
         let now = NIODeadline.now()
         return node.itemsInView([]).map { Freshness(stamp: $0.stamp, since: now) }
     }
 
-    /// The newest watermark that holds for the state at a position.
+    /// Returns the newest sales watermark that is valid for the state at a position.
     func watermark(at position: Position) -> SalesWatermark? {
         if let newest = pendingProof?.stamp.watermark, newest.position <= position { return newest }
         return confirmedWatermark
@@ -147,7 +146,7 @@ final class FeedSource {
         }
     }
 
-    /// Asks anew once there is something, or to certify that there is nothing.
+    /// Long-polls for the next change; an empty reply still leads to a query that renews the staleness bound.
     private func wait(after sequence: UInt64) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         queries.changes(
@@ -166,12 +165,12 @@ final class FeedSource {
     }
 
     private func retry(after failure: QueryFailure) {
-        // The node has taken a copy of the state that no longer has these rows.
+        // The node has installed a snapshot that lacks these rows.
         if case .notKept = failure {
             return restart(to: node.status.applied, "rows have left the database")
         }
         logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
-        // No claim about the age is renewed meanwhile: it grows.
+        // The staleness bound isn't renewed while reads fail, so it keeps growing.
         schedule(limits.retry)
     }
 
@@ -180,7 +179,7 @@ final class FeedSource {
         eventLoop.scheduleTask(in: delay) { bound.value.requestChanges() }
     }
 
-    /// Leaves out what can't be told one by one; the watchers are reset.
+    /// Skips ahead to a position, dropping the changes before it, which resets the watchers.
     func restart(to position: Position, _ reason: String) {
         logger.info(
             "feed begins anew",
@@ -203,13 +202,13 @@ final class FeedSource {
 
     // MARK: - Publishing
 
-    /// All rows of the batch are records.
+    /// Publishes a fully converted batch, and schedules the next query.
     func finishBatch() {
         publish(through: batchEnd)
         schedule(limits.pace)
     }
 
-    /// Hands the records to the hubs; nothing up to `end` may be left to convert.
+    /// Appends the records to the ring and wakes the hubs; every row up to `end` must have been converted.
     func publish(through end: Position) {
         ring.append(records, gaps: gaps, through: end)
         records = []
@@ -223,7 +222,7 @@ final class FeedSource {
         notify()
     }
 
-    /// Fetching went wrong in the middle of a batch: goes on where it was, later.
+    /// Schedules the batch to continue where it stopped, after a fetch has failed.
     func retryBatch(_ failure: String) {
         logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
         let bound = NIOLoopBound(self, eventLoop: eventLoop)

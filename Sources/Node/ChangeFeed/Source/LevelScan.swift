@@ -3,9 +3,9 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 
-/// Lists the items that ever had stock at a location.
+/// Lists the items that a location has ever stocked, page by page on the reader threads.
 ///
-/// A page after the other, on the readers' threads. It is for the rare change of a location.
+/// It is needed only for the rare change of a location.
 struct LevelScan: Sendable {
     enum Outcome: Sendable {
         case found([SKU])
@@ -14,7 +14,7 @@ struct LevelScan: Sendable {
     }
 
     let location: LocationID
-    /// The database must have got here.
+    /// The position that the database must have reached.
     let position: Position
     let limits: FeedLimits
     private var found: [SKU] = []
@@ -25,7 +25,7 @@ struct LevelScan: Sendable {
         self.limits = limits
     }
 
-    /// The completion is called once, on any thread.
+    /// Runs the scan, and calls the completion once, on any thread.
     func run(_ queries: any LedgerQueryService, _ completion: @escaping @Sendable (Outcome) -> Void)
     {
         read(from: nil, queries, completion)

@@ -1,21 +1,21 @@
 import Ledger
 
-/// Whether every change is told, or only the last of each key.
+/// Whether a watcher gets every change (`log`), or may get only the latest one for each key (`latest`).
 enum FeedMode: String, Sendable {
     case latest
     case log
 }
 
-/// Which changes a watcher wants.
+/// Selects the changes that a watcher receives.
 ///
-/// | named | it is told |
+/// | filter | events |
 /// |---|---|
-/// | nothing | availability over all locations, prices, items, offers, locations |
-/// | SKUs | of these: availability over all locations, prices, items |
-/// | locations | of these: availability of every item there, offers there, the locations themselves |
-/// | both | of these SKUs: availability and offers at these locations, prices, items; the locations |
+/// | empty | availability over all locations, prices, items, offers, locations |
+/// | SKUs | for these SKUs: availability over all locations, prices, items |
+/// | locations | at these locations: availability of every item, offers; the locations themselves |
+/// | both | for these SKUs: availability and offers at these locations, prices, items; the locations |
 struct FeedFilter: Equatable, Sendable {
-    /// Each once, in the order asked for.
+    /// The SKUs without duplicates, in the order requested.
     let skus: [SKU]
     let locations: [LocationID]
     private let locationSet: Set<LocationID>
@@ -26,7 +26,7 @@ struct FeedFilter: Equatable, Sendable {
         locationSet = Set(locations)
     }
 
-    /// The keys it lets through; nil when they can't be listed.
+    /// The keys that match the filter, or nil if it has no SKUs and so matches any item.
     var keys: [FeedKey]? {
         guard !skus.isEmpty else { return nil }
         var keys = skus.flatMap { [FeedKey.price($0), .item($0)] }
@@ -44,9 +44,9 @@ struct FeedFilter: Equatable, Sendable {
         return keys
     }
 
-    /// How a record shows to a watcher; nil when it doesn't concern it.
+    /// Returns the scope in which this filter sees a record, or nil if the record doesn't match.
     ///
-    /// Whether it is of one of the SKUs is not looked at: ``keys`` or the hub's index say that.
+    /// It doesn't check the record's SKU, because ``keys`` or the hub's index has already done that.
     func scope(of record: FeedRecord) -> FeedRecord.Scope? {
         switch record.content {
         case .price, .item: return skus.isEmpty && !locationSet.isEmpty ? nil : .overall
@@ -63,9 +63,9 @@ struct FeedFilter: Equatable, Sendable {
         }
     }
 
-    /// Whether a location is one of those that are named.
+    /// Returns whether the filter lists this location.
     func names(_ location: LocationID) -> Bool { locationSet.contains(location) }
 
-    /// Nothing is named.
+    /// Whether the filter is empty, and so matches every change.
     var isEverything: Bool { skus.isEmpty && locations.isEmpty }
 }

@@ -3,9 +3,9 @@ import LedgerAPI
 import NIOCore
 import NodeInterface
 
-/// How a watcher begins: with a snapshot, or behind its cursor.
+/// Starts a watcher, either with a snapshot or from its cursor.
 extension FeedHub {
-    /// Takes a watcher in, or says why not.
+    /// Admits and starts a watcher, or throws if the node has too many.
     package func open(_ watcher: Watcher) throws(HTTPProblem) {
         guard metrics.admit(max: limits.watchersMax) else {
             throw HTTPProblem(.overloaded, detail: "too many follow the changes of this node")
@@ -15,7 +15,7 @@ extension FeedHub {
         switch watcher.request.form {
         case .stream:
             counts.streams += 1
-            // So that clients which came together leave one by one.
+            // Jitter keeps clients that connected together from all reconnecting together.
             let lifetime = limits.streamLifetimeMax.nanoseconds
             let jitter = Int64.random(in: -(lifetime / 5)...(lifetime / 5), using: &random)
             watcher.endsAt = .now() + .nanoseconds(lifetime + jitter)
@@ -34,7 +34,7 @@ extension FeedHub {
         if watcher.request.mode == .latest, !filter.isEverything {
             takeSnapshot(watcher)
         } else {
-            // From now on: what the feed is still reading back is not new.
+            // Starts from the node's position, because changes that the feed is still reading back aren't new.
             watcher.cursor = max(ring.progress.position, node.status.applied)
             if watcher.isPoll { watcher.endsAt = .now() }
             resume(watcher)
@@ -70,7 +70,7 @@ extension FeedHub {
         client?.answer(problem.reply)
     }
 
-    /// Puts a watcher behind its cursor, with what it has missed since, or the first part of that.
+    /// Continues a watcher from its cursor, queueing the events that it has missed, or the first chunk of them.
     func resume(_ watcher: Watcher) {
         let (filter, mode) = (watcher.request.filter, watcher.request.mode)
         switch ring.search(filter, after: watcher.cursor, mode, countMax: limits.partMax) {
@@ -87,8 +87,8 @@ extension FeedHub {
                 watcher.waitsUntil = .now() + limits.aheadMax
                 ahead.append(watcher)
             }
-            // The feed, and not the node, is behind: it gets there soon, and then the cursor may prove
-            // to be too old.
+            // If only the feed is behind, and not the node, send nothing yet. The feed will catch up soon, and the
+            // cursor may then turn out to be too old.
             if watcher.pending.isEmpty, watcher.cursor <= node.status.applied { return }
         case .part(let events):
             watcher.pending += events
@@ -103,7 +103,7 @@ extension FeedHub {
         begin(watcher)
     }
 
-    /// Writes what can be written at once: the head, the snapshot, the first bookmark.
+    /// Writes what is available at once: the response head, the snapshot and the first bookmark.
     private func begin(_ watcher: Watcher) {
         if !watcher.isPoll, !watcher.hasBegun {
             watcher.hasBegun = true
@@ -115,12 +115,12 @@ extension FeedHub {
             watcher.client?.send(text)
         }
         flush(watcher)
-        // Not while the feed is only about to get where the node is.
+        // A watcher without a cursor gets no bookmark until the feed has caught up with the node.
         let isSettled = watcher.state == .live || watcher.request.after != nil
         if !watcher.isPoll, watcher.pending.isEmpty, isSettled { bookmark(watcher) }
     }
 
-    /// Lets those go on whose cursor this node has got to by now.
+    /// Resumes the watchers whose cursors the feed has now reached.
     func resumeWatchersAhead() {
         guard !ahead.isEmpty else { return }
         let reached = ahead.filter { $0.cursor <= position }

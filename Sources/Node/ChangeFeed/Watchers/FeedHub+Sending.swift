@@ -5,13 +5,13 @@ import LedgerAPI
 import NIOCore
 import NodeInterface
 
-/// What a watcher is sent, and when it is sent away.
+/// Sends events, bookmarks and resets to watchers, and ends their streams.
 extension FeedHub {
-    /// Sends what waits, as far as the connection takes it.
+    /// Sends a watcher's pending events for as long as its connection is writable.
     package func flush(_ watcher: Watcher) {
         guard watcher.state != .closed, let client = watcher.client else { return }
         guard !watcher.isPoll else { return answerPoll(watcher, client) }
-        // A write may tell at once that there is room again, and lead back here.
+        // A write can trigger a writability change that re-enters this function.
         guard !watcher.isFlushing else { return }
         watcher.isFlushing = true
         defer { watcher.isFlushing = false }
@@ -23,12 +23,12 @@ extension FeedHub {
                 sent += 1
             }
             client.send(text)
-            // Writing may have ended it.
+            // The write may have closed the watcher.
             guard watcher.state != .closed else { return }
         }
         counts.events += UInt64(sent)
         watcher.pending.removeFirst(sent)
-        // Who takes something, however slowly, isn't stalled.
+        // A watcher that makes any progress, however slowly, isn't stalled.
         if sent > 0 || watcher.pending.isEmpty { watcher.blockedSince = nil }
         if !watcher.pending.isEmpty {
             handleSlowWatcher(watcher)
@@ -37,7 +37,7 @@ extension FeedHub {
         }
     }
 
-    /// The id comes with the last event of its position: whoever comes back with it has them all.
+    /// Writes one event; only the last event of a position has an `id`, so resuming from an id misses nothing.
     private func write(_ watcher: Watcher, _ index: Int, into text: inout ByteBuffer) {
         let event = watcher.pending[index]
         let position = event.record.position
@@ -54,7 +54,7 @@ extension FeedHub {
         if isLast { watcher.sentThrough = max(watcher.sentThrough, position) }
     }
 
-    /// A slow one: of each key the last change will do; what is too much even so stays in the ring.
+    /// Conflates a slow watcher's queue; if it is still too long, the watcher reads the rest from the ring later.
     private func handleSlowWatcher(_ watcher: Watcher) {
         if watcher.blockedSince == nil { watcher.blockedSince = .now() }
         guard watcher.state == .live, watcher.pending.count > limits.pendingMax / 2 else { return }
@@ -70,7 +70,7 @@ extension FeedHub {
         watcher.fallBehind()
     }
 
-    /// Says how far this is; not to one who would take that for having been told everything.
+    /// Sends the position and staleness bound, except to a watcher that is behind and would think itself current.
     func bookmark(_ watcher: Watcher) {
         guard let client = watcher.client, watcher.state != .behind else { return }
         guard client.canTakeMore else {
@@ -80,7 +80,7 @@ extension FeedHub {
         let now = NIODeadline.now()
         var text = ByteBuffer()
         let isLive = watcher.state == .live
-        // A snapshot may be newer than what this loop has seen of the ring.
+        // The watcher's snapshot may be newer than what this hub has read from the ring.
         let position = isLive ? max(self.position, watcher.sentThrough) : self.position
         if isLive { watcher.sentThrough = position }
         text.writeBookmark(
@@ -95,7 +95,7 @@ extension FeedHub {
         client.send(text)
     }
 
-    /// Tells a watcher to begin anew, and ends its stream.
+    /// Tells a watcher to start over without a cursor, and ends its stream or poll.
     func reset(_ watcher: Watcher, _ reset: FeedReset) {
         counts.count(reset)
         let client = watcher.client
@@ -113,7 +113,7 @@ extension FeedHub {
         client?.endStream()
     }
 
-    /// Ends a stream in good order, with a cursor to go on from elsewhere.
+    /// Ends a watcher gracefully, leaving its client a cursor with which to resume on any node.
     package func end(_ watcher: Watcher) {
         guard watcher.state != .closed else { return }
         guard !watcher.isPoll else {
@@ -158,7 +158,7 @@ extension FeedHub {
         client.answer(reply)
     }
 
-    /// What the next poll is to ask for: behind what was told, or behind everything that was seen.
+    /// Returns the next poll's cursor: the last event sent if more remain, and otherwise the hub's position.
     private func cursor(of watcher: Watcher, behind events: ArraySlice<FeedEvent>) -> Position {
         guard watcher.state == .live else {
             return events.last?.record.position ?? watcher.cursor
@@ -186,7 +186,7 @@ extension FeedHub {
         }
     }
 
-    /// The feed did not get to its cursor in time.
+    /// Ends a watcher whose cursor the feed didn't reach in time.
     private func giveUp(_ watcher: Watcher) {
         guard !watcher.hasBegun else { return reset(watcher, .ahead) }
         let client = watcher.client
@@ -194,11 +194,11 @@ extension FeedHub {
         client?.answer(HTTPProblem(.notReady).reply)
     }
 
-    /// Looks after a tenth of the watchers: who is due a bookmark, slow, or at its end.
+    /// Checks one bucket of watchers for due bookmarks, stalls and timeouts.
     private func check(at bucket: Int) {
         run()
         let now = NIODeadline.now()
-        // A moment less than the interval, as rounds are not that punctual.
+        // Uses slightly less than the interval, so that timer jitter doesn't skip a bookmark.
         let interval = TimeAmount.nanoseconds(limits.bookmarkInterval.nanoseconds * 9 / 10)
         for watcher in buckets[bucket] {
             if watcher.state == .ahead, watcher.waitsUntil <= now, !watcher.isPoll {

@@ -4,13 +4,13 @@ import NIOCore
 import NetSupport
 import NodeInterface
 
-/// The watchers of one loop: it reads the ring at its own pace and serves them.
+/// Serves the watchers of one event loop, reading the shared ring at its own pace.
 ///
 /// ```
-///  ring ──news──▶ deliver: record ─index─▶ watchers' pending ──flush──▶ connections
+///  ring ──updates──▶ deliver: record ─index─▶ watchers' pending ──flush──▶ connections
 /// ```
-/// The ring is its inbox: when it is slow, it finds more there the next time, of which watchers of
-/// the latest state need only the last of each key. Confined to its loop.
+/// The ring is the hub's only queue. A slow hub finds more records there next time, and can then conflate them for
+/// watchers in `latest` mode. The hub is confined to its event loop.
 package final class FeedHub {
     let eventLoop: any EventLoop
     let node: any LedgerNode
@@ -27,11 +27,11 @@ package final class FeedHub {
     var checkedBucket = 0
     var checkTimer: RepeatedTask?
     var random = SystemRandomNumberGenerator()
-    /// Watchers that wait for this node to get to their cursor.
+    /// The watchers whose cursors this node hasn't reached yet.
     var ahead: [Watcher] = []
-    /// Those with something to send.
+    /// The watchers that have events to send.
     private var flushQueue = CircularBuffer<Watcher>()
-    /// The number of the next record, and how far that is.
+    /// The number of the next record to read from the ring; `position` is the log position read so far.
     private(set) var next: UInt64
     private(set) var position: Position
     private(set) var freshness: Freshness?
@@ -61,7 +61,7 @@ package final class FeedHub {
         freshness = progress.freshness
     }
 
-    /// Takes what is new in the ring to those whom it concerns.
+    /// Delivers the ring's new records to the watchers whose filters match.
     func run() {
         // While watchers are being flushed, new records stay in the ring, where they can be conflated.
         guard flushQueue.isEmpty else { return }
@@ -78,7 +78,7 @@ package final class FeedHub {
         report()
     }
 
-    /// Those who would have to be told of too much begin anew; the others go on.
+    /// Resets the live watchers for which the gap hides changes.
     private func resetWatchers(concernedBy gap: FeedGap) {
         for bucket in buckets {
             for watcher in bucket
@@ -93,7 +93,7 @@ package final class FeedHub {
     private func deliver(_ item: FeedRing.Update) {
         let record = item.record
         index.forEach(concernedBy: record) { watcher in
-            // It may have found this in the ring by itself, or in its snapshot.
+            // The watcher may already have this change, from its own search of the ring or from its snapshot.
             guard watcher.next <= item.number, record.position > watcher.cursor,
                 let scope = watcher.request.filter.scope(of: record)
             else { return }
@@ -161,7 +161,7 @@ package final class FeedHub {
         startCheckTimer()
     }
 
-    /// Forgets a watcher, whatever it was doing.
+    /// Removes a watcher in any state, and frees its slot.
     package func remove(_ watcher: Watcher) {
         guard watcher.state != .closed else { return }
         if watcher.state == .live { index.remove(watcher) }
@@ -178,7 +178,7 @@ package final class FeedHub {
         if buckets.allSatisfy(\.isEmpty) {
             checkTimer?.cancel()
             checkTimer = nil
-            // No round will.
+            // The check timer has stopped, so report the remaining counts here.
             report()
         }
     }

@@ -3,29 +3,29 @@ import HTTPSupport
 import Ledger
 import NIOCore
 
-/// A wish to follow the feed, understood.
+/// A parsed request to follow the change feed.
 package struct FeedRequest: Sendable {
     enum Form: Equatable, Sendable {
-        /// Events as they come, until the stream ends.
+        /// A stream of server-sent events.
         case stream
-        /// One answer, which waits for the first change.
+        /// A long poll, which is answered at the first change or after `wait`.
         case poll(wait: TimeAmount)
     }
 
     var form: Form
     var filter: FeedFilter
     var mode: FeedMode
-    /// Everything up to here is known to the client.
+    /// The cursor: the client already has every change up to this position.
     var after: Position?
-    /// The address has a cursor, with which an `EventSource` comes back for as long as it lives.
+    /// Whether the URL has an `after` parameter, which an `EventSource` repeats on every reconnection.
     var hasCursorInAddress = false
 
-    /// The `Last-Event-ID` that says: no cursor, whatever the address has.
+    /// The special `Last-Event-ID` value that cancels the cursor in the URL.
     static let noCursor = "anew"
 
-    /// Understands a query, or says what is wrong with it.
+    /// Parses and validates a feed request's query.
     ///
-    /// A browser that comes back sends `Last-Event-ID`, which is newer than the `after` of its URL.
+    /// `Last-Event-ID` overrides `after`, because a reconnecting browser's header is newer than its URL.
     package init(
         isPoll: Bool,
         query: ArraySlice<UInt8>,
@@ -59,7 +59,7 @@ package struct FeedRequest: Sendable {
         }
     }
 
-    /// The parameters, as they come in.
+    /// Collects the query parameters during parsing.
     private struct Fields {
         var skus: [SKU] = []
         var locations: [LocationID] = []
@@ -108,7 +108,7 @@ package struct FeedRequest: Sendable {
             _ limits: FeedLimits
         ) throws(HTTPProblem) {
             let id: ID = try Parameter.identifier(text, parameter)
-            // Asked for twice is asked for once.
+            // Duplicates are ignored.
             guard seen.insert(parameter + "=" + text).inserted else { return }
             guard names.count < limits.keysMax else {
                 throw .invalid(parameter, "at most \(limits.keysMax) are allowed")

@@ -4,7 +4,7 @@ import NIOCore
 import NodeInterface
 import Synchronization
 
-/// The state of everything that a watcher names, as events of one position.
+/// The current state of everything in a watcher's filter, as events at one position.
 struct FeedSnapshot: Sendable {
     typealias Completion = @Sendable (Result<FeedSnapshot, ReadFailure>) -> Void
 
@@ -12,7 +12,7 @@ struct FeedSnapshot: Sendable {
     var position: Position
     var freshness: Freshness
 
-    /// The completion is called once, on any thread; `eventLoop` is not the node's.
+    /// Reads a snapshot, and calls the completion once, on any thread; `eventLoop` must not be the node's loop.
     static func take(
         _ filter: FeedFilter,
         of node: any LedgerNode,
@@ -20,7 +20,7 @@ struct FeedSnapshot: Sendable {
         deadline: NIODeadline,
         _ completion: @escaping Completion
     ) {
-        // The age that the stamp tells began no later than this.
+        // The stamp is taken after this moment, so ageing it from here can't understate the staleness.
         let requested = NIODeadline.now()
         let withItems = { @Sendable (found: Stamped<[ItemView?]>) in
             let snapshot = FeedSnapshot(found, filter, requested: requested)

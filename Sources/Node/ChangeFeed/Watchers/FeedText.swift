@@ -5,16 +5,16 @@ import NIOCore
 import struct Ledger.Position
 import struct Raft.NodeID
 
-/// What a stream says beside its events.
+/// Writes the feed's control messages, and the events in a poll's reply.
 extension ByteBuffer {
-    /// When a client whose stream has ended is to come back.
+    /// Writes the `retry` field, which tells the client how long to wait before reconnecting.
     mutating func writeRetry(_ delay: TimeAmount) {
         writeStaticString("retry: ")
         writeDecimal(delay.nanoseconds / 1_000_000)
         writeStaticString("\n\n")
     }
 
-    /// How far this is, and how old at most; with `id` it is a cursor.
+    /// Writes a bookmark with a position and staleness bound; with `isCursor`, the position is also its `id`.
     mutating func writeBookmark(
         _ position: Position,
         isCursor: Bool,
@@ -39,9 +39,7 @@ extension ByteBuffer {
         writeStaticString("}\n\n")
     }
 
-    /// Something can't be told any more.
-    ///
-    /// The empty `id` makes browsers come back without a cursor.
+    /// Writes a `reset` event, whose empty `id` makes browsers reconnect without a cursor.
     mutating func writeReset(_ reset: FeedReset, _ position: Position) {
         writeStaticString("event: reset\nid\ndata: {\"reason\":\"")
         writeString(reset.rawValue)
@@ -50,10 +48,10 @@ extension ByteBuffer {
         writeStaticString("}\n\n")
     }
 
-    /// No event, but an id that an `EventSource` keeps and comes back with.
+    /// Writes the special id `anew`, without an event, so that an `EventSource` ignores its URL's cursor.
     mutating func writeNoCursor() { writeString("id: \(FeedRequest.noCursor)\n\n") }
 
-    /// An element of a poll's `events`.
+    /// Writes one element of a poll's `events` array.
     mutating func writePolled(_ event: FeedEvent, prev: Position) {
         let encoded = event.record.encoded(event.scope)
         writeStaticString("{\"event\":\"")

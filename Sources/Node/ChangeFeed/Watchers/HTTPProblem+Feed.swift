@@ -3,10 +3,10 @@ import Ledger
 import LedgerAPI
 
 extension HTTPProblem {
-    /// The cursor is older than what is kept; how to begin anew.
+    /// Returns the 410 error for a cursor that is too old, with instructions for starting over.
     static func feedCompacted(_ progress: FeedRing.Progress, _ request: FeedRequest) -> HTTPProblem
     {
-        // Who names SKUs is given their state at the beginning of a stream without a cursor.
+        // A watcher of specific SKUs gets their current state when it connects without a cursor.
         let beginsWithState = !request.filter.skus.isEmpty && request.mode == .latest
         let how =
             beginsWithState

@@ -2,61 +2,61 @@ package import HTTPCommon
 import Ledger
 package import NIOCore
 
-/// The connection of a watcher, as its hub sees it; on the same loop.
+/// The connection through which a hub writes to a watcher; both are on the same event loop.
 package protocol FeedClient: AnyObject {
-    /// Whether more bytes would find room.
+    /// Whether the connection is writable.
     var canTakeMore: Bool { get }
-    /// Writes the head of a stream.
+    /// Writes the HTTP response head of a stream.
     func beginStream(_ freshness: Freshness?, socketBytes: Int)
-    /// Writes and flushes a part of a stream.
+    /// Writes and flushes a chunk of a stream.
     func send(_ bytes: ByteBuffer)
-    /// Ends a stream in good order.
+    /// Ends a stream gracefully.
     func endStream()
-    /// Answers instead: a poll, or whoever is refused.
+    /// Sends an ordinary reply instead of a stream: a poll's result, or an error.
     func answer(_ reply: Reply)
 }
 
-/// A cursor and a filter: one who follows the feed.
+/// One subscriber of the change feed, with its filter, its cursor and its unsent events.
 ///
-/// It lives on its hub's loop. What waits for it are references to records that all share.
+/// It is confined to its hub's event loop. Its queue holds only references to records that all watchers share.
 package final class Watcher {
     enum State: Equatable {
-        /// Its snapshot is being read.
+        /// The watcher's snapshot is being read.
         case opening
-        /// This node has not got to its cursor.
+        /// This node hasn't reached the watcher's cursor yet.
         case ahead
-        /// It has missed more than may wait for it, and takes that from the ring part by part.
+        /// The watcher has missed more events than its queue holds, and is reading them from the ring in chunks.
         case behind
         case live
         case closed
     }
 
     let request: FeedRequest
-    /// Nil once it is over.
+    /// The watcher's connection; nil once the watcher is closed.
     var client: (any FeedClient)?
     var state = State.opening
-    /// The head of its stream is written.
+    /// Whether the stream's response head has been written.
     var hasBegun = false
-    /// How old its snapshot is.
+    /// The staleness bound of the watcher's initial snapshot.
     var snapshotFreshness: Freshness?
-    /// Nothing up to here is to be looked for: the client has it, or it is among `pending`.
+    /// Every change up to this position has been sent or is in `pending`.
     var cursor: Position
-    /// The position of the event sent last; `prev` of the next.
+    /// The position of the last event sent, which becomes the next event's `prev`.
     var previous: Position
-    /// Everything up to here has been sent.
+    /// Every change up to this position has been sent.
     var sentThrough = Position(0)
-    /// The number of the next record that may concern it.
+    /// The number of the first ring record that the watcher hasn't seen.
     var next: UInt64 = 0
     var pending: [FeedEvent] = []
     var isQueued = false
     var isFlushing = false
     var lastBookmark = NIODeadline.uptimeNanoseconds(0)
-    /// Since when it takes nothing.
+    /// When the client stopped reading, or nil if it is making progress.
     var blockedSince: NIODeadline?
-    /// When its stream is to end, its poll to be answered, or its cursor to be given up.
+    /// When the stream ends or the poll is answered; `waitsUntil` limits the wait for a cursor that is ahead.
     var endsAt = NIODeadline.distantFuture
     var waitsUntil = NIODeadline.distantFuture
-    /// Which tenth of the watchers it belongs to, for the hub's rounds.
+    /// The index of the watcher's bucket in the hub's periodic checks.
     var bucket = 0
 
     package init(_ request: FeedRequest, client: any FeedClient) {
@@ -68,13 +68,13 @@ package final class Watcher {
 
     var isPoll: Bool { request.form != .stream }
 
-    /// What comes after the events that wait is looked for once they are sent.
+    /// Marks the watcher as behind, so that it searches the ring for later events once its queue is sent.
     func fallBehind() {
         state = .behind
         if let last = pending.last { cursor = last.record.position }
     }
 
-    /// Leaves of each key the last event only, in order; how many went.
+    /// Keeps only the last pending event for each key, in order, and returns the number dropped.
     func conflate() -> Int {
         var seen = Set<FeedKey>()
         var retained: [FeedEvent] = []

@@ -1,12 +1,12 @@
 import Ledger
 
-/// Who is concerned by a record: so that a change costs only those.
+/// Indexes watchers by SKU and location, so that a change visits only the watchers that it may concern.
 struct WatcherIndex {
     private var everything: [Watcher] = []
     private var bySKU: [SKU: [Watcher]] = [:]
-    /// Those who name locations only, by location.
+    /// The watchers whose filters have locations but no SKUs.
     private var byLocationOnly: [LocationID: [Watcher]] = [:]
-    /// Those who name both, by location: for the location's own changes.
+    /// The watchers whose filters have both SKUs and locations; used only for changes to a location itself.
     private var byLocation: [LocationID: [Watcher]] = [:]
 
     mutating func insert(_ watcher: Watcher) {
@@ -43,10 +43,10 @@ struct WatcherIndex {
         if table[key]?.isEmpty == true { table[key] = nil }
     }
 
-    /// The items that are named, at most so many; in no order.
+    /// Returns up to `max` of the SKUs in the watchers' filters.
     func skus(max: Int) -> Set<SKU> { Set(bySKU.keys.prefix(max)) }
 
-    /// Calls for each watcher that a record may concern.
+    /// Calls `body` for each watcher that the record may concern.
     func forEach(concernedBy record: FeedRecord, _ body: (Watcher) -> Void) {
         everything.forEach(body)
         if let sku = record.sku { bySKU[sku]?.forEach(body) }

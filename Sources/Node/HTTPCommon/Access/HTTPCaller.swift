@@ -5,14 +5,14 @@ import LedgerAPI
 package import NIOCore
 package import NIOHTTP1
 
-/// Whoever asks over HTTP is let in, or not, by the head of the request and the connection's certificate.
+/// Authenticates and authorizes HTTP callers, by the request's headers and the connection's certificate.
 package enum HTTPCaller {
-    /// What this server tells its own responders of the caller, if it is known; nobody else gets to say it.
+    /// The internal header that passes the caller's name to the responders; a client's own value is removed.
     package static let nameField = "estoque-caller"
-    /// The same for its address.
+    /// The internal header that passes the client's IP address to the responders.
     static let clientField = "estoque-client"
 
-    /// Why the request isn't done; nil when it is, and then `head` says who asks.
+    /// Authorizes a request: returns the error if it is denied, and otherwise adds the caller's name to `head`.
     package static func objection(
         to head: inout HTTPRequestHead,
         _ routeLabel: String,
@@ -39,7 +39,7 @@ package enum HTTPCaller {
         }
     }
 
-    /// The token that a request to a node shows.
+    /// Returns the digest of the token in a node request's `Authorization` header or session cookie.
     package static func token(in head: HTTPRequestHead) -> TokenDigest? {
         authorization(
             head.headers.first(name: "authorization"),
@@ -48,7 +48,7 @@ package enum HTTPCaller {
         ).map { TokenDigest(authorization: $0) }
     }
 
-    /// The same for a responder; `cookie` is the one that its server sets.
+    /// Returns the digest of the token in a request's `Authorization` header or in the given session cookie.
     package static func token(in request: HTTPRequest, or cookie: SessionCookie) -> TokenDigest? {
         authorization(
             request[header: "authorization"],
@@ -57,7 +57,7 @@ package enum HTTPCaller {
         ).map { TokenDigest(authorization: $0) }
     }
 
-    /// What is shown: a program's header, or the cookie of somebody who has signed in on a page.
+    /// Returns the `Authorization` header if there is one, and otherwise the session cookie's token in the same form.
     package static func authorization(
         _ field: String?,
         or cookie: SessionCookie,
@@ -68,7 +68,7 @@ package enum HTTPCaller {
 }
 
 extension HTTPProblem {
-    /// Why a known caller may not have a command done.
+    /// Converts the denial of an authenticated caller's command to an HTTP error.
     package init(_ objection: CommandAuthorizationError) {
         switch objection {
         case .role(let grant): self.init(.roleForbids(grant))
@@ -78,7 +78,7 @@ extension HTTPProblem {
         }
     }
 
-    /// Why a caller isn't let in.
+    /// Converts a failure to authenticate or authorize a caller to an HTTP error.
     package init(_ objection: Authorizer.AuthorizationError) {
         switch objection {
         case .notReady(let why): self.init(.notReady, detail: why)

@@ -1,15 +1,14 @@
 import LedgerAPI
 
-/// The usual names of this very machine.
+/// The usual host names of the local machine.
 ///
-/// Other addresses of loopback are left out: they go by names of their own, as Debian's 127.0.1.1 does.
+/// Other loopback addresses are excluded, because they often have other names, like Debian's 127.0.1.1.
 package enum LocalHost {
     private static let local: Set<String> = ["127.0.0.1", "::1", "localhost"]
 
     package static func isLocal(_ host: String) -> Bool { local.contains(host.lowercased()) }
 
-    /// A page elsewhere may have its own name point here; a server that listens on this machine alone isn't
-    /// known by that.
+    /// Prevents DNS rebinding: a server that listens only locally rejects any `Host` that isn't a local name.
     package static func check(
         _ authority: String?,
         isLocal isListeningLocally: Bool
@@ -21,7 +20,7 @@ package enum LocalHost {
         }
     }
 
-    /// The host of an authority, such as `[::1]:8090`.
+    /// Returns the host part of an authority such as `[::1]:8090`.
     private static func host(of authority: String) -> Substring {
         if authority.hasPrefix("[") {
             return authority.dropFirst().prefix { $0 != "]" }

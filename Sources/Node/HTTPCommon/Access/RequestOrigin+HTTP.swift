@@ -21,14 +21,14 @@ extension RequestOrigin {
         )
     }
 
-    /// Writes the address into a request for the responders, over anything that the client has put there.
+    /// Stores the client's address in an internal header for the responders, replacing any value that the client sent.
     package func stamp(_ head: inout HTTPRequestHead) {
         head.headers.replaceOrAdd(name: HTTPCaller.clientField, value: address?.description ?? "")
     }
 }
 
 extension TrustedProxies {
-    /// The client behind the other end of a connection.
+    /// Returns the client's address: the peer's own, or the one in `X-Forwarded-For` if the peer is a trusted proxy.
     func client(behind peer: IPAddress, _ headers: HTTPHeaders) -> IPAddress {
         client(behind: peer, forwardedFor: headers[canonicalForm: "x-forwarded-for"])
     }

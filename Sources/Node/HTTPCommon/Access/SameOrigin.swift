@@ -1,14 +1,14 @@
 package import HTTPSupport
 import LedgerAPI
 
-/// Turns away what pages of other origins have a browser send here.
+/// Rejects cross-origin requests from browsers, to prevent cross-site request forgery.
 ///
-/// `Sec-Fetch-Site`, which no page can forge, decides alone: a proxy may have put its own name into `Host`. Browsers
-/// send it over TLS and to this machine. Without it hosts are compared, and schemes aren't, since whatever stands in
-/// front of the node may speak TLS. Programs that aren't browsers send neither, and hold no customer's secrets that
-/// could be misused.
+/// If `Sec-Fetch-Site` is present it decides, because no page can forge it, whereas a proxy may rewrite `Host`.
+/// Browsers send it over TLS and to localhost. Otherwise the hosts of `Origin` and `Host` are compared, but not the
+/// schemes, since a proxy may terminate TLS. Other programs send neither header, and hold no customer's credentials
+/// that a page could misuse.
 package enum SameOrigin {
-    /// Throws unless the request comes from a page of this server, or from no page.
+    /// Throws unless the request comes from a page of this server, or not from a page at all.
     package static func check(_ request: HTTPRequest) throws(HTTPProblem) {
         switch request[header: "sec-fetch-site"] {
         case "same-origin": return

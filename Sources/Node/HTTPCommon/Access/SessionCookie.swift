@@ -1,13 +1,13 @@
 import LedgerAPI
 
-/// The cookie that stands for a token in a browser, out of the reach of scripts.
+/// The name of the HttpOnly cookie that holds a browser's token.
 ///
-/// Browsers don't tell ports apart: a node and an agent on one machine must not take each other's.
+/// Cookies aren't separated by port, so a node and an agent on the same machine need different names.
 package enum SessionCookie: String {
     case node = "estoque-token"
     case till = "estoque-till-token"
 
-    /// The token in the fields of a request.
+    /// Returns this cookie's value from a request's `Cookie` headers.
     func token(in fields: [Substring]) -> String? {
         for pair in fields.joined(separator: ";").split(separator: ";") {
             let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
@@ -19,7 +19,7 @@ package enum SessionCookie: String {
         return nil
     }
 
-    /// The field that sets it, or takes it away; over TLS browsers send it nowhere else.
+    /// Returns the `Set-Cookie` value that stores the token, or deletes the cookie if the token is nil.
     func field(_ token: BearerToken?, isSecure: Bool) -> String {
         let value = token.map { "\(rawValue)=\($0.text)" } ?? "\(rawValue)=; Max-Age=0"
         return value + "; Path=/; HttpOnly; SameSite=Strict" + (isSecure ? "; Secure" : "")

@@ -5,12 +5,12 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 
-/// Signs people in on pages, and out again.
+/// Handles `POST /v1/session`, which signs a browser in or out.
 package struct SessionResponder {
-    /// Nil where everybody may do everything.
+    /// Nil if access control is off.
     package let authorizer: Authorizer?
     let cookie: SessionCookie
-    /// Whether this server itself speaks TLS.
+    /// Whether this server itself uses TLS.
     let isSecure: Bool
 
     package init(authorizer: Authorizer?, cookie: SessionCookie, isSecure: Bool) {
@@ -25,7 +25,7 @@ package struct SessionResponder {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(allow: "POST, OPTIONS") }
             try SameOrigin.check(request)
-            // What a form of another page can't send.
+            // An HTML form on another site can't send this content type.
             guard request[header: "content-type"]?.hasPrefix("application/json") == true else {
                 throw HTTPProblem(.unsupportedMediaType)
             }
@@ -64,7 +64,7 @@ package struct SessionResponder {
         return reply
     }
 
-    /// Whether the browser spoke TLS to a proxy in front of this server.
+    /// Returns whether the browser used TLS to reach a proxy in front of this server.
     ///
     /// These headers need no trusted proxy: a client that lies only restricts its own cookie.
     private static func cameOverTLS(_ request: HTTPRequest) -> Bool {

@@ -5,9 +5,9 @@ import LedgerAPI
 package import LedgerQueries
 import NIOCore
 
-/// Documents as JSON objects; no line's end, since they stand in entries of history too.
+/// Writes documents as JSON objects, without a final newline because history entries embed them.
 extension ByteBuffer {
-    /// Only tills are told who gets it: a node's HTTP port may be open to the public.
+    /// Writes a reservation; only tills set `namesRecipient`, because a node's HTTP port may be public.
     package mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false)
     {
         writeText("{\"reservation\":", reservation.id.text)
@@ -81,7 +81,7 @@ extension ByteBuffer {
         writeVersion(offer.version)
     }
 
-    /// `{"items":[…],"nextPageToken":…}`; null behind the last page.
+    /// Writes `{"items":[…],"nextPageToken":…}`, where the token is null on the last page.
     package mutating func writeItems(_ page: ItemPage) {
         writeList("{\"items\":", page.items) { $0.writeEntry($1) }
         if let facets = page.facets {

@@ -3,7 +3,7 @@ package import Ledger
 import NIOCore
 
 extension ByteBuffer {
-    /// Opens the object of an item or a location, and writes all but its version.
+    /// Opens the JSON object of an item or a location, and writes every member except the version.
     package mutating func writeFields<Thing: Entity>(of entity: Thing) {
         writeStaticString("{")
         writeJSONString(Thing.identityNames.http)
@@ -11,7 +11,7 @@ extension ByteBuffer {
         for field in Thing.fields where field.isPresent(in: entity) { write(field, of: entity) }
     }
 
-    /// A further member.
+    /// Appends a comma and one field of the entity to an open JSON object.
     package mutating func write<Thing>(_ field: Field<Thing>, of entity: Thing) {
         writeStaticString(",\"")
         writeString(field.jsonName)

@@ -1,8 +1,8 @@
 import Ledger
 
-/// Times of the log as RFC 3339, to the microsecond, without a calendar's help.
+/// Converts log times to and from RFC 3339 with microsecond precision, without using `Calendar`.
 extension LogTime {
-    /// Reads `2026-11-25T18:00:00Z`, with at most six digits of a second's parts, in UTC or at an offset.
+    /// Parses a time like `2026-11-25T18:00:00Z`, in UTC or with an offset, with up to six fractional digits.
     package init?(rfc3339 text: String) {
         var bytes = Array(text.utf8)[...]
         guard let year = Self.number(&bytes, 4), Self.take(&bytes, "-"),
@@ -21,7 +21,7 @@ extension LogTime {
         self.init(microseconds: UInt64(seconds * 1_000_000 + fraction))
     }
 
-    /// In UTC, with six digits of a second's parts; no time of a log is beyond the year 9999.
+    /// The time in UTC with six fractional digits; log times never exceed the year 9999.
     package var rfc3339: String {
         let seconds = Int(microseconds / 1_000_000)
         let (year, month, day) = Self.date(daysSince1970: seconds / 86_400)
@@ -52,7 +52,7 @@ extension LogTime {
         return true
     }
 
-    /// Microseconds; 0 when there is no fraction, nil when it is not one.
+    /// Parses an optional fraction of a second into microseconds; returns 0 if it is absent, and nil if it is invalid.
     private static func fraction(_ bytes: inout ArraySlice<UInt8>) -> Int? {
         guard take(&bytes, ".") else { return 0 }
         let count = bytes.prefix { (0x30...0x39).contains($0) }.count
@@ -61,7 +61,7 @@ extension LogTime {
         return value
     }
 
-    /// Minutes east of UTC.
+    /// Parses `Z` or an offset like `+02:00` into minutes east of UTC.
     private static func offset(_ bytes: inout ArraySlice<UInt8>) -> Int? {
         if take(&bytes, "Z") { return 0 }
         let isEast = take(&bytes, "+")
@@ -83,7 +83,7 @@ extension LogTime {
         }
     }
 
-    /// Days before a year, counted from the year 1.
+    /// Returns the number of days from the start of the year 1 to the start of `year`.
     private static func days(before year: Int) -> Int {
         let past = year - 1
         return past * 365 + past / 4 - past / 100 + past / 400
@@ -96,7 +96,7 @@ extension LogTime {
     }
 
     private static func date(daysSince1970 days: Int) -> (year: Int, month: Int, day: Int) {
-        // Never too late, since no year has more than 366 days.
+        // Starts from an underestimate of the year, since no year has more than 366 days.
         var year = 1970 + days / 366
         while self.days(before: year + 1) - self.days(before: 1970) <= days { year += 1 }
         var day = days - (self.days(before: year) - self.days(before: 1970))

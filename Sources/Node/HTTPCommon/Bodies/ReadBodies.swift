@@ -4,7 +4,7 @@ import NIOCore
 package import NodeInterface
 
 extension ByteBuffer {
-    /// `{"items":[…]}`, an entry for each SKU in the order asked for.
+    /// Writes `{"items":[…]}`, with one entry for each SKU in the order requested.
     package mutating func writeAvailability(
         of skus: [SKU],
         views: [ItemView?],
@@ -27,7 +27,7 @@ extension ByteBuffer {
         writeStaticString("]}\n")
     }
 
-    /// An entry of a list, or of a stream, which names the location too.
+    /// Writes one item's availability as a JSON object; feed events also pass the location.
     package mutating func writeEntry(
         _ sku: SKU,
         _ availability: Availability,
@@ -41,7 +41,7 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// The members that tell of an availability; `availableCapped` says that there may be more.
+    /// Appends the availability members to an open object; `availableCapped` means that there may be more units.
     package mutating func writeAvailability(_ availability: Availability, version: UInt64) {
         writeStaticString(",\"status\":\"")
         writeString(availability.status.rawValue)
@@ -59,7 +59,7 @@ extension ByteBuffer {
         writeDecimal(version)
     }
 
-    /// `{"amount":1999,"currency":"EUR"}` in minor units, or `null`.
+    /// Writes a price in minor units, like `{"amount":1999,"currency":"EUR"}`, or `null`.
     package mutating func writePrice(_ price: Money?) {
         guard let price else {
             writeStaticString("null")
@@ -72,21 +72,21 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// An entry of the catalogue.
+    /// Writes a catalogue item as a whole response body.
     package mutating func writeItem(_ view: ItemView) {
         writeEntry(view.item)
         writeStaticString("\n")
     }
 
-    /// The same within a page.
+    /// Writes a catalogue item as a JSON object, without a final newline.
     package mutating func writeEntry(_ item: Item) {
         writeFields(of: item)
         writeVersion(item.version)
     }
 
-    /// A store or a warehouse; no line's end, since it stands in pages too.
+    /// Writes a location as a JSON object, without a final newline.
     ///
-    /// In the list of locations, one whose agent the ledger knows says when that was heard of.
+    /// The list of locations passes `agent` for a store that has one, to report when that agent was last seen.
     package mutating func writeLocation(
         _ location: Location,
         agent: (seen: LogTime, now: LogTime)? = nil
@@ -100,7 +100,7 @@ extension ByteBuffer {
         writeVersion(location.version)
     }
 
-    /// The exact buckets at one location; no line's end, since they stand in lists too.
+    /// Writes an item's exact stock quantities at one location as a JSON object, without a final newline.
     package mutating func writeStock(_ level: StockLevel, sku: SKU, at location: LocationID) {
         writeStaticString("{\"sku\":")
         writeJSONString(sku.text)

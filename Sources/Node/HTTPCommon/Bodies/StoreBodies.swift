@@ -4,9 +4,9 @@ import LedgerAPI
 package import LedgerQueries
 import NIOCore
 
-/// What is known of stores as JSON.
+/// Writes stores' agents, conflicts and facts as JSON.
 extension ByteBuffer {
-    /// `{"stores":[…],"nextPageToken":…}` or `{"conflicts":[…],"nextPageToken":…}`.
+    /// Writes `{"stores":[…],"nextPageToken":…}` or `{"conflicts":[…],"nextPageToken":…}`.
     package mutating func writeStoreTable(_ list: StoreList) {
         switch list.rows {
         case .stores(let reports):
@@ -20,7 +20,7 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    /// A store's agent; ages are told by the ledger's time.
+    /// Writes a store's agent, with ages measured against `now`, the ledger's time.
     package mutating func writeStore(_ report: StoreReport, now: LogTime) {
         let agent = report.agent
         writeText("{\"location\":", agent.location.text)
@@ -64,13 +64,13 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// Which fact of which store.
+    /// Writes a fact's identity: its store, epoch and sequence number.
     package mutating func writeMark(_ mark: FactMark) {
         writeMarkOpen(mark)
         writeStaticString("}")
     }
 
-    /// What the journal says of a fact beside what it moved.
+    /// Writes what the journal records about a fact, besides its stock movements.
     package mutating func writeTrace(_ trace: FactTrace) {
         writeMarkOpen(trace.mark)
         writeText(",\"claimedTime\":", trace.claimedTime.rfc3339)
@@ -80,7 +80,7 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// A further member of an object.
+    /// Appends a `payment` member to an open JSON object, if there is a payment.
     package mutating func writePayment(ifAny payment: Payment?) {
         guard let payment else { return }
         writeText(",\"payment\":{\"receipt\":", payment.receipt.text)

@@ -2,9 +2,9 @@ import HTTPSupport
 package import Ledger
 import NIOCore
 
-/// What a write came to, as JSON.
+/// Writes the answers to commands as JSON.
 extension ByteBuffer {
-    /// `{"time":…,"position":…,"replayed":…,…}` with what is so now: a store's agent has stock in `lines`, too.
+    /// Writes `{"time":…,"position":…,"replayed":…}` plus the outcome, with stock under `lines` as in the till's API.
     package mutating func writeAnswer(_ answer: Answer, to command: Command) {
         writeStaticString("{")
         writeCommitFields(of: answer)
@@ -12,7 +12,7 @@ extension ByteBuffer {
         case .levels(let levels):
             if case .sell(let sell) = command { writeText(",\"sale\":", sell.sale?.text) }
             writeLevels(levels)
-        // Nothing is outdated when no line says which version was counted.
+        // No level can be outdated, because HTTP counts don't send a book version.
         case .counted(let levels, _): writeLevels(levels)
         case .sale(let sale):
             writeStaticString(",\"returnedOf\":")
@@ -33,7 +33,7 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    /// When and where in the log a write was done.
+    /// Writes the `time`, `position` and `replayed` members of an answer.
     package mutating func writeCommitFields(of answer: Answer) {
         writeText("\"time\":", answer.logTime.rfc3339)
         writeStaticString(",\"position\":")

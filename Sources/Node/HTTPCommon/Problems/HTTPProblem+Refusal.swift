@@ -2,19 +2,17 @@ package import Carts
 package import Ledger
 package import LedgerAPI
 
-/// The ledger's words as problems: the reasons, details and texts are those of gRPC.
+/// Converts the ledger's errors to HTTP problems, with the same reasons, details and messages as gRPC.
 extension HTTPProblem {
-    /// The ledger said no.
     package init(_ refusal: Refusal) {
         self.init(LedgerAPI.Problem(refusal))
     }
 
-    /// Fields that no ledger could apply.
     package init(_ invalid: InvalidRequest) {
         self.init(LedgerAPI.Problem(invalid))
     }
 
-    /// The node didn't pass a cart's command on.
+    /// Converts the cart service's rejection of a command, which never reached the ledger.
     package init(_ refusal: CartRefusal) {
         switch refusal {
         case .invalid(let field, let text): self = .invalid(Self.member(field), text)
@@ -27,7 +25,7 @@ extension HTTPProblem {
         }
     }
 
-    /// The same words as over gRPC.
+    /// Converts a gRPC problem, translating its field names to those of the JSON API.
     package init(_ problem: LedgerAPI.Problem) {
         self.init(
             problem.reason,
@@ -81,14 +79,14 @@ extension HTTPProblem {
         return violations.count > 1 ? "\(first) (and \(violations.count - 1) more)" : first
     }
 
-    /// gRPC's metadata that is told here too, in the order of the document, with its name there.
+    /// The metadata keys that HTTP problems include too, in output order, each with its JSON name.
     private static let facts = [
         (MetadataName.sku, "sku"), (MetadataName.location, "location"),
         (MetadataName.reservation, "reservation"), (MetadataName.state, "state"),
         (MetadataName.limit, "limit"),
     ]
 
-    /// A path of the message as the JSON body calls it.
+    /// Translates a protobuf field path to the name of the JSON member.
     private static func member(_ path: String) -> String {
         let names = [
             "request_id": "requestId", "reservation_id": "reservation", "replaces_id": "replaces",

@@ -4,24 +4,24 @@ package import NIOCore
 
 /// An error reply in the format `application/problem+json` (RFC 9457).
 package struct HTTPProblem: Error, Equatable, Sendable {
-    /// A member beside the standard ones.
+    /// The value of an extension member of the problem.
     package enum Detail: Equatable, Sendable {
         case text(String)
         case number(UInt64)
         case unknown
-        /// Objects, such as lines; their members have no lists.
+        /// A list of objects, such as lines, whose own members aren't lists.
         indirect case list([[Member]])
     }
 
     package var reason: Reason
-    /// What is wrong with this very request.
+    /// An explanation specific to this request.
     package var detail: String?
-    /// Further members, in the order they are printed.
+    /// The extension members, in output order.
     package var members: [Member] = []
     /// The methods that are allowed, for a 405.
     package var allow: String?
 
-    /// A named detail.
+    /// An extension member of the problem's JSON object.
     package struct Member: Equatable, Sendable {
         var name: String
         var value: Detail
@@ -39,7 +39,7 @@ package struct HTTPProblem: Error, Equatable, Sendable {
 
     package static let notFound = HTTPProblem(.notFound)
 
-    /// A wrong parameter, by its name.
+    /// Returns the error for an invalid parameter; `what` completes a sentence that starts with its name.
     package static func invalid(_ parameter: String, _ what: String) -> HTTPProblem {
         // The name may come from the client, so it is cut to a sensible length.
         let name = String(parameter.prefix(64))
@@ -48,7 +48,7 @@ package struct HTTPProblem: Error, Equatable, Sendable {
         return problem
     }
 
-    /// A query that can't be read so far as to name the parameter.
+    /// Returns the error for a query string that is invalid as a whole, with no single parameter to name.
     package static func invalidQuery(_ detail: String) -> HTTPProblem {
         HTTPProblem(.malformed, detail: detail)
     }
@@ -60,7 +60,7 @@ package struct HTTPProblem: Error, Equatable, Sendable {
         return problem
     }
 
-    /// The JSON document.
+    /// Writes the problem as a JSON object.
     package func encode(into buffer: inout ByteBuffer) {
         buffer.writeString("{\"type\":\"\(reason.type)\",\"title\":")
         buffer.writeJSONString(reason.title)
@@ -96,7 +96,7 @@ package struct HTTPProblem: Error, Equatable, Sendable {
         }
     }
 
-    /// The answer that carries it.
+    /// The HTTP response for this problem.
     package var reply: Reply {
         var body = ByteBuffer()
         encode(into: &body)

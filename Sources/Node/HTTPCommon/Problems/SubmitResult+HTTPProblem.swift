@@ -3,7 +3,7 @@ import LedgerAPI
 import NodeInterface
 
 extension SubmitResult {
-    /// The ledger's answer, if the request was done.
+    /// Returns the ledger's answer, or throws the HTTP error for a refusal or a failure.
     package func acceptedAnswer() throws(HTTPProblem) -> Answer {
         switch self {
         case .answered(let answer):

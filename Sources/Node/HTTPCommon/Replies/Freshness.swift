@@ -10,13 +10,13 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// A read's stamp, and since when it has been ageing.
+/// A read's stamp, with the time at which its staleness bound was measured.
 ///
-/// The claim must hold when the answer is sent, not when it was computed, so the time between the
-/// two is added, and headers are only written when the answer leaves.
+/// The bound must hold when the reply is sent, not when it was computed. The headers are therefore written last, with
+/// the elapsed time added.
 package struct Freshness: Equatable, Sendable {
     package var stamp: ReadStamp
-    /// When the stamp's staleness was true, by this process's monotonic clock.
+    /// When the stamp's staleness bound was measured, by this process's monotonic clock.
     var since: NIODeadline
 
     package init(stamp: ReadStamp, since: NIODeadline) {
@@ -24,13 +24,13 @@ package struct Freshness: Equatable, Sendable {
         self.since = since
     }
 
-    /// An upper bound on the age of what is shown, at a later moment; nil when unknown.
+    /// Returns the staleness bound at a later time, or nil if it is unknown.
     package func staleness(at now: NIODeadline) -> TimeAmount? {
         guard let staleness = stamp.staleness else { return nil }
         return staleness + max(now - since, .zero)
     }
 
-    /// What a read says of itself.
+    /// Writes a read's headers: its position, node, role and staleness.
     package func writeHeaders(into head: inout ByteBuffer, at now: NIODeadline) {
         head.writeStaticString("estoque-position: ")
         head.writeDecimal(stamp.position.rawValue)
@@ -41,12 +41,12 @@ package struct Freshness: Equatable, Sendable {
         head.writeStaticString("\r\nestoque-staleness-ms: ")
         if let staleness = staleness(at: now) {
             head.writeDecimal(staleness.millisecondsRoundedUp)
-            // An age is true when it is sent; a moment stays true, in whatever cache the answer lies.
+            // An age is only true when it is sent, whereas this timestamp stays true while the reply sits in a cache.
             let wall = UInt64(max(Date().timeIntervalSince1970, 0) * 1_000)
             head.writeStaticString("\r\nestoque-as-of-ms: ")
             head.writeDecimal(wall - min(wall, staleness.millisecondsRoundedUp))
-            // Whole seconds that have passed. Rounding up here would make every answer of a
-            // follower a second old at birth, and so too old for a cache to hold.
+            // Rounds down to whole seconds. Rounding up would make every reply from a follower one second old at once,
+            // and so too old to cache.
             head.writeStaticString("\r\nage: ")
             head.writeDecimal(max(staleness.nanoseconds, 0) / 1_000_000_000)
             head.writeStaticString("\r\n")
@@ -59,7 +59,7 @@ package struct Freshness: Equatable, Sendable {
 extension TimeAmount {
     static var zero: TimeAmount { .nanoseconds(0) }
 
-    /// Milliseconds, never less than the amount; 0 for a negative one.
+    /// The amount in milliseconds, rounded up; 0 if it is negative.
     package var millisecondsRoundedUp: UInt64 {
         let whole = UInt64(max(nanoseconds, 0))
         return whole / 1_000_000 + (whole % 1_000_000 == 0 ? 0 : 1)

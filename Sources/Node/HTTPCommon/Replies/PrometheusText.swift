@@ -1,11 +1,10 @@
 package import NIOCore
 package import NodeInterface
 
-/// Prometheus' text format, version 0.0.4.
+/// Writes metrics in Prometheus' text format, version 0.0.4.
 ///
-/// `HELP` and `TYPE` come once a family and its samples together, whatever order they are given in.
+/// Samples are grouped by family under one `HELP` and `TYPE`, whatever order they are given in.
 package struct PrometheusText {
-    /// The content type that goes with it.
     package static let contentType = "text/plain; version=0.0.4; charset=utf-8"
 
     package private(set) var buffer = ByteBuffer()
@@ -33,7 +32,7 @@ package struct PrometheusText {
         }
     }
 
-    /// Writes histograms of which those of one family stand together.
+    /// Writes histograms; those of the same family must be adjacent.
     package mutating func write(_ histograms: [NodeMetrics.Histogram]) {
         var last: String?
         for histogram in histograms {
@@ -74,7 +73,7 @@ package struct PrometheusText {
         buffer.writeString(" \(value)\n")
     }
 
-    /// Whole numbers without a fraction, the rest in the shortest form that reads back the same.
+    /// Formats a whole number without a fraction, and any other in the shortest form that round-trips.
     package static func number(_ value: Double) -> String {
         if value.isNaN { return "NaN" }
         if value.isInfinite { return value < 0 ? "-Inf" : "+Inf" }

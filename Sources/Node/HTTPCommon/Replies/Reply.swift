@@ -2,27 +2,27 @@ package import HTTPSupport
 package import NIOCore
 import NIOHTTP1
 
-/// An answer before it has a form on the wire.
+/// An HTTP response that hasn't been encoded yet.
 package struct Reply: Sendable {
     package var status: Int
-    /// Nil only without a body.
+    /// Nil only if the reply has no body.
     package var contentType: String?
     package var body: ByteBuffer
-    /// Headers beside those that every answer has.
+    /// Headers in addition to those that every reply has.
     package var fields: [(name: String, value: String)] = []
-    /// What a read says of itself; nil on an answer that shows nothing of the ledger.
+    /// The position and staleness bound of a read; nil if the reply has no data from the ledger.
     package var freshness: Freshness?
-    /// The validator of a cacheable representation.
+    /// The ETag, if the reply is cacheable.
     package var tag: EntityTag?
-    /// Who may keep it, and for how long.
+    /// Which caches may store the reply, and for how long.
     package var caching = Caching.none
-    /// It may come compressed, to those who accept that.
+    /// Whether the body may be compressed for clients that accept gzip.
     package var isCompressible = false
-    /// Of a reply that is kept.
+    /// Holds the compressed body of a cached reply, so that it is compressed only once.
     package var compression: CompressionCache?
-    /// The body is compressed, or would be.
+    /// Whether the body is compressed; for a 304, whether it would have been.
     package var isCompressed = false
-    /// No further request can be read from the connection.
+    /// Whether the connection must close after this reply.
     package var closesConnection = false
 
     package init(status: Int, contentType: String?, body: ByteBuffer = ByteBuffer()) {
@@ -31,7 +31,7 @@ package struct Reply: Sendable {
         self.body = body
     }
 
-    /// The same with its body compressed, if that could be done.
+    /// Returns a copy with the compressed body, or the reply unchanged if `body` is nil.
     package func compressed(_ body: ByteBuffer?) -> Reply {
         guard let body else { return self }
         var reply = self
@@ -41,11 +41,11 @@ package struct Reply: Sendable {
     }
 
     package enum Caching: Equatable, Sendable {
-        /// Nobody.
+        /// No cache may store the reply.
         case none
-        /// Shared caches, for a moment.
+        /// Shared caches may store the reply for one second.
         case moment
-        /// Anybody, for some minutes: it changes only with the program.
+        /// Any cache may store the reply for five minutes, because it changes only with a new release.
         case minutes
     }
 
@@ -58,7 +58,7 @@ package struct Reply: Sendable {
         }
     }
 
-    /// What scripts of other origins may read.
+    /// The response headers that cross-origin scripts may read.
     package static let exposedHeaders: StaticString =
         "Estoque-Position, Estoque-Staleness-Ms, Estoque-As-Of-Ms, Estoque-Node, Estoque-Role, ETag, Age, Retry-After, X-Request-Id, Traceparent"
 }

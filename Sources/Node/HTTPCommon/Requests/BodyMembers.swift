@@ -4,7 +4,7 @@ import LedgerAPI
 package import NIOCore
 
 extension BodyValue {
-    /// Reads a body, which must be an object.
+    /// Parses a request body, which must be a JSON object.
     package static func read(_ body: ByteBuffer) throws(HTTPProblem) -> BodyValue {
         do {
             return try JSONReader.object(in: Array(body.readableBytesView))
@@ -14,13 +14,13 @@ extension BodyValue {
     }
 }
 
-/// The members of an object, read strictly: what is unknown, missing or of another type is named.
+/// Reads a JSON object's members strictly, throwing an error that names any unknown, missing or mistyped member.
 package struct BodyMembers {
-    /// Where the object is in the body: `lines[2]`, or nothing.
+    /// The object's path in the body, such as `lines[2]`; empty for the top level.
     let path: String
     private let values: [String: BodyValue]
 
-    /// Members of the object at the path.
+    /// Wraps an object, and throws if the value isn't one or has a member that isn't in `names`.
     package init(
         _ value: BodyValue,
         at path: String = "",
@@ -36,12 +36,12 @@ package struct BodyMembers {
         }
     }
 
-    /// A member; nil when it is absent or null.
+    /// Returns a member's value, or nil if it is absent or null.
     package func value(_ name: String) -> BodyValue? {
         values[name].flatMap { $0 == .null ? nil : $0 }
     }
 
-    /// Whether the member is there, and be it null.
+    /// Returns whether the member is present, even if its value is null.
     package func has(_ name: String) -> Bool { values[name] != nil }
 
     package func text(ifAny name: String) throws(HTTPProblem) -> String? {
@@ -98,7 +98,7 @@ package struct BodyMembers {
         return number
     }
 
-    /// False where nothing is said.
+    /// Returns a Boolean member, which is false if absent.
     package func flag(_ name: String) throws(HTTPProblem) -> Bool {
         guard case .bool(let flag) = value(name) ?? .bool(false) else {
             throw problem(name, "must be true or false")
@@ -106,7 +106,7 @@ package struct BodyMembers {
         return flag
     }
 
-    /// The objects of a list; nil when there is none.
+    /// Returns the objects in a list member, or nil if the member is absent.
     package func objects(
         ifAny name: String,
         allowing names: Set<String>
@@ -121,7 +121,7 @@ package struct BodyMembers {
         return objects
     }
 
-    /// The members of an object that is a member; nil when it is none.
+    /// Returns a nested object, or nil if the member is absent.
     package func object(
         ifAny name: String,
         allowing names: Set<String>
@@ -130,7 +130,7 @@ package struct BodyMembers {
         return try BodyMembers(value, at: Self.join(path, name), allowing: names)
     }
 
-    /// What is wrong with a member.
+    /// Returns the error for an invalid member, named by its full path.
     package func problem(_ name: String, _ what: String) -> HTTPProblem {
         .invalid(Self.join(path, name), what)
     }

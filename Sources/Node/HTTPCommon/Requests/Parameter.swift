@@ -5,7 +5,7 @@ package import NIOCore
 package enum Parameter {
     private static let stalenessMax = TimeAmount.hours(24)
 
-    /// An identifier from a query or a path.
+    /// Parses an identifier, such as a SKU or a location id.
     package static func identifier<ID: ClientIdentifier>(
         _ text: String,
         _ name: String

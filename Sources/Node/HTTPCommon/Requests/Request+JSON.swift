@@ -3,9 +3,9 @@ package import Ledger
 import LedgerAPI
 package import NIOCore
 
-/// What every write with a JSON body is asked for first.
+/// The checks and parsing that all writes with a JSON body share.
 extension HTTPRequest {
-    /// Throws unless JSON is sent, by a page of this server or by no page.
+    /// Throws if the request is cross-origin or its content type isn't JSON.
     package func checkSendsJSON() throws(HTTPProblem) {
         try SameOrigin.check(self)
         let media = self[header: "content-type"]?.prefix { $0 != ";" }.lowercased().filter {
@@ -14,7 +14,7 @@ extension HTTPRequest {
         if media != "application/json" { throw HTTPProblem(.unsupportedMediaType) }
     }
 
-    /// The name under which the request is done once, however often it is sent.
+    /// Returns the required `Idempotency-Key` header as the request id, which makes retries safe.
     package func idempotencyKey() throws(HTTPProblem) -> Ledger.RequestID {
         guard let text = self[header: "idempotency-key"] else {
             throw .invalid("Idempotency-Key", "is required: a name for the request, such as a UUID")
@@ -42,7 +42,7 @@ extension HTTPRequest {
 }
 
 extension Ledger.Request {
-    /// Throws a problem that names every field which breaks a limit.
+    /// Validates the request, and throws a problem that names every invalid field.
     package func check() throws(HTTPProblem) {
         let violations = validate()
         guard violations.isEmpty else { throw HTTPProblem(InvalidRequest(violations: violations)) }

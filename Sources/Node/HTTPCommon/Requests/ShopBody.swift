@@ -1,16 +1,16 @@
 package import HTTPSupport
 package import Ledger
 
-/// What a body asks for, by the path that it was sent to.
+/// Parses the JSON body of a store's write into a command, for both nodes and stores' agents.
 ///
-/// A store's agent knows where it is, how much the store has and what things are sold for; a node is told the place and what
-/// was on the books, and keeps no prices of sales.
+/// An agent knows its own location and stock, and records sale prices. A node needs the location, and a count's book
+/// values, in the body, and records no sale prices.
 package struct ShopBody {
     package let members: BodyMembers
-    /// The store whose agent is asked; nil at a node.
+    /// The agent's store, or nil on a node.
     private let store: LocationID?
 
-    /// A body with the members that the write knows there.
+    /// Wraps a body, and throws if it has a member that this write doesn't accept here.
     package init(
         _ write: ShopWrite,
         _ value: BodyValue,
@@ -26,7 +26,7 @@ package struct ShopBody {
         return try members.identifier("location")
     }
 
-    /// The command that the body makes; its limits are yet to be checked.
+    /// Builds the command, without validating it against the ledger's limits.
     package func command(_ write: ShopWrite) throws(HTTPProblem) -> Command {
         switch write {
         case .sale:
@@ -106,7 +106,7 @@ package struct ShopBody {
         store == nil ? ["sku", "quantity"] : ["sku", "quantity", "price"]
     }
 
-    /// `{"sku":…,"quantity":…}`, wherever they are.
+    /// Parses lines of the form `{"sku":…,"quantity":…}`, which have no location.
     private func itemLines(
         _ names: Set<String> = ["sku", "quantity"],
         isOptional: Bool = false
@@ -120,7 +120,7 @@ package struct ShopBody {
         return lines
     }
 
-    /// The same, each at the store.
+    /// Parses lines like `itemLines`, and gives each the request's location.
     private func stockLines(
         _ names: Set<String> = ["sku", "quantity"]
     ) throws(HTTPProblem) -> [StockLine] {
@@ -130,7 +130,7 @@ package struct ShopBody {
         }
     }
 
-    /// Without lines everything that is open is handed over, wherever it is.
+    /// Parses a pickup's lines; an empty list hands over everything that is open, at any location.
     private func pickedUp() throws(HTTPProblem) -> [StockLine] {
         guard try itemLines(isOptional: true).isEmpty else { return try stockLines() }
         if members.has("location") {
@@ -212,7 +212,7 @@ package struct ShopBody {
         store == nil ? ["sku", "counted", "book"] : ["sku", "counted", "book", "damaged"]
     }
 
-    /// How many of the counted units are damaged, for the lines that say so.
+    /// Returns the number of damaged units for each count line that has a `damaged` member.
     package func damaged() throws(HTTPProblem) -> [ItemLine] {
         var damaged: [ItemLine] = []
         for line in try lines(countMembers) {
@@ -229,7 +229,7 @@ package struct ShopBody {
         return damaged
     }
 
-    /// Without a word of what the book was, it is what the agent has.
+    /// Returns true if no line has a `book` value, in which case the agent's own stock is the baseline.
     package func countsAgainstBook() throws(HTTPProblem) -> Bool {
         let lines = try lines(countMembers)
         let withBook = lines.count { $0.value("book") != nil }
@@ -254,7 +254,7 @@ package struct ShopBody {
         return lines
     }
 
-    /// `"price":null` takes the store's own price away; without the member nothing is said.
+    /// Parses a price change; `price` is required, and `null` removes the store's own price.
     private func offer() throws(HTTPProblem) -> SetOffer {
         guard members.has("price") else { throw members.problem("price", "is required") }
         return SetOffer(
@@ -265,7 +265,7 @@ package struct ShopBody {
         )
     }
 
-    /// `{"transfer":…,"from":…,"to":…,"lines":[…]}`; goods leave when it is shipped.
+    /// Parses `{"transfer":…,"from":…,"to":…,"lines":[…]}`, a new transfer that isn't shipped yet.
     private func newTransfer() throws(HTTPProblem) -> CreateTransfer {
         CreateTransfer(
             transfer: try members.identifier("transfer"),
@@ -282,7 +282,7 @@ package struct ShopBody {
 }
 
 extension BodyMembers {
-    /// `"price":{"amount":…,"currency":…}`; nil for null, or when nothing is said.
+    /// Parses `"price":{"amount":…,"currency":…}`, or returns nil if the member is null or absent.
     package func price() throws(HTTPProblem) -> Money? {
         guard let price = try object(ifAny: "price", allowing: ["amount", "currency"])
         else { return nil }

@@ -1,6 +1,6 @@
 package import Ledger
 
-/// What a shop writes in JSON: at its agent, or at any node of the cluster.
+/// A write that a store can send as JSON, either to its agent or to any node.
 package enum ShopWrite: Equatable {
     case sale
     case receipt
@@ -10,13 +10,13 @@ package enum ShopWrite: Equatable {
     case writeOff
     case adjustment
     case pickUp(ReservationID)
-    /// Only at a node: an agent knows of no other place.
+    /// Creates a transfer, which only a node can do, because an agent knows no other locations.
     case transfer
     case ship(TransferID)
     case arrive(TransferID)
     case price
 
-    /// The members that its body may have everywhere.
+    /// The JSON members that the body may have, on both nodes and agents.
     var members: Set<String> {
         switch self {
         case .sale: ["lines", "document", "sale"]
@@ -31,7 +31,7 @@ package enum ShopWrite: Equatable {
         }
     }
 
-    /// Those that only a store's agent knows.
+    /// The further JSON members that only a store's agent accepts.
     var tillMembers: Set<String> {
         switch self {
         case .sale: ["payment", "inHand"]
@@ -42,7 +42,7 @@ package enum ShopWrite: Equatable {
         }
     }
 
-    /// Whether it has one place; a transfer has two of its own.
+    /// Whether the write happens at a single `location`; a transfer has its own source and destination.
     var hasLocation: Bool {
         switch self {
         case .transfer, .ship, .arrive: false

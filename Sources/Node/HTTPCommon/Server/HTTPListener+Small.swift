@@ -5,25 +5,25 @@ import NetSupport
 
 /// The limits on connections and request heads at the till server and at the staff server.
 package struct ListenerLimits: Sendable {
-    /// Open connections; further ones wait in the kernel's queue.
+    /// The maximum number of open connections; further ones wait in the kernel's accept queue.
     package var connectionsMax = 512
-    /// A connection that has been idle for so long gives way to one that finds no place.
+    /// At the connection limit, a connection that has been idle this long is closed to make room for a new one.
     package var evictionIdleTime = ConnectionLimiter.defaultEvictionIdleTime
-    /// Connections that the kernel holds until they are accepted.
+    /// The length of the kernel's accept queue.
     package var backlogMax = 128
     package var headerFieldBytesMax = 16_384
-    /// Bytes of the request line and all headers together.
+    /// The maximum size of the request line and all headers together.
     package var headerBytesMax = 32_768
-    /// Header fields in one request.
+    /// The maximum number of header fields in one request.
     package var headerFieldsMax = 64
-    /// A connection on which nothing comes, or nothing is taken, is closed after this.
+    /// A connection is closed if the client sends nothing, or reads nothing, for this long.
     package var idleTimeout = TimeAmount.seconds(60)
 
     package init() {}
 }
 
 extension HTTPListener {
-    /// An HTTP/1.1 server for the few people of one place, such as a store's tills or the staff.
+    /// Creates an HTTP/1.1 server for a few clients, such as a store's tills or the staff.
     package static func small(
         _ responder: some HTTPResponder,
         host: String,
@@ -34,7 +34,7 @@ extension HTTPListener {
         eventLoopGroup: any EventLoopGroup,
         onListening: @escaping @Sendable (SocketAddress) async -> Void
     ) -> HTTPListener {
-        // The last one that is accepted finds no place, and so makes room for the next.
+        // The limiter allows one connection fewer than the listener, so the last one accepted evicts an idle one.
         let limiter = ConnectionLimiter(
             countMax: limits.connectionsMax - 1,
             timeout: limits.evictionIdleTime

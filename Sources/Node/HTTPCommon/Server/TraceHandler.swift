@@ -2,9 +2,9 @@ package import Access
 import NIOCore
 import NIOHTTP1
 
-/// Follows the requests on a connection of a small server.
+/// Adds tracing to the connections of the till and staff servers.
 ///
-/// It passes the client's address to the responder, returns the trace ids, and writes the access log.
+/// It passes the client's address to the responder, echoes the trace ids in the response, and writes the access log.
 package final class TraceHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -14,7 +14,7 @@ package final class TraceHandler: ChannelDuplexHandler {
     package struct Settings: Sendable {
         var proxies: TrustedProxies
         var log: RequestLog?
-        /// Names the callers in the log.
+        /// Supplies the callers' names for the access log.
         var authorizer: Authorizer?
 
         package init(
@@ -31,7 +31,7 @@ package final class TraceHandler: ChannelDuplexHandler {
     private typealias Pending = (head: HTTPRequestHead, origin: RequestOrigin, start: NIODeadline)
 
     private let settings: Settings
-    /// HTTP/1 replies in the order of the requests.
+    /// The requests that await a response, which HTTP/1 sends in the same order.
     private var pending = CircularBuffer<Pending>()
 
     init(_ settings: Settings) { self.settings = settings }

@@ -2,7 +2,7 @@ import HTTPSupport
 import Ledger
 
 extension Route {
-    /// What it is for; who may ask follows from that.
+    /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
         case .availability, .availabilityBatch, .item, .itemLocations, .items, .location,
@@ -10,11 +10,11 @@ extension Route {
             .goods
         case .reservation: .holds
         case .holds, .hold: .carts
-        // What exactly is asked is looked at once it is read.
+        // The specific command is authorized later, once the body has been parsed.
         case .command: .commands
         case .movements, .transfer, .sale, .stores, .store, .conflicts: .books
         case .cluster, .clusterHistory, .metrics: .operations
-        // Pages have nothing in them but what they ask for; probes come from machines.
+        // Pages are static and fetch their data separately, and health probes have no credentials.
         case .page, .pageFile, .openAPI, .docs, .docsStyle, .live, .ready, .caughtUp,
             .readyForWrites,
             .session, .other:
@@ -24,7 +24,7 @@ extension Route {
 }
 
 extension RequestTarget {
-    /// The route's need, unless the query asks for more than the route usually shows.
+    /// The permission that the request needs: the route's, except that `as_of` requires an authenticated caller.
     var need: AccessNeed {
         let isHistorical = route == .stock && QueryParameters(query).contains { $0.name == "as_of" }
         return isHistorical ? .named : route.need

@@ -1,14 +1,15 @@
 /// Which requests a connection may make, depending on whether it got a slot when it was accepted.
 enum AdmissionClass: Equatable {
-    /// Anything.
+    /// The connection has a slot, and may make any request.
     case served
-    /// One beyond those: the node's health, and nothing else, once. Whoever restarts nodes that don't
-    /// answer must get an answer while strangers hold all the places.
+    /// The connection is over the limit, and may make one health probe.
+    ///
+    /// A supervisor that restarts unresponsive nodes must get a reply even while other clients hold every slot.
     case spare
-    /// Nothing: it is told so.
+    /// The connection is over the spare limit too, and only gets a `TOO_MANY_CONNECTIONS` error.
     case rejected
 
-    /// Of one that found none, and is the last of so many.
+    /// Classifies a connection that got no slot, given the number of open connections including itself.
     init(beyondLimit connections: Int, _ limits: HTTPLimits) {
         let isSpare = connections <= limits.connectionsMax + limits.spareConnectionsMax
         self = isSpare ? .spare : .rejected

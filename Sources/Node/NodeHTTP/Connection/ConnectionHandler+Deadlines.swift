@@ -2,11 +2,11 @@ import HTTPCommon
 import LedgerAPI
 import NIOCore
 
-/// One timer a connection, moved only when it would fire too late.
+/// Each connection has one timer, which is rescheduled only if it would fire too late.
 extension ConnectionHandler {
-    /// The time by which the present phase must end.
+    /// Sets the time by which the current phase must end.
     ///
-    /// A later one than before costs nothing: the timer looks again when it fires.
+    /// Moving the deadline later is free, because the timer checks the deadline again when it fires.
     func setDeadline(_ newDeadline: NIODeadline) {
         deadline = newDeadline
         if newDeadline < timerAt { schedule(at: newDeadline) }
@@ -23,11 +23,11 @@ extension ConnectionHandler {
         timer = nil
         timerAt = .distantFuture
         guard NIODeadline.now() < deadline else { return expire() }
-        // Without a deadline there is nothing to wake for; the next phase sets one.
+        // Without a deadline no timer is needed; the next phase sets one.
         if deadline != .distantFuture { schedule(at: deadline) }
     }
 
-    /// The client, or the node, took too long over this phase.
+    /// Handles a timeout of the current phase, whether the client or the node was too slow.
     private func expire() {
         switch phase {
         case .idle where admission == .spare: refuse(HTTPProblem(.tooManyConnections))

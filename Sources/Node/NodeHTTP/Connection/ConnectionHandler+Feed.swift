@@ -6,9 +6,9 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 
-/// A connection as a watcher's: a stream of chunks, or the late answer to a poll.
+/// Serves the change feed on a connection, as an event stream or as the delayed reply to a long poll.
 extension ConnectionHandler: FeedClient {
-    /// Takes the request up, or answers why not.
+    /// Registers a feed request as a watcher, or replies with an error.
     func follow(_ current: RequestContext, _ target: RequestTarget) {
         let request: FeedRequest
         do throws(HTTPProblem) {
@@ -27,7 +27,7 @@ extension ConnectionHandler: FeedClient {
         }
         let watcher = Watcher(request, client: self)
         phase = .watching(current, watcher)
-        // The hub keeps all deadlines of a watcher.
+        // The `FeedHub` enforces all of a watcher's timeouts.
         setDeadline(.distantFuture)
         do throws(HTTPProblem) {
             try feed.hub(on: eventLoop).open(watcher)
@@ -36,7 +36,7 @@ extension ConnectionHandler: FeedClient {
         }
     }
 
-    /// The connection is lost, or must not be used any more.
+    /// Removes the watcher from its hub, because the connection has closed or must not be used again.
     func forget(_ watcher: Watcher) {
         feed.hub(on: eventLoop).remove(watcher)
     }
@@ -47,7 +47,7 @@ extension ConnectionHandler: FeedClient {
 
     func beginStream(_ freshness: Freshness?, socketBytes: Int) {
         guard case .watching(let current, _) = phase else { return }
-        // What the kernel holds for a client that doesn't read is memory too.
+        // Limits the socket's send buffer, because a client that doesn't read also uses kernel memory.
         _ = context?.channel.setOption(
             .socketOption(.so_sndbuf),
             value: SocketOptionValue(socketBytes)
@@ -60,7 +60,7 @@ extension ConnectionHandler: FeedClient {
         head.writeStaticString(
             "\r\ncontent-type: text/event-stream; charset=utf-8\r\ncache-control: no-store, no-transform"
         )
-        // Proxies that would gather the events of a minute are asked not to.
+        // Asks proxies such as nginx not to buffer the events.
         head.writeStaticString("\r\nx-accel-buffering: no\r\naccess-control-allow-origin: *")
         head.writeStaticString("\r\naccess-control-expose-headers: ")
         head.writeStaticString(Reply.exposedHeaders)
@@ -81,7 +81,7 @@ extension ConnectionHandler: FeedClient {
     func send(_ bytes: ByteBuffer) {
         guard case .watching(let current, let watcher) = phase, isStreaming else { return }
         guard current.head.method == .GET, mayStillFollow(current) else {
-            // Not at once: the hub is in the middle of telling it.
+            // Defers the removal, because the hub is in the middle of sending to this watcher.
             eventLoop.assumeIsolated().execute { self.forget(watcher) }
             return endStream()
         }
@@ -99,7 +99,7 @@ extension ConnectionHandler: FeedClient {
         flushIfNeeded()
     }
 
-    /// What was taken from somebody is taken from open streams, too; whoever connects again is told so.
+    /// Checks the caller's access again, at most once a second, so that a revocation also ends open streams.
     private func mayStillFollow(_ current: RequestContext) -> Bool {
         let now = NIODeadline.now()
         guard service.configuration.authorizer != nil, now - admittedAt > .seconds(1) else {

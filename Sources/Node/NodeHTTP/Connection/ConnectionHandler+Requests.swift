@@ -7,7 +7,7 @@ import NIOCore
 import NIOHTTP1
 import NetSupport
 
-/// What becomes of a request, step by step.
+/// The steps of handling one request.
 extension ConnectionHandler {
     func process(_ event: Event) {
         switch event {
@@ -22,9 +22,9 @@ extension ConnectionHandler {
             case (.delegated(let current, let delegated), _):
                 delegate(part, current, delegated)
             case (.lingering, _), (.watching, _): break
-            // The parser gives each head its end before the next head.
+            // The parser always delivers a request's end before the next request's head.
             case (.idle, _), (.collecting, .head), (.waiting, _), (.compressing, _):
-                preconditionFailure("a part of a request out of order")
+                preconditionFailure("a request part arrived out of order")
             }
         case .malformed(let problem): refuse(problem)
         case .inputClosed where isStreaming: context?.close(promise: nil)
@@ -49,10 +49,10 @@ extension ConnectionHandler {
         metrics.began()
         connection.isServingRequest = true
         setDeadline(now + limits.clientTimeout)
-        // Set first, so that a refusal below ends this exchange.
+        // Sets the phase first, so that an error below is recorded as this request's reply.
         phase = .collecting(current, target, body: ByteBuffer())
         if let problem = problem(with: head, target.route) ?? objection { return refuse(problem) }
-        // Some clients wait for it before they send a body.
+        // Some clients wait for `100 Continue` before they send a body.
         if head.expectsContinue {
             writeBytes(ByteBuffer(staticString: "HTTP/1.1 100 Continue\r\n\r\n"))
         }
@@ -61,7 +61,7 @@ extension ConnectionHandler {
         context?.fireChannelRead(wrapInboundOut(.head(head)))
     }
 
-    /// Why the caller may not ask this; otherwise the head says who it is.
+    /// Authorizes a request: returns the error if it is denied, and otherwise adds the caller's name to `head`.
     func objection(
         to head: inout HTTPRequestHead,
         _ route: Route,
@@ -69,7 +69,7 @@ extension ConnectionHandler {
         from origin: RequestOrigin
     ) -> HTTPProblem? {
         let authorizer = service.configuration.authorizer
-        // Most requests are reads at nodes that let everybody in, and cost nothing here.
+        // Fast path for the most common case: a read on a node without access control.
         guard authorizer != nil || route.isWrite else { return nil }
         head.headers.remove(name: HTTPCaller.nameField)
         if route.isWrite { origin.stamp(&head) }
@@ -84,18 +84,21 @@ extension ConnectionHandler {
         )
     }
 
-    /// What is wrong with a request already by its head, so that the rest isn't worth reading.
+    /// Returns any error that the request's head already shows, so that the body needn't be read.
     private func problem(with head: HTTPRequestHead, _ route: Route) -> HTTPProblem? {
         if admission != .served, !route.isProbe { return HTTPProblem(.tooManyConnections) }
         guard head.uri.utf8.count <= limits.targetBytesMax else {
             return HTTPProblem(.targetTooLong)
         }
-        // Without one host, intermediaries may disagree about whom it is for (RFC 9112, 3.2).
+        // Without exactly one Host, proxies may disagree about the request's destination (RFC 9112, 3.2).
         let hosts = head.headers["host"].count
         if hosts > 1 || (hosts == 0 && head.version == .http1_1) {
-            return HTTPProblem(.malformedRequest, detail: "exactly one Host is needed")
+            return HTTPProblem(
+                .malformedRequest,
+                detail: "the request must have exactly one Host header"
+            )
         }
-        // An operation answers by the path alone, so another scheme's must not get that far.
+        // Responders route by the path alone, so a URL with another scheme must not reach them.
         if route == .other, !head.uri.hasPrefix("/"), head.uri.contains("://"),
             !head.uri.lowercased().hasPrefix("http")
         {
@@ -112,17 +115,19 @@ extension ConnectionHandler {
         switch head.method {
         case .GET, .HEAD:
             guard hasBody else { return nil }
-            // Where the method itself is wrong, that is what the client must know.
+            // If the route doesn't support GET at all, that is the more useful error.
             return route.supportsGet ? HTTPProblem(.bodyNotAllowed) : .methodNotAllowed(route)
         default: return nil
         }
     }
 
-    /// Only what is understood for certain is read as a body: where two readers of one message disagree
-    /// about its end, a second one can be hidden in it.
+    /// Rejects every transfer coding but a single `chunked` in HTTP/1.1, to prevent request smuggling.
     private static func problem(withCodingOf head: HTTPRequestHead) -> HTTPProblem? {
         guard head.version != .http1_0 else {
-            return HTTPProblem(.malformedRequest, detail: "HTTP/1.0 knows no transfer coding")
+            return HTTPProblem(
+                .malformedRequest,
+                detail: "HTTP/1.0 does not support Transfer-Encoding"
+            )
         }
         let codings = head.headers[canonicalForm: "transfer-encoding"]
         guard codings.count == 1, codings[0].lowercased() == "chunked" else {
@@ -142,7 +147,7 @@ extension ConnectionHandler {
         guard bodyBytes <= limits.bodyBytesMax else {
             return refuse(.bodyTooLarge(limits.bodyBytesMax))
         }
-        // The phase must not hold a second reference to the buffer that grows.
+        // Drops the phase's reference to the buffer, so that appending doesn't copy it.
         phase = .idle
         body.writeImmutableBuffer(bytes)
         phase = .collecting(current, target, body: body)
@@ -170,7 +175,7 @@ extension ConnectionHandler {
             if delegated.responseEnded {
                 becomeIdle(at: .now())
             } else {
-                // It's the server's turn now, and an event stream may take it for hours.
+                // The client has sent everything, and the response may be an event stream that lasts for hours.
                 setDeadline(.distantFuture)
             }
         }
@@ -198,7 +203,7 @@ extension ConnectionHandler {
         }
         let deadline = service.deadline(for: request)
         phase = .waiting(current, request)
-        // The node keeps the deadline; this one is for a node that doesn't.
+        // The node enforces the read's deadline. This later one is a fallback in case the node never replies.
         setDeadline(deadline + limits.readTimeout)
         let number = current.number
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
@@ -224,7 +229,7 @@ extension ConnectionHandler {
 
     private func loaded(_ number: UInt64, _ result: ReadResult) {
         guard case .waiting(let current, let request) = phase, current.number == number else {
-            // The client went away, or was told that it took too long.
+            // The client has disconnected, or has already received a timeout error.
             return
         }
         answer(service.reply(to: request, with: result), current)
@@ -232,7 +237,7 @@ extension ConnectionHandler {
         flushIfNeeded()
     }
 
-    /// Answers an exchange in the form that the client wants: not at all if it has it, or compressed.
+    /// Sends a reply, as 304 if the client's ETag matches, or compressed if the client accepts gzip.
     func answer(_ reply: Reply, _ current: RequestContext) {
         var reply = reply
         let isWanted = reply.isCompressible && compresses(reply.body, for: current)
@@ -255,7 +260,7 @@ extension ConnectionHandler {
         return Gzip.isAccepted(field)
     }
 
-    /// Short bodies at once, long ones on another thread, so that nobody else on this loop waits for it.
+    /// Compresses a small body inline, and a large one on another thread so as not to block the event loop.
     private func compress(_ reply: Reply, _ current: RequestContext) {
         guard reply.body.readableBytes > limits.compressedInPlaceMax else {
             let body = reply.compression?.compress(reply.body) ?? Gzip.compress(reply.body)
@@ -279,10 +284,10 @@ extension ConnectionHandler {
         flushIfNeeded()
     }
 
-    /// Writes an answer and ends its exchange.
+    /// Writes a reply and ends the request.
     func finish(_ reply: Reply, _ current: RequestContext) {
         var reply = reply
-        // What is for somebody with a name isn't for those behind the same cache.
+        // A reply to an authenticated caller must not be served to others from a shared cache.
         if service.configuration.authorizer != nil,
             current.head.headers.contains(name: HTTPCaller.nameField)
         {
@@ -305,7 +310,7 @@ extension ConnectionHandler {
         if closes { linger() } else { becomeIdle(at: now) }
     }
 
-    /// Answers what can't be understood or isn't allowed to go on, and closes.
+    /// Replies with an error and closes the connection, for a malformed or rejected request.
     func refuse(_ problem: HTTPProblem) {
         var reply = problem.reply
         reply.closesConnection = true
@@ -346,7 +351,7 @@ extension ConnectionHandler {
 }
 
 extension HTTPRequestHead {
-    /// All fields of a name in one list; nil without any.
+    /// Returns the values of all headers with this name, joined by commas, or nil if there are none.
     fileprivate func joined(_ name: String) -> String? {
         guard let first = headers.first(name: name) else { return nil }
         let all = headers[canonicalForm: name]
@@ -355,12 +360,11 @@ extension HTTPRequestHead {
 }
 
 extension HTTPProblem {
-    /// The body is longer than the limit.
     fileprivate static func bodyTooLarge(_ max: Int) -> HTTPProblem {
         HTTPProblem(.bodyTooLarge, detail: "at most \(max) bytes are allowed")
     }
 
-    /// What the parser could not read.
+    /// Converts an error from the HTTP parser to the reply for the client.
     static func malformed(_ error: HTTPParserError) -> HTTPProblem {
         error == .headerOverflow ? HTTPProblem(.headersTooLarge) : HTTPProblem(.malformedRequest)
     }

@@ -7,36 +7,35 @@ import NIOCore
 import NIOHTTP1
 import NetSupport
 
-/// Stands between the parser and the ``ResponderHandler`` on each connection: answers the reads at once, lets
-/// everything else through, and keeps every client within the limits.
+/// Sits between the HTTP parser and the ``ResponderHandler``: it answers reads itself, passes other requests on, and
+/// enforces the limits on clients.
 ///
-/// One exchange is under way at a time; what arrives meanwhile waits in `backlog`, and while that
-/// holds anything, nothing more is read from the socket. A read's answer is written as bytes past
-/// the encoder, in the same turn of the loop that parsed the request: no task, no hop.
-///
-/// Phases and their successors:
+/// It handles one request at a time. Input that arrives meanwhile waits in `backlog`, and the socket isn't read until
+/// the backlog is empty. A read's reply bypasses the encoder and is written as raw bytes in the loop turn that parsed
+/// the request, with no task and no thread hop.
+/// The phases and their transitions:
 /// ```
-///  idle ──▶ collecting ──▶ idle            answered at once
-///   │            ├───────▶ waiting ──▶ idle    answered by the node later
-///   │            ╰──────────┴▶ compressing ──▶ idle   a long answer to one who takes it compressed
-///   ├──▶ delegated ──▶ idle                 answered by the responder
-///   │            ╰───────▶ watching ──▶ idle   a poll is answered; a stream lingers at its end
-///   ╰── any ──▶ lingering                  the last answer is out, the peer is to close
+///  idle ──▶ collecting ──▶ idle                          answered at once
+///   │            ├───────▶ waiting ──▶ idle              answered later by the node
+///   │            ├──────────┴▶ compressing ──▶ idle      a large reply is gzipped on another thread
+///   │            ╰───────▶ watching ──▶ idle             a long poll is answered; a stream ends by lingering
+///   ├──▶ delegated ──▶ idle                              answered by the responder
+///   ╰── any ──▶ lingering                                the last reply is sent, and the peer should close
 /// ```
-/// It lives on one event loop and is touched from there only.
+/// The handler is confined to its connection's event loop.
 final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
     typealias OutboundIn = HTTPServerResponsePart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// What happens to a connection, in the order of its bytes.
+    /// An input from the connection; events are processed in the order of arrival.
     enum Event {
         case part(HTTPServerRequestPart)
         case malformed(HTTPProblem)
         case inputClosed
 
-        /// About what it takes beside its text: short requests grow twentyfold when they are parsed.
+        /// The approximate memory that the event uses beyond its text; a short request grows twentyfold when parsed.
         var overheadBytes: Int {
             if case .part(.head(let head)) = self { 256 + 48 * head.headers.count } else { 64 }
         }
@@ -45,17 +44,17 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     enum Phase {
         /// Between requests.
         case idle
-        /// A read's head is here, its end isn't.
+        /// A read's head has arrived, but not its end.
         case collecting(RequestContext, RequestTarget, body: ByteBuffer)
-        /// The node works on our read.
+        /// The node is working on the read.
         case waiting(RequestContext, ReadRequest)
-        /// The answer is there; another thread compresses its body.
+        /// The reply is ready, and another thread is compressing its body.
         case compressing(RequestContext, Reply)
-        /// The responder has the request.
+        /// The responder is handling the request.
         case delegated(RequestContext, Delegation)
-        /// The feed's hub has the request, and writes what it likes.
+        /// The request is a change feed watcher, and the `FeedHub` writes the response.
         case watching(RequestContext, Watcher)
-        /// Our side is closed; what still arrives is thrown away.
+        /// The server has closed its side, and discards any further input.
         case lingering
     }
 
@@ -76,37 +75,35 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private let share: BufferShare
 
     var phase = Phase.idle
-    /// Of the request that is being received.
+    /// The body bytes received so far for the current request, charged to the buffer budget.
     var bodyBytes = 0 {
         didSet { share.add(bodyBytes - oldValue) }
     }
     private var backlog = CircularBuffer<Event>()
-    /// Of all that has had to wait since it was last empty.
+    /// The memory of all events queued since the backlog was last empty, charged to the buffer budget.
     private var backlogBytes = 0 {
         didSet { share.add(backlogBytes - oldValue) }
     }
-    /// The number of the next exchange, so that a late answer finds no other's phase.
+    /// Numbers the requests, so that a late result isn't mistaken for that of a later request.
     var nextRequestNumber: UInt64 = 0
     var isQuiescing = false
     var admission = AdmissionClass.served
-    /// The other end of the connection.
-    ///
-    /// If it is a trusted proxy, each request may be another client's.
+    /// The peer's IP address; if it is a trusted proxy, each request may come from a different client.
     private(set) var peer: IPAddress?
     var date = HTTPDate()
     var deadline = NIODeadline.distantFuture
     var timer: Scheduled<Void>?
     var timerAt = NIODeadline.distantFuture
-    /// The head of a stream of events is out: nothing else can be answered here any more.
+    /// Whether an event stream's head has been sent, after which this connection can serve nothing else.
     var isStreaming = false
-    /// When whoever follows a stream was last found to be allowed to.
+    /// When the access of the stream's caller was last checked.
     var admittedAt = NIODeadline.uptimeNanoseconds(0)
     private var isDraining = false
     private var isReadHeld = false
     private var needsFlush = false
     private var isCounted = false
     private(set) var context: ChannelHandlerContext?
-    /// Where bytes are written: its `write` goes on towards the socket, past the encoder.
+    /// The encoder's context; writing to it sends raw bytes towards the socket, bypassing the encoder.
     private var encoder: ChannelHandlerContext?
 
     init(
@@ -180,7 +177,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
             .compressing(let current, _):
             record(current, status: nil, at: .now())
         case .delegated(let current, let delegated):
-            // Answered before the request's body was through: counted then.
+            // A request that was answered before its body ended has already been recorded.
             if !delegated.responseEnded { record(current, status: nil, at: .now()) }
         case .watching(let current, let watcher):
             forget(watcher)
@@ -229,7 +226,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         context.fireChannelWritabilityChanged()
     }
 
-    /// Reading goes on once everything that has been read is dealt with.
+    /// Applies backpressure: the socket is read only when the backlog is empty.
     func read(context: ChannelHandlerContext) {
         if backlog.isEmpty { context.read() } else { isReadHeld = true }
     }
@@ -240,10 +237,9 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         if let waiting = backlog.last { backlogBytes += waiting.overheadBytes }
     }
 
-    /// Works off what has arrived, as far as the phase allows.
+    /// Processes queued events for as long as the current phase accepts them.
     ///
-    /// Not from within itself: a write may tell at once, half-way through a step, that the channel
-    /// is or isn't writable any more.
+    /// It guards against re-entry, because a write can trigger a writability change in the middle of a step.
     func drain() {
         guard !isDraining else { return }
         isDraining = true
@@ -256,13 +252,13 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
-    /// Whether the next event belongs to this phase, and an answer would find room.
+    /// Whether the next event can be processed: the phase accepts it and, between requests, the channel is writable.
     private var takesEvents: Bool {
         switch phase {
         case .idle: context?.channel.isWritable ?? true
         case .collecting, .lingering: true
         case .waiting, .compressing: false
-        // A stream is the connection's last answer: what still comes is read and dropped.
+        // A stream is the connection's last response, so further input is read and discarded.
         case .watching: isStreaming
         case .delegated(_, let delegated): !delegated.requestEnded
         }
@@ -331,7 +327,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         flushIfNeeded()
     }
 
-    /// Counts and logs an exchange that has ended.
+    /// Records a finished request in the metrics and the access log.
     ///
     /// The status is nil if the connection closed before a reply.
     func record(_ current: RequestContext, status: Int?, at now: NIODeadline) {
@@ -353,12 +349,12 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         )
     }
 
-    /// Whether no further exchange is to follow on this connection.
+    /// Returns whether the connection must close after this request.
     func isLast(_ current: RequestContext) -> Bool {
         isQuiescing || current.isLast || admission != .served
     }
 
-    /// Writes bytes past the encoder.
+    /// Writes raw bytes, bypassing the HTTP encoder.
     func writeBytes(_ bytes: ByteBuffer) {
         encoder?.write(NIOAny(bytes), promise: share.promise(ifLong: bytes.readableBytes))
         needsFlush = true
@@ -370,10 +366,10 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         context?.flush()
     }
 
-    /// Ends our side and waits for the peer to end its own: closing at once, with unread bytes
-    /// behind, would reset the connection and could take the answer with it.
+    /// Half-closes the connection and waits for the peer to close.
     ///
-    /// The peer has as long as ever to take the answer; only then is it short.
+    /// A full close with unread input would reset the connection, and the client could lose the reply. The peer has
+    /// `clientTimeout` to read the reply, and only then does the short linger timeout start.
     func linger() {
         phase = .lingering
         bodyBytes = 0

@@ -3,19 +3,19 @@ import HTTPSupport
 import NIOCore
 
 extension Reply {
-    /// How a reply is put on a connection.
+    /// The options for encoding a reply on one connection.
     struct Framing {
-        /// The answer to a `HEAD`: everything but the body.
+        /// Whether to omit the body, for a `HEAD` request.
         var omitsBody: Bool
         var closes: Bool
         var date: String
         var now: NIODeadline
     }
 
-    /// The whole answer in HTTP/1.1, by hand: one buffer, no header objects.
+    /// Encodes the whole HTTP/1.1 response by hand into one buffer, without allocating header objects.
     ///
-    /// Every value written is either from this module, or an identifier, trace id or node name, which are
-    /// printable ASCII by their types; so no client can smuggle a line break into a header.
+    /// Header injection is impossible, because every value either comes from this module or is an identifier, trace id
+    /// or node name, whose types allow only printable ASCII.
     func encode(_ framing: Framing) -> ByteBuffer {
         var wire = ByteBuffer()
         wire.reserveCapacity(768 + (framing.omitsBody ? 0 : body.readableBytes))

@@ -10,8 +10,9 @@ struct RequestContext {
     let route: Route
     let origin: RequestOrigin
     let startedAt: NIODeadline
-    /// No further request can follow: the client says so, or it offered to change the protocol,
-    /// behind which the parser reads nothing more although the offer isn't taken up.
+    /// Whether this is the connection's last request, because the client said so or asked for a protocol upgrade.
+    ///
+    /// The parser stops reading after an upgrade request, even though the server ignores the upgrade.
     let isLast: Bool
 
     init(

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerAPI
 
-/// What carts may do, what watches over the cluster, and the pages themselves.
+/// Describes the routes for carts, cluster monitoring, signing in and the web pages.
 extension APIOperation {
     static let carts: [APIOperation] = [
         APIOperation(
@@ -106,7 +106,7 @@ extension APIOperation {
         ),
     ]
 
-    /// What may happen to any write, and to these.
+    /// Returns the errors that any write can have, plus the refusals of the given commands.
     static func problems(of commands: JournalRow.Kind...) -> [Reason] {
         Reason.all.filter { $0.commands.contains(where: commands.contains) } + [
             .malformed, .crossOrigin, .unsupportedMediaType, .bodyTooLarge, .notLeader, .notReady,

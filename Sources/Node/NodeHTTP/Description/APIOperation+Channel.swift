@@ -1,7 +1,7 @@
 import LedgerAPI
 
 extension APIOperation {
-    /// Every resource there is; each route but `other` comes once.
+    /// Every operation of the API: exactly one for each `Route` except `other`.
     static let all: [APIOperation] = channel + feed + carts + shops + staff + operations
 
     static let channel: [APIOperation] = [

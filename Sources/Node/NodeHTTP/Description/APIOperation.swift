@@ -2,7 +2,7 @@ import HTTPSupport
 import JSON
 import LedgerAPI
 
-/// One resource as its users know it: what `/openapi.json` and `/docs` tell of a ``Route``.
+/// The documentation of one ``Route``, as `/openapi.json` and `/docs` show it.
 struct APIOperation: Sendable {
     enum Group: String, CaseIterable, Sendable {
         case channel = "Digital channel"
@@ -25,11 +25,11 @@ struct APIOperation: Sendable {
         }
     }
 
-    /// What a success carries.
+    /// The content type of a successful response.
     enum Content: Sendable {
-        /// JSON by the schema of that name.
+        /// JSON that follows the named schema.
         case json(String)
-        /// Text or JSON, as `Accept` asks.
+        /// Text or JSON, depending on the `Accept` header.
         case textOrJSON(String)
         case other(String)
     }
@@ -38,29 +38,29 @@ struct APIOperation: Sendable {
     var path: String
     var method = "get"
     var group: Group
-    /// The operation's name for generated clients.
+    /// The OpenAPI `operationId`, from which generated clients derive method names.
     var id: String
     var summary: String
     var description = ""
-    /// A target that shows what it is for.
+    /// An example request target.
     var example: String
-    /// The status of a success.
+    /// The HTTP status of a successful response.
     var status = 200
     var content: Content
-    /// The schema of the body, for what takes one.
+    /// The name of the request body's schema, if the operation has a body.
     var body: String?
-    /// Why it may be refused, beside what may happen to any request.
+    /// The errors specific to this operation, besides those that any request can have.
     var problems: [Reason] = []
-    /// It knows `consistency`, and says how old its answer is.
+    /// Whether the operation reads the ledger, and so accepts `consistency` and reports a staleness bound.
     var isRead: Bool { route.isRead }
 
-    /// The names in braces in the path, in order.
+    /// The names of the path's `{parameters}`, in order.
     var pathParameters: [String] {
         path.split(separator: "/").filter { $0.hasPrefix("{") }
             .map { String($0.dropFirst().dropLast()) }
     }
 
-    /// What the example has for a parameter, nil when it has nothing.
+    /// Returns a parameter's value in the example target, or nil if the example doesn't use it.
     func example(of name: String, in place: String) -> JSONValue? {
         let parts = example.split(separator: "?")
         guard place == "query" else {

@@ -1,7 +1,7 @@
 import JSON
 import LedgerAPI
 
-/// The description of the API as a page, whole without scripts; `docs.js` translates it, searches it and runs its examples.
+/// Renders the API reference as HTML that works without scripts; `docs.js` adds translation, search and examples.
 struct DocsPage {
     private(set) var html = ""
 
@@ -48,7 +48,7 @@ struct DocsPage {
         html += "</main>\n</div>\n</body>\n</html>\n"
     }
 
-    /// It runs before anything is drawn, so that nothing jumps when the language changes.
+    /// The script blocks rendering, so that the layout doesn't jump when the text is translated.
     private static let script =
         #"<script type="module" blocking="render" src="/assets/docs.js"></script>"#
 
@@ -164,7 +164,7 @@ struct DocsPage {
         html += "</dl>\n"
     }
 
-    /// What a schema allows, in a word or a link.
+    /// Returns HTML for a schema's type: a type name, its enumerated values or a link to another schema.
     private static func type(_ schema: JSONValue) -> String {
         if let reference = schema["$ref"]?.text {
             let name = reference.split(separator: "/").last.map(String.init) ?? ""
@@ -179,19 +179,19 @@ struct DocsPage {
         return (schema["type"]?.elements ?? []).compactMap(\.text).joined(separator: " | ")
     }
 
-    /// Prose that is translated: by `docswords.js`, unless the translation comes with it.
+    /// Returns HTML for translatable text, which uses `portuguese` if given and otherwise `docswords.js`.
     private static func words(_ text: String, portuguese: String? = nil) -> String {
         text.isEmpty
             ? "" : "<span data-words=\"\(Self.text(portuguese ?? ""))\">\(prose(text))</span>"
     }
 
-    /// Text between tags, and in attributes.
+    /// Escapes text for use in HTML content and attributes.
     static func text(_ text: String) -> String {
         text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
             .replacing("\"", with: "&quot;")
     }
 
-    /// The same, where what stands between backquotes is code.
+    /// Escapes text for HTML, and renders the parts between backquotes as `<code>`.
     static func prose(_ text: String) -> String {
         var html = ""
         for (index, part) in text.split(separator: "`", omittingEmptySubsequences: false)

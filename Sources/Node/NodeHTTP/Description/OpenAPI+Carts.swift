@@ -132,7 +132,7 @@ extension OpenAPI {
         ),
     ]
 
-    /// What was asked for and what there is, line by line.
+    /// The schema of a line that lacks stock, with its requested and available quantities.
     static let shortage = closed(
         [
             "sku": ref("SKU"), "location": optionalText, "requested": ref("Quantity"),

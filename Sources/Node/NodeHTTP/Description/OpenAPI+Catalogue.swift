@@ -2,7 +2,7 @@ import JSON
 import Ledger
 
 extension OpenAPI {
-    /// What the digital channel reads.
+    /// The schemas of the digital channel's reads: items, locations, availability and changes.
     static let catalogue: JSONValue = [
         "AvailabilityList": closed(
             ["location": ref("Identifier"), "items": list(of: "Availability")],
@@ -66,7 +66,7 @@ extension OpenAPI {
         ]),
     ]
 
-    /// The members that every availability has.
+    /// The properties that every availability object has.
     private static let available: JSONValue = [
         "available": [
             "type": "integer", "minimum": 0, "maximum": 100,

@@ -3,7 +3,7 @@ import Ledger
 import LedgerAPI
 
 extension OpenAPI {
-    /// Stock and documents, as staff reads them.
+    /// The schemas of exact stock levels and of documents, which staff read.
     static let documents: JSONValue = [
         "Stock": amounts(
             locationFields,
@@ -56,7 +56,7 @@ extension OpenAPI {
         ]),
     ]
 
-    /// The journal.
+    /// The schemas of journal entries.
     static let movements: JSONValue = [
         "MovementList": page("entries", of: "JournalEntry"),
         "JournalEntry": closed(
@@ -92,7 +92,7 @@ extension OpenAPI {
         ),
     ]
 
-    /// An object whose members are quantities, behind some others.
+    /// Returns an object schema with the `first` properties, then a quantity for each name, then the `last` ones.
     private static func amounts(
         _ first: JSONValue,
         _ names: [String],

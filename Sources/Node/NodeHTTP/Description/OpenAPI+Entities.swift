@@ -2,7 +2,7 @@ import JSON
 import Ledger
 
 extension OpenAPI {
-    /// The schema of what is shown; `more` may be missing.
+    /// Returns the response schema of an item or a location; the properties in `more` are optional.
     static func shown<Thing: Entity>(_ thing: Thing.Type, more: JSONValue = [:]) -> JSONValue {
         closed(
             properties(thing).adding(

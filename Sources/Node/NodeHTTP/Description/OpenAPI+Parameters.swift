@@ -2,7 +2,7 @@ import JSON
 import LedgerQueries
 
 extension OpenAPI {
-    /// A parameter in a query or in a path, by its name.
+    /// Returns the OpenAPI description of a query, path or header parameter.
     static func parameter(
         _ name: String,
         in place: String,

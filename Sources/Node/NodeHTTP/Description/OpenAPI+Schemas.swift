@@ -2,7 +2,7 @@ import JSON
 import LedgerAPI
 
 extension OpenAPI {
-    /// Every object says all that it may hold; a test holds the answers against it.
+    /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
     static let schemas = basics + catalogue + documents + movements + stores + carts + shops
 
     private static let basics: JSONValue = [
@@ -102,7 +102,7 @@ extension OpenAPI {
         ["$ref": .text("#/components/schemas/\(name)")]
     }
 
-    /// An object with these members and no others.
+    /// Returns an object schema that allows these properties and no others.
     static func closed(_ properties: JSONValue, optional: [String] = []) -> JSONValue {
         let required = properties.members.map(\.name).filter { !optional.contains($0) }
         return [
@@ -115,7 +115,7 @@ extension OpenAPI {
 
     static func list(of schema: String) -> JSONValue { ["type": "array", "items": ref(schema)] }
 
-    /// A page: entries under a name, and the way to the next.
+    /// Returns the schema of a page: a list under `name`, and the next page's token.
     static func page(_ name: String, of schema: String) -> JSONValue {
         closed([name: list(of: schema), "nextPageToken": ref("PageToken")])
     }

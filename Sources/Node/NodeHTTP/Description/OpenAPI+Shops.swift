@@ -1,7 +1,7 @@
 import JSON
 import Ledger
 
-/// The schemas of what shops write.
+/// The schemas of the stores' write requests, and of their answers.
 extension OpenAPI {
     static let shops: JSONValue = [
         "SaleRequest": stock(also: ["sale", "document"]),
@@ -94,7 +94,7 @@ extension OpenAPI {
         ["type": "array", "minItems": 1, "items": line]
     }
 
-    /// Lines at a location, with names that may be left out.
+    /// Returns the schema of a request with a location, lines and the optional properties in `names`.
     private static func body(_ line: JSONValue, also names: [String]) -> JSONValue {
         let place: JSONValue = ["location": ref("Identifier"), "lines": lines(of: line)]
         return closed(

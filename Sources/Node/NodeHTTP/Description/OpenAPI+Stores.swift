@@ -3,7 +3,7 @@ import Ledger
 import LedgerAPI
 
 extension OpenAPI {
-    /// Stores that sell while they are cut off, and what they leave for people to look at.
+    /// The schemas of stores' agents, their facts and their conflicts.
     static let stores: JSONValue = [
         "Store": closed([
             "location": ref("Identifier"),

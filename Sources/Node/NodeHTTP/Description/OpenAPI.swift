@@ -2,7 +2,7 @@ import JSON
 import Ledger
 import LedgerAPI
 
-/// The description of the API in OpenAPI 3.1, put together from the resources' own.
+/// The API's OpenAPI 3.1 document, assembled from the `APIOperation`s.
 enum OpenAPI {
     static let document: JSONValue = [
         "openapi": "3.1.0",
@@ -72,7 +72,7 @@ enum OpenAPI {
         return result
     }
 
-    /// What may happen to any request, to any read, and to this one.
+    /// Returns an operation's errors: those of any request, those of any read if it is one, and its own.
     static func problems(of operation: APIOperation) -> [Reason] {
         var reasons: [Reason] = [
             .malformedRequest, .requestTimeout, .targetTooLong, .headersTooLarge,

@@ -3,9 +3,9 @@ import HTTPSupport
 import NIOCore
 import WebAssets
 
-/// What is the same for as long as the program runs: the description of the API.
+/// The API reference's responses, which are built once because they never change while the program runs.
 enum StaticPages {
-    /// The page of a route, nil for every other route.
+    /// Returns the route's static response, or nil if it has none.
     static func reply(to route: Route) -> Reply? {
         switch route {
         case .openAPI: description
@@ -33,7 +33,7 @@ enum StaticPages {
         page($0.contentType, $0.body)
     }
 
-    /// Nothing is loaded or asked but from this node, and nobody frames the page.
+    /// The Content-Security-Policy, which allows resources and requests only from this node, and forbids framing.
     private static let policy =
         "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; "
         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"

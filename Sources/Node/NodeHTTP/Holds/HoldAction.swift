@@ -3,7 +3,7 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 
-/// What a cart may ask of a hold.
+/// An operation that a cart can perform on a hold.
 enum HoldAction: String, Sendable {
     /// `POST /v1/holds`
     case take
@@ -14,7 +14,7 @@ enum HoldAction: String, Sendable {
     /// `POST /v1/holds/{reservation}:release`
     case release
 
-    /// The members that its body may have.
+    /// The JSON members that the action's request body may have.
     var members: Set<String> {
         switch self {
         case .take: ["requestId", "cart", "reservation", "replaces", "lines", "ttlMs"]
@@ -24,7 +24,7 @@ enum HoldAction: String, Sendable {
         }
     }
 
-    /// Reads `{reservation}:{action}`, one segment of a path.
+    /// Parses the path segment `{reservation}:{action}`.
     static func parse(
         _ segment: ArraySlice<UInt8>?
     ) throws(HTTPProblem) -> (action: HoldAction, reservation: ReservationID) {

@@ -4,9 +4,9 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// The body of a write to a hold, read as strictly as a query: an unknown member is refused by name.
+/// The parsed JSON body of a hold request; an unknown member is an error that names the member.
 struct HoldBody {
-    /// So many of an item, at a place or wherever the ledger finds them.
+    /// A quantity of an item; without a location, the ledger chooses one.
     struct Line {
         let sku: String
         let quantity: Int64

@@ -3,12 +3,12 @@ import HTTPCommon
 import Ledger
 import LedgerAPI
 
-/// A write to a hold, understood: the same messages as over gRPC, so that the same checks are made.
+/// Converts a hold request to the gRPC message for the same command, so that both APIs share their validation.
 enum HoldCommand {
-    /// Who asks, in the journal, when nobody is known by name.
+    /// The actor that the journal records for an anonymous caller.
     private static let anonymousActor = "web"
 
-    /// The request for the ledger that a body makes, or every field that is wrong.
+    /// Builds the ledger's request from a parsed body, or throws an error that names the invalid fields.
     static func request(
         _ action: HoldAction,
         _ reservation: ReservationID?,
@@ -68,7 +68,7 @@ enum HoldCommand {
 
     private static func reserve(_ body: HoldBody, _ ttl: UInt64) -> ProtoReserveRequest {
         var message = ProtoReserveRequest()
-        // A hold that isn't named is named after its request.
+        // Without a reservation id, the hold takes the request's id.
         message.reservationID = body.reservation ?? body.requestId
         message.replacesID = body.replaces ?? ""
         message.owner.kind = .customer

@@ -9,14 +9,14 @@ import NIOHTTP1
 import NodeInterface
 import Synchronization
 
-/// Answers the writes of carts: takes, extends, confirms and gives back holds, through the log.
+/// Handles the requests with which carts take, extend, confirm and release holds.
 ///
-/// There are no accounts. A hold belongs to the secret of the cart that took it (``CartToken``), and who
-/// doesn't know that finds no such hold. Pages of other origins are turned away.
+/// Shoppers have no accounts. A hold belongs to the ``CartToken`` of the cart that took it, and appears not to exist to
+/// anyone without that secret. Cross-origin requests are rejected.
 final class HoldResponder: Sendable {
     private let carts: CartService
     private let limits: HTTPLimits
-    /// Requests count from before their bodies are read.
+    /// The number of requests in flight, counted from before their bodies are read.
     private let inFlight = Atomic<Int>(0)
 
     init(carts: CartService, limits: HTTPLimits) {
@@ -24,10 +24,10 @@ final class HoldResponder: Sendable {
         self.limits = limits
     }
 
-    /// What there is to tell of visitors' holds.
+    /// The metrics about anonymous visitors' holds.
     var samples: [NodeMetrics.Sample] { carts.samples }
 
-    /// The answer to a request for ``Route/holds`` or ``Route/hold``.
+    /// Handles a request for ``Route/holds`` or ``Route/hold``.
     func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
@@ -73,7 +73,7 @@ final class HoldResponder: Sendable {
         return Self.reply(reservation, answer, action)
     }
 
-    /// `{"hold":{…},"time":…,"position":…,"replayed":…}`; its `expireTime` counts from `time`.
+    /// Builds `{"hold":{…},"time":…,"position":…,"replayed":…}`; clients compare `expireTime` with `time`.
     private static func reply(
         _ reservation: Reservation,
         _ answer: Answer,

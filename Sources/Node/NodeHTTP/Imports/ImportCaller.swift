@@ -5,28 +5,28 @@ import Ledger
 package import LedgerAPI
 import NIOHTTP1
 
-/// Who brings in files, where a node has roles.
+/// The authenticated user of the import page, on a node that enforces roles.
 package struct ImportCaller: Sendable {
-    /// What the ledger calls them.
+    /// The name of the user's grant.
     package let name: String
-    /// Sees everybody's imports.
+    /// Whether the user is an admin, who sees everybody's imports.
     package let isAdmin: Bool
-    /// By which the ledger knows them.
+    /// The user's token, which the import sends with its commands.
     package let token: BearerToken
 }
 
 extension ImportCaller {
     private static let routeLabel = "imports"
 
-    /// Who asks, if they may bring in anything at all: what exactly, the ledger decides line by line.
+    /// Authenticates a caller who may import at all; each row's command is authorized separately later.
     init(_ request: HTTPRequest, _ authorizer: Authorizer) throws(HTTPProblem) {
         let (grant, token) = try Self.grant(request, authorizer)
         self.init(name: grant.name.text, isAdmin: grant.role == .admin, token: token)
     }
 
-    /// What somebody may do who may write.
+    /// Returns the grant and token of a caller who may both query history and send commands.
     ///
-    /// Only a token will do, since an import shows it to the ledger.
+    /// A certificate isn't enough, because an import must pass the token on to the ledger.
     static func grant(
         _ request: HTTPRequest,
         _ authorizer: Authorizer
@@ -42,7 +42,7 @@ extension ImportCaller {
             throw HTTPProblem(.unauthenticated, detail: "who writes here is known by a token")
         }
         do throws(Authorizer.AuthorizationError) {
-            // What came in before is looked up in the books, and lines become commands.
+            // An import looks up earlier imports in the history, and then sends its rows as commands.
             _ = try authorizer.authorize(
                 token: token.digest,
                 to: .books,

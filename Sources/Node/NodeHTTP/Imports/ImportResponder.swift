@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 import WebAssets
 
-/// Answers staff who bring in files, and takes what shops write.
+/// Serves the staff address: the import page with its API, and the stores' write routes.
 final class ImportResponder: HTTPResponder {
     private let service: any ImportService
     private let writes: WriteResponder

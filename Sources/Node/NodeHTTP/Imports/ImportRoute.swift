@@ -1,6 +1,6 @@
 import HTTPSupport
 
-/// What a path means on the staff's page.
+/// The routes of the import page and its API.
 enum ImportRoute: Equatable {
     case list
     case state(String)
@@ -9,7 +9,7 @@ enum ImportRoute: Equatable {
     case refusedRows(String)
     /// Signing in and out.
     case session
-    /// The page, or a file of it, by its name.
+    /// The page or one of its assets, by file name.
     case file(String)
     case other
 
@@ -37,7 +37,7 @@ enum ImportRoute: Equatable {
         }
     }
 
-    /// The methods that it knows.
+    /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
         case .list: "GET, HEAD, POST"

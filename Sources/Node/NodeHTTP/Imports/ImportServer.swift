@@ -5,13 +5,13 @@ package import NIOCore
 package import NodeInterface
 import ServiceLifecycle
 
-/// Serves the page on which staff bring in files, and takes what shops write, until it is told to stop.
+/// The HTTP server at the staff address, which serves the import page and the stores' write routes.
 package struct ImportServer: Service {
     private let server: HTTPListener
 
-    /// Prepares a server; nothing listens before `run`.
+    /// Creates the server, which starts listening in `run`.
     ///
-    /// With a doorkeeper, who asks must be known to the node.
+    /// With an `authorizer`, callers must authenticate.
     package init(
         service: any ImportService,
         node: any LedgerNode,
@@ -54,6 +54,6 @@ package struct ImportServer: Service {
         )
     }
 
-    /// Serves until graceful shutdown or cancellation; throws when the address can't be had.
+    /// Serves until graceful shutdown or cancellation; throws if the address can't be bound.
     package func run() async throws { try await server.run() }
 }

@@ -7,50 +7,50 @@ package import NIOCore
 /// The state of an import is returned as JSON text. The caller is nil if access control is off. Otherwise a caller
 /// sees only their own imports, unless they are an admin.
 package protocol ImportService: Sendable {
-    /// Takes a new file, which comes piece by piece.
+    /// Starts the upload of a new file, whose content then arrives in chunks.
     func take(
         _ name: String,
         kind: String,
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> any ImportUpload
-    /// All imports, the newest first.
+    /// Returns the caller's imports, the newest first.
     func list(for caller: ImportCaller?) async -> String
-    /// How it stands with one.
+    /// Returns the state of one import.
     func state(of id: String, for caller: ImportCaller?) async throws(ImportRefusal) -> String
-    /// Checks a file again, with what was said about it; gives how it stands.
+    /// Validates an uploaded file again with new options, and returns the import's state.
     func check(
         _ id: String,
         _ options: [String: String],
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> String
-    /// Imports a file that was checked, or goes on with it; gives how it stands.
+    /// Starts or resumes the import of a validated file, and returns its state.
     func run(_ id: String, by caller: ImportCaller?) async throws(ImportRefusal) -> String
-    /// The rows that were refused, as a CSV file.
+    /// Returns the rows that were refused, as a CSV file.
     func refusedRows(
         of id: String,
         for caller: ImportCaller?
     ) async throws(ImportRefusal) -> ByteBuffer
 }
 
-/// A file on its way.
+/// An upload in progress.
 package protocol ImportUpload: Sendable {
     func write(_ chunk: ByteBuffer) async throws(ImportRefusal)
-    /// All of it is here: it is checked. Gives how it stands.
+    /// Completes the upload, starts validating the file, and returns the import's state.
     func finish() async throws(ImportRefusal) -> String
-    /// It won't come to an end.
+    /// Discards an upload that failed partway.
     func abandon() async
 }
 
-/// Why something can't be done with an import.
+/// An error of an ``ImportService`` operation.
 package enum ImportRefusal: Error, Equatable, Sendable {
     case unknown
-    /// The request itself is wrong.
+    /// The request is invalid.
     case malformed(String)
-    /// Not now: what has to end first.
+    /// Another operation must finish first; the text says which.
     case busy(String)
-    /// The file has more bytes than are taken.
+    /// The file exceeds the size limit.
     case tooLong(max: Int)
-    /// The disk or the system refuses.
+    /// A disk or system error occurred.
     case failed(String)
 }
 

@@ -6,21 +6,20 @@ import NodeInterface
 import Raft
 import Replica
 
-/// `GET /v1/cluster`: what each node says of itself, and the leader of all, with counters to compute rates of.
+/// Builds the response of `GET /v1/cluster`: each node's own status, the leader's view, and this node's counters.
 struct ClusterBody {
-    /// The node that is asked.
+    /// The status of the node that serves the request.
     var node: NodeStatus
-    /// What it was told by the others.
+    /// The statuses that the other members reported.
     var others: ClusterStatusCache.Report
-    /// When this is told: ages are as of then.
+    /// The time of the response, at which all ages are computed.
     var now: NIODeadline
     var samples: [NodeMetrics.Sample]
-    /// How long the node's requests took, and those over HTTP.
+    /// The latency histogram of the node's requests; `routes` is that of its HTTP requests.
     var requests: Durations
     var routes: Durations
     var vitals: Vitals
 
-    /// One JSON object.
     var json: ByteBuffer {
         var body = ByteBuffer()
         let leader = leader
@@ -64,7 +63,7 @@ struct ClusterBody {
         body.writeText(",\"url\":", node.urls[member])
     }
 
-    /// Whom the node follows, if that one answers and leads; nil else.
+    /// The status of this node's leader, or nil if that node didn't reply or is no longer the leader.
     private var leader: NodeStatus? {
         node.leader.flatMap { status(of: $0) }.flatMap { $0.role == .leader ? $0 : nil }
     }
@@ -73,13 +72,14 @@ struct ClusterBody {
         member == node.id ? node : others.status(of: member, at: now)
     }
 
-    /// So long the member has been asked in vain.
+    /// Returns for how long the member has failed to answer status queries, or nil if it answered.
     private func silence(of member: NodeID) -> TimeAmount? {
         others.silentSince[member].map { now - $0 }
     }
 
-    /// Entries of the leader's log that a member lacks, by what the leader knows that it has, or else by
-    /// what it says that it has applied; nil when that isn't known.
+    /// Returns the number of the leader's log entries that a member lacks, or nil if that is unknown.
+    ///
+    /// It uses the leader's match index for the member, or else the applied position that the member reports.
     private func lag(of member: MemberStatus, _ leader: NodeStatus?) -> UInt64? {
         guard let leader, let reached = member.match ?? status(of: member.id)?.applied else {
             return nil
@@ -88,7 +88,7 @@ struct ClusterBody {
         return last - min(reached.rawValue, last)
     }
 
-    /// The node's own counters by the names that `/metrics` has for them, labels included.
+    /// Writes the node's counters under their names in `/metrics`, including labels.
     private func writeCounters(_ body: inout ByteBuffer) {
         body.writeStaticString(",\"counters\":{")
         let counters = samples.filter { $0.kind == .counter }.prefix(Self.countersMax)

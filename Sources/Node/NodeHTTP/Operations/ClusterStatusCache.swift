@@ -7,28 +7,28 @@ import Synchronization
 ///
 /// Concurrent callers share one round of requests. Each member is queried at most once in each interval, and only on demand.
 final class ClusterStatusCache: Sendable {
-    /// What the others said of themselves when they were last asked.
+    /// The result of one round of status queries.
     struct Report: Sendable {
-        /// No later than any of the questions was sent.
+        /// When the round started, which is no later than any of its queries was sent.
         var requestedAt: NIODeadline
-        /// Without those that did not answer in time.
+        /// The statuses of the members that replied in time.
         var answers: [NodeID: NodeStatus] = [:]
-        /// Since when those have been asked in vain.
+        /// For each member that didn't reply, the time of the first of its unanswered queries.
         var silentSince: [NodeID: NIODeadline] = [:]
 
-        /// What a member said of itself, with the bound that its age has now; nil when it didn't answer.
+        /// Returns a member's status with its staleness bound advanced to `now`, or nil if it didn't reply.
         func status(of member: NodeID, at now: NIODeadline) -> NodeStatus? {
             answers[member]?.aged(since: requestedAt, at: now)
         }
     }
 
     private struct State {
-        /// The last one that is complete.
+        /// The last completed round.
         var report: Report?
-        /// The one that is being gathered, and how many answers it lacks.
+        /// The round in progress; `missing` counts its outstanding replies.
         var inFlight: Report?
         var missing = 0
-        /// Those who wait for it.
+        /// The callers that are waiting for the round in progress.
         var waiting: [CheckedContinuation<Report, Never>] = []
     }
 
@@ -37,7 +37,8 @@ final class ClusterStatusCache: Sendable {
     private let membersMax: Int
     private let state = Mutex(State())
 
-    /// So many intervals after the last look, what was silent then is forgotten: nobody has asked since.
+    /// After this many intervals without a round, `silentSince` starts over, since the member may have been up
+    /// meanwhile.
     private static let retainedIntervals: Int64 = 20
 
     init(node: any LedgerNode, limits: HTTPLimits) {
@@ -46,7 +47,7 @@ final class ClusterStatusCache: Sendable {
         membersMax = limits.clusterMembersMax
     }
 
-    /// What the others say, asked no longer than the interval ago.
+    /// Returns the other members' statuses, querying them again if the cached ones are older than the interval.
     func report() async -> Report {
         await withCheckedContinuation { continuation in
             let now = NIODeadline.now()
@@ -70,7 +71,7 @@ final class ClusterStatusCache: Sendable {
     private func refresh(at now: NIODeadline) {
         let own = node.status
         var others = own.members.map(\.id).filter { $0 != own.id }
-        // One that has just left may lead for a moment more.
+        // A leader that has just been removed from the members may still lead for a moment.
         if let leader = own.leader, leader != own.id, !others.contains(leader) {
             others.insert(leader, at: 0)
         }

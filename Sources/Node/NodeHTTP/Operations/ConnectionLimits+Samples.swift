@@ -2,7 +2,7 @@ package import NetSupport
 package import NodeInterface
 
 extension BufferBudget {
-    /// As the metrics of a server: `http` or `rpc`.
+    /// Returns the budget's metrics, named for the server `http` or `rpc`.
     package func samples(of server: String) -> [NodeMetrics.Sample] {
         [
             .gauge("estoque_\(server)_buffer_bytes", bytes)
@@ -16,7 +16,7 @@ extension BufferBudget {
 }
 
 extension ConnectionLimiter {
-    /// As the metrics of a server: `http` or `rpc`.
+    /// Returns the limiter's metrics, named for the server `http` or `rpc`.
     package func samples(of server: String) -> [NodeMetrics.Sample] {
         [
             .counter("estoque_\(server)_connections_replaced_total", replaced)

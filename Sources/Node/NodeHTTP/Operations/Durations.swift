@@ -1,10 +1,10 @@
 import NodeInterface
 
-/// How many of something took how long: histograms with the same bounds, all together.
+/// The sum of several latency histograms that have the same bucket bounds.
 struct Durations: Sendable {
-    /// In seconds, rising.
+    /// The buckets' upper bounds in seconds, ascending.
     var bounds: [Double]
-    /// One more than bounds; not cumulative.
+    /// The count of each bucket, not cumulative, including a last bucket without an upper bound.
     var counts: [UInt64]
     var sum: Double
 
@@ -14,7 +14,7 @@ struct Durations: Sendable {
         sum = histograms.reduce(0) { $0 + $1.sum }
     }
 
-    /// The bound within which such a part of those since `earlier` were done, or else the last bound; nil without any.
+    /// Estimates the quantile `part` of the samples since `earlier` as a bucket bound; nil if there are no samples.
     func microseconds(of part: Double, since earlier: Durations) -> Int? {
         let new = zip(counts, earlier.counts).map { $0 - min($0, $1) }
         let all = new.reduce(0, +)
@@ -29,7 +29,7 @@ struct Durations: Sendable {
 }
 
 extension HTTPMetrics {
-    /// Those who follow the feed wait for changes, those who ask about the cluster for other nodes, and neither for this one.
+    /// The latency of requests, without the feed and `/v1/cluster`, which wait for changes or for other nodes.
     var ownDurations: Durations {
         let waiting = Route.allCases.filter { $0.isFeed || $0 == .cluster }.map(\.label)
         return Durations(histograms.filter { !waiting.contains($0.labels.first?.value ?? "") })

@@ -1,7 +1,7 @@
 import NodeInterface
 
 extension HTTPMetrics {
-    /// Everything but the histogram, in the node's form.
+    /// All HTTP metrics except the histograms.
     var samples: [NodeMetrics.Sample] {
         let counts = snapshot
         var samples: [NodeMetrics.Sample] = []
@@ -39,7 +39,7 @@ extension HTTPMetrics {
         return samples
     }
 
-    /// The durations, by route; routes never asked for are left out.
+    /// A latency histogram for each route that has had a request.
     var histograms: [NodeMetrics.Histogram] {
         let counts = snapshot
         let width = Self.bounds.count + 1

@@ -1,21 +1,21 @@
 import NIOCore
 import Synchronization
 
-/// Counts what the HTTP server does, for `/metrics`.
+/// Counts the HTTP server's requests and connections, for `/metrics`.
 ///
-/// One lock for everything: an exchange takes it twice, for some tens of nanoseconds.
+/// One lock guards all counters. A request takes it twice, for a few tens of nanoseconds.
 final class HTTPMetrics: Sendable {
-    /// Upper bounds of the histogram's buckets, in seconds; a last one without a bound follows.
+    /// The upper bounds of the histogram's buckets, in seconds; one more bucket has no bound.
     static let bounds: [Double] = [0.000_1, 0.000_5, 0.001, 0.005, 0.025, 0.1, 0.5, 2.5]
     private static let boundsNanoseconds = bounds.map { Int64($0 * 1_000_000_000) }
-    /// Classes of status codes, 1xx to 5xx.
+    /// The number of status classes, 1xx to 5xx.
     static let classes = 5
 
-    /// Everything counted, at one moment.
+    /// A consistent snapshot of all counters.
     struct Counts: Sendable {
-        /// By route and class of status.
+        /// Request counts, indexed by route and status class.
         var requests = [UInt64](repeating: 0, count: Route.allCases.count * classes)
-        /// By route and bucket; not cumulative.
+        /// Latency counts, indexed by route and bucket; not cumulative.
         var buckets = [UInt64](repeating: 0, count: Route.allCases.count * (bounds.count + 1))
         var nanoseconds = [UInt64](repeating: 0, count: Route.allCases.count)
         var inFlight = 0
@@ -28,10 +28,9 @@ final class HTTPMetrics: Sendable {
 
     private let counts = Mutex(Counts())
 
-    /// The counts now.
     var snapshot: Counts { counts.withLock { $0 } }
 
-    /// Returns how many are open now.
+    /// Counts a new connection, and returns the number of open ones.
     func connectionOpened() -> Int {
         counts.withLock {
             $0.connections += 1
@@ -52,12 +51,12 @@ final class HTTPMetrics: Sendable {
         counts.withLock { $0.malformed += 1 }
     }
 
-    /// A request's head has arrived.
+    /// Counts a request as in flight, when its head arrives.
     func began() {
         counts.withLock { $0.inFlight += 1 }
     }
 
-    /// Its answer has been written.
+    /// Records a request's status and latency, when its reply has been written.
     func finished(_ request: RequestContext, status: Int, at now: NIODeadline) {
         let duration = max((now - request.startedAt).nanoseconds, 0)
         let bucket =
@@ -72,7 +71,7 @@ final class HTTPMetrics: Sendable {
         }
     }
 
-    /// The connection was lost before the answer was out.
+    /// Records a request whose connection closed before the reply was written.
     func abandoned(_ request: RequestContext) {
         counts.withLock {
             $0.inFlight -= 1

@@ -5,7 +5,7 @@ import NIOCore
 import NodeInterface
 import Raft
 
-/// What a probe is told of the node: in lines for people, or as JSON.
+/// The node's status as a health probe receives it, in text or JSON.
 struct HealthReport {
     private let members: [(name: String, value: Value)]
 
@@ -30,7 +30,6 @@ struct HealthReport {
         ]
     }
 
-    /// One JSON object.
     var json: ByteBuffer {
         var buffer = ByteBuffer()
         for (index, member) in members.enumerated() {
@@ -48,7 +47,7 @@ struct HealthReport {
         return buffer
     }
 
-    /// `ok`, then a line for each fact.
+    /// The text form: `ok`, then one `name: value` line for each field.
     var text: ByteBuffer {
         var buffer = ByteBuffer(staticString: "ok\n")
         for member in members {

@@ -8,7 +8,7 @@ import NIOHTTP1
 import NodeInterface
 import WebAssets
 
-/// Answers what isn't a read: pages, writes, health, metrics, and every path that doesn't exist.
+/// Handles every request except ledger reads: pages, writes, health probes, metrics and unknown paths.
 struct OperationsResponder: HTTPResponder {
     let node: any LedgerNode
     let metrics: HTTPMetrics
@@ -16,7 +16,7 @@ struct OperationsResponder: HTTPResponder {
     private let recorder: VitalsRecorder
     private let cluster: ClusterStatusCache
     private let stores: StoreSummaryCache
-    /// Of those beside this server.
+    /// Returns the metrics of the process's other components.
     private let samples: @Sendable () -> [NodeMetrics.Sample]
     private let holds: HoldResponder
     private let writes: WriteResponder
@@ -99,7 +99,7 @@ struct OperationsResponder: HTTPResponder {
         return Reply(status: 200, contentType: Self.json, body: body.json)
     }
 
-    /// What can't be read of stores now is left out, and the rest told all the same.
+    /// Builds the `/metrics` response, omitting the stores' metrics if the database can't supply them.
     private func metricsReply() async -> Reply {
         let ofStores = await stores.summary()?.samples ?? []
         let ofNode = node.metrics
@@ -142,7 +142,8 @@ struct OperationsResponder: HTTPResponder {
             : Reply(status: 200, contentType: Self.text, body: report.text)
     }
 
-    /// A later outage is no problem here, or a probe would take every node out of service at once.
+    /// Ignores outages after the first catch-up, because a probe would otherwise take every node out of service at
+    /// once.
     private static func problemWithCatchingUp(_ status: NodeStatus) -> HTTPProblem? {
         if !status.isReady { return HTTPProblem(.notReady) }
         if status.isRemoved {
@@ -167,14 +168,14 @@ struct OperationsResponder: HTTPResponder {
     private static let json = "application/json"
     private static let text = "text/plain; charset=utf-8"
 
-    /// JSON is for those who ask for it by name; a browser or a probe gets text.
+    /// Returns whether `Accept` names JSON explicitly; browsers and probes get text.
     private static func wantsJSON(_ accept: String?) -> Bool {
         accept?.lowercased().contains("application/json") ?? false
     }
 }
 
 extension PageResponder {
-    /// The answer to a `GET` or `HEAD` of a page or a file.
+    /// Serves a `GET` or `HEAD` request for a page or an asset.
     fileprivate func respond(to request: HTTPRequest, _ target: RequestTarget) -> HTTPResponse {
         let name = target.segments.first.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard target.route == .page || !name.hasSuffix(".html") else {

@@ -3,7 +3,7 @@ import LedgerQueries
 import NodeInterface
 
 extension StoreSummary {
-    /// What is known of stores, in the node's form: no label grows with their number.
+    /// The stores' metrics, aggregated so that the number of series doesn't grow with the number of stores.
     var samples: [NodeMetrics.Sample] {
         let totals: [NodeMetrics.Sample] = [
             .gauge("estoque_store_agents", stores).help("Stores that have an agent."),
@@ -33,7 +33,7 @@ extension StoreSummary {
 }
 
 extension StoreRecordKey.Kind {
-    /// The kind of a conflict as a label.
+    /// The conflict's kind as a metric label.
     fileprivate var label: String {
         switch self {
         case .oversold: "oversold"

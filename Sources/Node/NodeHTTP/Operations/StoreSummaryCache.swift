@@ -12,7 +12,7 @@ final class StoreSummaryCache: Sendable {
     private struct State {
         var summary: StoreSummary?
         var requestedAt: NIODeadline?
-        /// Those who wait for an answer that is on its way.
+        /// The callers that are waiting for the query in flight.
         var waiting: [CheckedContinuation<StoreSummary?, Never>] = []
         var isRefreshing = false
     }
@@ -28,7 +28,7 @@ final class StoreSummaryCache: Sendable {
         self.timeout = timeout
     }
 
-    /// What is known of stores; nil when the database could not be read.
+    /// Returns the summary of the stores, or nil if the database couldn't be read.
     func summary() async -> StoreSummary? {
         guard let queries else { return nil }
         return await withCheckedContinuation { continuation in
@@ -59,7 +59,7 @@ final class StoreSummaryCache: Sendable {
                 state.isRefreshing = false
             }
         }
-        // A reader's thread that is busy for long would keep them.
+        // Releases the callers at the deadline, in case the reader threads stay busy.
         MultiThreadedEventLoopGroup.singleton.any().scheduleTask(deadline: deadline) { [self] in
             release { _ in }
         }

@@ -5,9 +5,9 @@ import NIOCore
 import NodeInterface
 import Raft
 
-/// How a node has been in the last hour, a point a second.
+/// A node's key metrics over the last hour, with one point each second.
 struct Vitals: Sendable {
-    /// What is looked at.
+    /// The raw status and metrics from which a point is computed.
     struct Reading: Sendable {
         var at: NIODeadline
         var status: NodeStatus
@@ -15,7 +15,7 @@ struct Vitals: Sendable {
         var http: Durations
     }
 
-    /// A number of each point, out of a reading and the one before it; nil where nothing can be said.
+    /// Computes one value of a point from the current and previous readings, or nil if it is unknown.
     struct Measure: Sendable {
         var name: String
         var value: @Sendable (_ now: Reading, _ before: Reading) -> Int?
@@ -63,7 +63,7 @@ struct Vitals: Sendable {
         )
     }
 
-    /// The newest points, the oldest of them first.
+    /// Returns the last `count` points, in chronological order.
     func json(last count: Int = pointsMax) -> JSONValue {
         .array(
             points.suffix(count).map { point in

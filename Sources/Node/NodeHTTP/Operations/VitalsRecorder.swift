@@ -25,7 +25,7 @@ final class VitalsRecorder: Sendable {
 
     var vitals: Vitals { state.withLock { $0 } }
 
-    /// Until it is cancelled.
+    /// Takes a reading every second until the task is cancelled.
     func run() async {
         while !Task.isCancelled {
             let reading = read()

@@ -1,10 +1,10 @@
 import Synchronization
 
-/// How much of something each client has, by its address; clients without any aren't kept.
+/// A counter for each client address, for per-client limits; counters at zero are removed.
 final class ClientCounts: Sendable {
     private let counts = Mutex<[String: Int]>([:])
 
-    /// Counts one more; false, and nothing is counted, when the client has `max` already.
+    /// Increments the client's count and returns true, or returns false if the count is already `max`.
     func enter(_ client: String, max: Int) -> Bool {
         counts.withLock { counts in
             let count = counts[client] ?? 0
@@ -14,7 +14,7 @@ final class ClientCounts: Sendable {
         }
     }
 
-    /// Counts one less.
+    /// Decrements the client's count.
     func leave(_ client: String) {
         counts.withLock { counts in
             guard let count = counts[client] else { return }

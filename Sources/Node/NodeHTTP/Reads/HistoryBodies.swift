@@ -5,9 +5,9 @@ import LedgerAPI
 import LedgerQueries
 import NIOCore
 
-/// The journal as JSON.
+/// Writes journal entries as JSON.
 extension ByteBuffer {
-    /// `{"entries":[…],"nextPageToken":…}`; null behind the last page.
+    /// Writes `{"entries":[…],"nextPageToken":…}`, where the token is null on the last page.
     mutating func writeHistory(_ page: HistoryPage) {
         writeList("{\"entries\":", page.entries) { $0.writeEntry($1) }
         writeText(",\"nextPageToken\":", page.nextPageToken)
@@ -49,7 +49,7 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    /// What the row tells of beside stock, as it left it.
+    /// Writes the fact and the documents that a journal row concerns, in their state after that row.
     private mutating func writeSubjects(_ row: JournalRow) {
         switch row.cause {
         case .fact(let trace, actor: _, outcome: _):

@@ -5,9 +5,9 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 
-/// Locations as JSON, and what an item has at each.
+/// Writes locations, and an item's availability at each, as JSON.
 extension ByteBuffer {
-    /// `{"locations":[…],"nextPageToken":…}`; null behind the last page.
+    /// Writes `{"locations":[…],"nextPageToken":…}`, where the token is null on the last page.
     mutating func writeLocations(_ list: LedgerTablePage) {
         guard case .locations(let locations) = list.rows else {
             preconditionFailure("locations were asked for")
@@ -20,9 +20,9 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    /// Where customers may pick an item up: the locations that sell online and have it, or had it.
+    /// Writes an item's pickup locations: those that sell online and have ever stocked it.
     ///
-    /// What isn't sold any more is to be had nowhere.
+    /// The list is empty for an archived item.
     mutating func writeLocations(
         of view: ItemView,
         _ page: LocationPage,
@@ -55,7 +55,7 @@ extension ByteBuffer {
         writeText(",\"name\":", place.name)
         writeText(",\"kind\":", place.kind.word)
         if level.level.incoming > 0 { writeStaticString(",\"incoming\":true") }
-        // It rises with whatever is told here, and with nothing else.
+        // The sum increases whenever one of the records behind this entry changes, and only then.
         let version =
             view.item.version &+ level.level.version &+ place.version
             &+ (view.offer(at: place.location)?.version ?? 0)

@@ -4,19 +4,19 @@ import LedgerAPI
 import NIOCore
 import NodeInterface
 
-/// What the node gave for a read, and when.
+/// The node's result for a read, and the time at which it arrived.
 struct ReadResult: Sendable {
     enum Outcome: Sendable {
         case items(Stamped<[ItemView?]>)
-        /// Items at a location where none of them ever was: it may not even exist.
+        /// Items read at a location that none of them mentions, with a separate lookup of whether that location exists.
         case located(items: Stamped<[ItemView?]>, location: Stamped<Location?>)
-        /// A body, or nil and what is not there.
+        /// An encoded body; if it is nil, `missing` is the reason for the 404.
         case document(Stamped<ByteBuffer?>, missing: Reason)
         case refused(HTTPProblem)
         case failed(ReadFailure)
     }
 
     var outcome: Outcome
-    /// When the node answered: the stamps were true then and have aged since.
+    /// When the node answered; the time since then must be added to the staleness bound.
     var at: NIODeadline
 }

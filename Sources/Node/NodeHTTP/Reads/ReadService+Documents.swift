@@ -5,11 +5,11 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 
-/// Reads whose answers are whole bodies, written where the node gives what they tell.
+/// Reads whose JSON body is encoded on the thread that delivers the data.
 extension ReadService {
     typealias Finish = @Sendable (ReadResult.Outcome) -> Void
 
-    /// A reservation, transfer, sale, offer or location, from the node's state.
+    /// Reads a reservation, transfer, sale, offer or location from the node's state.
     func loadDocument(
         _ request: ReadRequest,
         _ deadline: NIODeadline,
@@ -46,10 +46,10 @@ extension ReadService {
         }
     }
 
-    /// Pages and the past, from a reader's thread; large pages are written there too.
+    /// Runs a list or history query on a reader thread, which also encodes the result.
     ///
-    /// The database lags behind the state that a quorum confirms: a linearizable read learns the
-    /// position first, and waits until the database has it.
+    /// The database lags behind the committed state, so a linearizable read first gets the current position and then
+    /// waits for the database to reach it.
     func queryDatabase(_ request: ReadRequest, _ deadline: NIODeadline, _ finish: @escaping Finish)
     {
         guard let queries else { return finish(.failed(.notReady)) }
@@ -62,7 +62,8 @@ extension ReadService {
                 case .failure(let failure): finish(.failed(failure))
                 case .success(let read):
                     runQuery(queries, request, read.stamp.position, deadline) { outcome in
-                        // The client named no position: that it wasn't reached is no fault of its own.
+                        // The client asked for no position, so a lagging database is reported as overload, not
+                        // SESSION_AHEAD.
                         if case .failed(.sessionAhead) = outcome {
                             return finish(.failed(.overloaded))
                         }
@@ -101,7 +102,7 @@ extension ReadService {
             queries.history(query, minPosition: position, deadline: deadline, completion: done)
         case .stockAsOf(let location, let sku, let moment):
             let done = Self.page(finish) { (body, past: LevelsAsOf) in
-                // Nothing was ever there by then: all zeros.
+                // If the location had no stock of the item by then, every quantity is zero.
                 body.writeStock(past.levels.first?.level ?? StockLevel(), sku: sku, at: location)
                 body.writeStaticString("\n")
             }
@@ -150,7 +151,7 @@ extension ReadService {
 }
 
 extension ReadResult.Outcome {
-    /// Why the books have no answer.
+    /// Converts a failed database query to a read's outcome.
     init(_ failure: QueryFailure) {
         switch failure {
         case .read(let failure): self = .failed(failure)

@@ -6,7 +6,7 @@ import NIOCore
 import NodeInterface
 
 extension ReadService {
-    /// The answer that a read's result makes, as of now.
+    /// Builds the reply for a read's result, with its staleness bound advanced to the current time.
     func reply(to request: ReadRequest, with result: ReadResult) -> Reply {
         switch result.outcome {
         case .failed(let failure): return reply(to: failure)
@@ -29,7 +29,7 @@ extension ReadService {
         }
     }
 
-    /// A bound is checked once more against the age that will be stated.
+    /// Returns a `STALE` error if the staleness bound has grown past a bounded read's limit by the time of the reply.
     func refusal(of consistency: Consistency, _ freshness: Freshness) -> Reply? {
         consistency.failure(atStaleness: freshness.staleness(at: .now())).map { reply(to: $0) }
     }
@@ -58,7 +58,7 @@ extension ReadService {
         case .itemLocations(_, let page):
             body.writeLocations(of: view, page, watermark: freshness.stamp.watermark)
         case .stock(let location, let sku):
-            // Never any stock here: all zeros.
+            // If the location has never stocked the item, every quantity is zero.
             let level = view.level(at: location)?.level ?? StockLevel()
             body.writeStock(level, sku: sku, at: location)
             body.writeStaticString("\n")
@@ -79,7 +79,7 @@ extension ReadService {
             if request.isShared, request.consistency == .stale { reply.caching = .moment }
         }
         reply.isCompressible = true
-        // A hold's end is told in the ledger's time, which may differ from this machine's.
+        // A hold's expiry is in the ledger's time, which may differ from the wall clock, so send that time too.
         if case .reservation = request.resource, let time = node.status.clocks.ledgerTime {
             reply.fields.append(("estoque-ledger-time", time.rfc3339))
         }

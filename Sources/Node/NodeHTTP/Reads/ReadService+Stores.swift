@@ -5,7 +5,7 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 
-/// What is known of stores, from a reader's thread.
+/// Queries about stores and conflicts, which run on a reader thread.
 extension ReadService {
     func queryStores(
         _ queries: any LedgerQueryService,
@@ -38,7 +38,7 @@ extension ReadService {
         }
     }
 
-    /// The one agent in the list, or that there is none.
+    /// Returns a completion that replies with the list's only store, or with `STORE_NOT_REGISTERED`.
     private static func store(
         _ finish: @escaping Finish
     ) -> @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void {

@@ -7,10 +7,10 @@ import NIOPosix
 import NodeInterface
 import Synchronization
 
-/// Turns reads into replies: from the in-memory view at once, or through the node.
+/// Answers reads, at once from the in-memory view if possible, and otherwise through the node.
 final class ReadService: Sendable {
     let node: any LedgerNode
-    /// The same node's books, if it keeps any.
+    /// The node's database queries, or nil if the node doesn't support them.
     let queries: (any LedgerQueryService)?
     let configuration: NodeHTTPConfiguration
     private let waiting = Atomic<Int>(0)
@@ -25,12 +25,12 @@ final class ReadService: Sendable {
         pages = ReplyCache(bytesMax: configuration.limits.replyCacheBytesMax)
     }
 
-    /// What a `GET` of this target was answered before, with today's stamp, if that is still the answer.
+    /// Returns the cached reply for this request target with a fresh stamp, if its items haven't changed.
     func cachedReply(for target: String) -> Reply? {
         let startedAt = NIODeadline.now()
         guard let page = pages[target],
             let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position),
-            // The body says up to when the stores' sales are known.
+            // The body includes the time up to which the stores' sales are known, so that must be unchanged too.
             stamp.watermark?.time == page.reply.freshness?.stamp.watermark?.time
         else { return nil }
         let freshness = Freshness(stamp: stamp, since: startedAt)
@@ -40,7 +40,7 @@ final class ReadService: Sendable {
         return reply
     }
 
-    /// Keeps an immediate reply for the next who asks, unless nobody will ask so again.
+    /// Caches a successful reply, except for a session read, whose position makes its URL unlikely to recur.
     func cache(_ reply: inout Reply, to request: ReadRequest, for target: String) {
         if case .session = request.consistency { return }
         guard reply.status == 200, request.isCacheable, let stamp = reply.freshness?.stamp
@@ -56,8 +56,7 @@ final class ReadService: Sendable {
         )
     }
 
-    /// The answer from the in-memory view, without leaving the caller's thread; nil when the view
-    /// doesn't have it, or not as fresh as asked.
+    /// Answers from the in-memory view on the caller's thread; nil if the view lacks the data or isn't fresh enough.
     func immediateReply(to request: ReadRequest) -> Reply? {
         if request.consistency == .linearizable || request.skus.isEmpty { return nil }
         let startedAt = NIODeadline.now()
@@ -69,7 +68,7 @@ final class ReadService: Sendable {
         return reply(to: request, with: ReadResult(outcome: .items(items), at: startedAt))
     }
 
-    /// The location asked for, if neither the items nor the node's memory prove that it exists.
+    /// Returns the requested location if neither the items nor the node's memory prove that it exists.
     private func unverifiedLocation(_ request: ReadRequest, _ items: [ItemView?]) -> LocationID? {
         guard let location = request.location,
             !items.contains(where: { $0?.isKnown(at: location) ?? false }),
@@ -78,9 +77,9 @@ final class ReadService: Sendable {
         return location
     }
 
-    /// Asks the node; a problem when too many reads wait already, of all clients or of this one.
+    /// Starts a read on the node, or returns an error if too many reads are in flight, in total or for this client.
     ///
-    /// The completion runs once, on any thread, by the request's deadline.
+    /// If the read starts, the completion runs once, on any thread, no later than the deadline.
     func load(
         _ request: ReadRequest,
         of client: String,
@@ -125,7 +124,8 @@ final class ReadService: Sendable {
                 guard let location = unverifiedLocation(request, items.value) else {
                     return finish(.items(items))
                 }
-                // This waits for nothing; a second round to the quorum would be missing in the items' age.
+                // A session read at this position never waits. A second quorum round would add time that the items'
+                // staleness bound doesn't include.
                 let asNew = Consistency.session(minPosition: items.stamp.position)
                 node.find(.location(location), consistency: asNew, deadline: deadline) {
                     result in
@@ -138,14 +138,14 @@ final class ReadService: Sendable {
         }
     }
 
-    /// By when a read must be answered, asked now.
+    /// Returns the deadline for a read that starts now.
     func deadline(for request: ReadRequest) -> NIODeadline {
         let limits = configuration.limits
         if case .session = request.consistency { return .now() + limits.sessionWait }
         return .now() + limits.readTimeout
     }
 
-    /// Compresses a body on another thread; false when too many are under way.
+    /// Compresses a body on another thread, or returns false if too many compressions are in flight.
     func compress(
         _ body: ByteBuffer,
         completion: @escaping @Sendable (ByteBuffer?) -> Void
@@ -163,13 +163,13 @@ final class ReadService: Sendable {
         return true
     }
 
-    /// The answer to a read that isn't even begun.
+    /// Builds the reply for a read that was rejected before it started.
     func reply(with problem: HTTPProblem) -> Reply {
         if problem.reason == .overloaded { return reply(to: .overloaded) }
         return problem.reply
     }
 
-    /// The answer to a read that couldn't be had, with what the node says of itself now.
+    /// Builds the reply for a failed read, with the node's current position and staleness in its headers.
     func reply(to failure: ReadFailure) -> Reply {
         let status = node.status
         var stamp = ReadStamp(
@@ -206,14 +206,14 @@ final class ReadService: Sendable {
 }
 
 extension ReadFailure {
-    /// What it means that the node gave no answer at all by the deadline.
+    /// Returns the failure to report when the node hasn't answered by the deadline.
     static func timeout(of consistency: Consistency) -> ReadFailure {
         consistency == .linearizable ? .noQuorum : .overloaded
     }
 }
 
 extension ItemView {
-    /// The item has, or had, something of its own there.
+    /// Returns whether the item has a stock level or an offer at the location, which proves that the location exists.
     fileprivate func isKnown(at location: LocationID) -> Bool {
         level(at: location) != nil || offer(at: location) != nil
     }

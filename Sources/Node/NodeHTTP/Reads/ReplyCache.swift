@@ -10,7 +10,7 @@ final class ReplyCache: Sendable {
     struct Page: Sendable {
         let target: String
         let request: ReadRequest
-        /// What the reply shows.
+        /// The log position that the reply reflects.
         let position: Position
         let reply: Reply
     }
@@ -24,11 +24,11 @@ final class ReplyCache: Sendable {
 
     subscript(target: String) -> Page? {
         let page = content.withLock { $0.pages[target] }
-        // To a dictionary the Kelvin sign is a K, but it is longer.
+        // Swift's strings treat the Kelvin sign as equal to K, so compare the byte lengths too.
         return page?.target.utf8.count == target.utf8.count ? page : nil
     }
 
-    /// A full memory begins anew: what is asked for often is back at once.
+    /// Stores a page, first emptying the cache if it is full; popular pages come back quickly.
     func cache(_ page: Page) {
         content.withLock { content in
             if content.bytes + page.bytes > bytesMax { content = ([:], 0) }
@@ -39,6 +39,6 @@ final class ReplyCache: Sendable {
 }
 
 extension ReplyCache.Page {
-    /// About what it takes in memory, with its request and its compressed form.
+    /// The entry's approximate memory use, including its request and its compressed body.
     fileprivate var bytes: Int { 512 + 3 * target.utf8.count + 2 * reply.body.capacity }
 }

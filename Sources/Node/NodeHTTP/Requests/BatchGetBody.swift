@@ -5,9 +5,9 @@ import NIOCore
 
 /// The body of `POST /v1/availability:batchGet`: `{"skus": ["a", "b"]}`.
 enum BatchGetBody {
-    /// The SKUs listed, in their order, or what is wrong.
+    /// Parses the list of SKUs, preserving their order.
     static func skus(in body: ByteBuffer, max: Int) throws(HTTPProblem) -> [SKU] {
-        // The reader lets a comma pass behind the last element, which JSON doesn't.
+        // The JSON reader accepts a trailing comma, which is invalid JSON, so check for one here.
         let tail = body.readableBytesView.reversed().prefix { $0 != UInt8(ascii: "\"") }
         guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
             throw .invalid("skus", "must come in a body like {\"skus\": [\"…\", …]}")

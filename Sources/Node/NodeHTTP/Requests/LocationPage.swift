@@ -2,13 +2,13 @@ import HTTPCommon
 import Ledger
 import LedgerQueries
 
-/// Which of an item's locations are asked for: pages in the order of their ids.
+/// Selects one page of an item's locations, which are sorted by id.
 struct LocationPage: Equatable, Sendable {
     var size: Int
-    /// Those behind it; nil for the first page.
+    /// The page starts after this location; nil for the first page.
     var after: LocationID?
 
-    /// Reads a page's token, which belongs to one SKU.
+    /// Parses a page token, which is valid only for the SKU that it was issued for.
     init(size: Int, token: String?, of sku: SKU) throws(HTTPProblem) {
         self.size = size
         guard let token else { return }
@@ -20,7 +20,7 @@ struct LocationPage: Equatable, Sendable {
         }
     }
 
-    /// The token of the page behind `last`.
+    /// Returns the token of the page that starts after `last`.
     static func token(after last: LocationID, of sku: SKU) -> String {
         PageToken(fingerprint: fingerprint(sku), cursor: Array(last.text.utf8)).text
     }

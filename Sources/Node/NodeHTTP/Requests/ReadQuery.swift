@@ -4,21 +4,21 @@ import Ledger
 import NIOCore
 import NodeInterface
 
-/// The parameters of a read's query string, checked one by one.
+/// The parsed and validated query parameters of a read.
 ///
-/// Strict: an unknown name, a second value where one is meant, or a parameter that would have no
-/// effect is refused by name, so that a misspelt `max_stalness` never reads as "any age will do".
+/// Parsing is strict: an unknown, repeated or ineffective parameter is an error. A misspelt `max_stalness` therefore
+/// can't silently allow data of any age.
 struct ReadQuery {
     private(set) var skus: [SKU] = []
     private(set) var location: LocationID?
     private(set) var attributes: [String] = []
-    /// The values of those parameters that one resource alone knows, by name.
+    /// The unparsed values of route-specific parameters, by name.
     private(set) var others: [String: String] = [:]
     private var consistencyName: String?
     private var maxStaleness: TimeAmount?
     private var minPosition: Position?
 
-    /// Reads the encoded query string of a target, whose route says what may be in it.
+    /// Parses a target's query string, accepting only the parameters that its route allows.
     init(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) {
         let names = target.route.parameters
         for pair in QueryParameters(target.query) {
@@ -54,7 +54,7 @@ struct ReadQuery {
         }
     }
 
-    /// How many entries a page may have.
+    /// Returns the requested page size, or the default.
     func pageSize(_ limits: HTTPLimits) throws(HTTPProblem) -> Int {
         guard let text = others["page_size"] else { return limits.pageSizeDefault }
         guard text.utf8.allSatisfy({ (0x30...0x39).contains($0) }), let size = Int(text),
@@ -63,13 +63,13 @@ struct ReadQuery {
         return size
     }
 
-    /// A parameter that is one of some words, if it is given.
+    /// Returns an optional parameter's value, which must be one of `choices`.
     func choice(_ name: String, of choices: [String]) throws(HTTPProblem) -> String? {
         guard let choice = others[name], !choices.contains(choice) else { return others[name] }
         throw .invalid(name, "must be one of \(choices.joined(separator: ", "))")
     }
 
-    /// The level asked for; `stale` when none is.
+    /// Returns the requested consistency, which is `stale` by default.
     func consistency() throws(HTTPProblem) -> Consistency {
         let consistencyName = consistencyName ?? "stale"
         if maxStaleness != nil, consistencyName != "bounded" {

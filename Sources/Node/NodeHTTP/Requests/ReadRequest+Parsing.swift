@@ -5,9 +5,7 @@ import NIOCore
 import NodeInterface
 
 extension ReadRequest {
-    /// Understands a request for one of the reads, or says what is wrong with it.
-    ///
-    /// Only a batch get looks at the body.
+    /// Parses and validates a read request; only `batchGet` uses the body.
     init(target: RequestTarget, body: ByteBuffer, limits: HTTPLimits) throws(HTTPProblem) {
         switch target.route {
         case .items: self = try .search(target, limits)

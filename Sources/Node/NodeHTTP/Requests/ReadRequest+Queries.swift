@@ -2,9 +2,9 @@ import HTTPCommon
 import Ledger
 import LedgerQueries
 
-/// Questions for the past and the catalogue, from their parameters.
+/// Parses the requests that the database answers: search, lists and history.
 extension ReadRequest {
-    /// Understands `GET /v1/items`.
+    /// Parses `GET /v1/items`.
     static func search(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self {
         let query = try ReadQuery(target, limits)
         var search = ItemSearch(
@@ -29,7 +29,7 @@ extension ReadRequest {
         return try databaseQuery(.search(search), query)
     }
 
-    /// Understands `GET /v1/locations`.
+    /// Parses `GET /v1/locations`.
     static func locations(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self
     {
         let query = try ReadQuery(target, limits)
@@ -40,7 +40,7 @@ extension ReadRequest {
         )
     }
 
-    /// Understands `GET /v1/movements`.
+    /// Parses `GET /v1/movements`.
     static func movements(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self
     {
         let query = try ReadQuery(target, limits)
@@ -61,7 +61,7 @@ extension ReadRequest {
         return try databaseQuery(.history(history), query)
     }
 
-    /// Understands `GET /v1/stores` and `GET /v1/conflicts`.
+    /// Parses `GET /v1/stores` and `GET /v1/conflicts`.
     static func storeTable(
         _ target: RequestTarget,
         _ limits: HTTPLimits
@@ -74,7 +74,7 @@ extension ReadRequest {
         return try databaseQuery(.storeTable(table, pageSize: size, token: token), query)
     }
 
-    /// What `as_of` says: a position, or a time.
+    /// Parses the `as_of` parameter, which is a position or a time.
     static func moment(_ text: String) throws(HTTPProblem) -> AsOf {
         if let position = UInt64(text), text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) {
             return .position(Position(position))

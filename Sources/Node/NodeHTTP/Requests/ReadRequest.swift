@@ -2,13 +2,13 @@ import Ledger
 import LedgerQueries
 import NodeInterface
 
-/// A read, understood: what is asked for and how fresh it must be.
+/// A parsed read: the requested resource and the required consistency.
 struct ReadRequest: Equatable, Sendable {
     enum Resource: Equatable, Sendable {
-        /// Of each SKU, over all locations that sell online, or at one location.
+        /// The availability of each SKU, at one location or over all locations that sell online.
         case availability([SKU], at: LocationID?)
         case item(SKU)
-        /// Where it can be had.
+        /// The locations at which an item can be picked up.
         case itemLocations(SKU, LocationPage)
         case stock(LocationID, SKU)
         case stockAsOf(LocationID, SKU, AsOf)
@@ -20,18 +20,18 @@ struct ReadRequest: Equatable, Sendable {
         case location(LocationID)
         case locations(pageSize: Int, token: String?)
         case history(HistoryQuery)
-        /// A page of what is known of stores.
+        /// A page of the list of stores or of conflicts.
         case storeTable(StoreTable, pageSize: Int, token: String?)
-        /// What is known of one store's agent.
+        /// The record of one store's agent.
         case store(LocationID)
     }
 
     var resource: Resource
     var consistency: Consistency
-    /// Answers to a `POST` are not for caches.
+    /// Whether the reply may be cached; false for a `POST`.
     var isCacheable: Bool
 
-    /// Whether caches that many share may keep it: what the shop window shows, and nobody's documents.
+    /// Whether shared caches may store the reply: true for the catalogue and stock, false for documents and history.
     var isShared: Bool {
         switch resource {
         case .availability, .item, .itemLocations, .stock, .offer, .search, .location,
@@ -41,7 +41,7 @@ struct ReadRequest: Equatable, Sendable {
         }
     }
 
-    /// The items that the node must give; none when something else is asked for.
+    /// The SKUs whose items the read needs; empty for other resources.
     var skus: [SKU] {
         switch resource {
         case .availability(let skus, _): skus
@@ -50,7 +50,7 @@ struct ReadRequest: Equatable, Sendable {
         }
     }
 
-    /// The location whose existence an answer depends on.
+    /// The location that must exist for the read to succeed, if any.
     var location: LocationID? {
         switch resource {
         case .availability(_, let location): location
@@ -59,7 +59,7 @@ struct ReadRequest: Equatable, Sendable {
         }
     }
 
-    /// Whether it is answered from the database.
+    /// Whether the read is answered from the database rather than from memory.
     var isDatabaseQuery: Bool {
         switch resource {
         case .search, .history, .stockAsOf, .locations, .storeTable, .store: true

@@ -1,14 +1,14 @@
 import WebAssets
 
-/// A request's target, taken apart: the route, what its path names, and the query, all still encoded.
+/// A request target split into its route, path parameters and query, which are still percent-encoded.
 struct RequestTarget {
     let route: Route
     /// The variable segments of the path, percent-encoded as they came.
     let segments: [ArraySlice<UInt8>]
-    /// What follows the `?`; empty without one.
+    /// The text after the `?`, or empty if there is none.
     let query: ArraySlice<UInt8>
 
-    /// Reads the target of a request line: a path, or a whole `http` URL (RFC 9112, 3.2.2).
+    /// Parses the target of a request line: a path, or an absolute `http` URL (RFC 9112, 3.2.2).
     init(_ text: String) {
         let bytes = Array(text.utf8)
         var rest = Self.withoutOrigin(bytes[...])

@@ -1,6 +1,6 @@
-/// What may be asked of each resource; the description of the API lists the same.
+/// The query parameters of each route, which both the parser and the OpenAPI document use.
 extension Route {
-    /// The names that its query may have.
+    /// The names of the query parameters that the route accepts.
     var parameters: [String] {
         switch self {
         case .availability: Self.availabilityParameters
@@ -18,7 +18,7 @@ extension Route {
         }
     }
 
-    /// The subjects of movements, of which one is asked for, or an item and a location together.
+    /// The filters of `/v1/movements` that can't be combined with each other, or with `sku` and `location`.
     static let subjects = ["reservation", "document", "request", "sale", "transfer"]
 
     private static let consistencyParameters = ["consistency", "max_staleness", "min_position"]

@@ -1,11 +1,11 @@
 import HTTPCommon
 
 extension Reply {
-    /// The answer to `OPTIONS`: what may be asked here, for people and for browsers' preflights.
+    /// Builds the reply to `OPTIONS`, which lists the allowed methods and serves as the CORS preflight response.
     static func options(_ route: Route) -> Reply {
         var reply = Reply(status: 204, contentType: nil)
         reply.fields = [("allow", route.allow)]
-        // A preflight of a write that hears nothing has been refused.
+        // Omitting the CORS headers makes browsers block cross-origin writes.
         guard !route.isWrite else { return reply }
         reply.fields += [
             ("access-control-allow-methods", route.allow),

@@ -1,4 +1,4 @@
-/// The resources that are served; the bounded set of labels in the metrics.
+/// The node's HTTP routes, which also form the bounded set of `route` labels in the metrics.
 enum Route: Hashable, CaseIterable, Sendable {
     case availability
     case availabilityBatch
@@ -50,13 +50,13 @@ enum Route: Hashable, CaseIterable, Sendable {
 
     private static let indices = Dictionary(uniqueKeysWithValues: zip(allCases, 0...))
 
-    /// Its index in ``allCases``, by which the metrics count it.
+    /// The route's index in ``allCases``, which the metrics use as an array index.
     var index: Int {
         guard let index = Self.indices[self] else { preconditionFailure("\(self) is not listed") }
         return index
     }
 
-    /// The label in the metrics.
+    /// The route's label in the metrics.
     var label: String {
         switch self {
         case .availability: "availability"
@@ -97,7 +97,7 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
-    /// Whether it reads the ledger.
+    /// Whether the route reads the ledger.
     var isRead: Bool {
         switch self {
         case .availability, .availabilityBatch, .item, .itemLocations, .items, .location,
@@ -108,7 +108,7 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
-    /// Whether it is the same for as long as the node runs.
+    /// Whether the route's response never changes while the node runs.
     var isStatic: Bool {
         switch self {
         case .openAPI, .docs, .docsStyle: true
@@ -116,7 +116,7 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
-    /// Whether those ask for it who watch over the node; they are let in when nobody else is.
+    /// Whether the route is for monitoring, and so is served even beyond the connection limit.
     var isProbe: Bool {
         switch self {
         case .live, .ready, .caughtUp, .readyForWrites, .metrics: true
@@ -124,19 +124,18 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
-    /// Whether it changes something: then pages of other origins may not ask for it.
+    /// Whether the route changes something, in which case cross-origin requests are rejected.
     var isWrite: Bool { self == .holds || self == .hold || self == .session || isShopWrite }
 
-    /// Whether it is one of the ``CommandRoute``s.
+    /// Whether the route is one of the ``CommandRoute``s.
     var isShopWrite: Bool { if case .command = self { true } else { false } }
 
-    /// Whether a hub of the feed answers it.
+    /// Whether the change feed serves the route.
     var isFeed: Bool { self == .changes || self == .changesPoll }
 
-    /// Whether there is something to get.
     var supportsGet: Bool { self != .availabilityBatch && !isWrite }
 
-    /// The methods it knows, as `Allow` lists them.
+    /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         supportsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS"
     }

@@ -15,17 +15,17 @@ package struct NodeHTTPConfiguration: Sendable {
     package var limits = HTTPLimits()
     /// Adds what each connection needs below HTTP, such as TLS.
     package var prepareChannel: ChannelPreparation?
-    /// Is given the connections that speak HTTP/2, where gRPC shares the port.
+    /// Takes over connections that speak HTTP/2, if gRPC shares this port.
     package var takeHTTP2: ChannelPreparation?
-    /// Who lets callers in; nil where everybody may do everything.
+    /// Authorizes callers; nil if access control is off.
     package var authorizer: Authorizer?
-    /// Who is believed when it says for whom it asks.
+    /// The proxies whose `X-Forwarded-For` header is trusted.
     package var trustedProxies = TrustedProxies()
     /// The node's cart service, which gRPC shares.
     ///
     /// If it is nil, the server makes one from ``limits``.
     package var carts: CartService?
-    /// Takes the lines of the access log.
+    /// The access log.
     package var requestLog: RequestLog?
     package var storefront = Storefront()
 
@@ -35,90 +35,88 @@ package struct NodeHTTPConfiguration: Sendable {
     }
 }
 
-/// A limit on everything that a client may do over HTTP.
+/// The limits and timeouts that apply to HTTP clients.
 package struct HTTPLimits: Sendable {
-    /// Open connections that are served; further ones are told so.
+    /// The maximum number of connections that are served; further ones get `TOO_MANY_CONNECTIONS`.
     package var connectionsMax = 16_384
-    /// A connection that has been idle for so long gives way to one that finds no place.
+    /// At the connection limit, a connection that has been idle this long is closed to make room for a new one.
     package var evictionIdleTime = ConnectionLimiter.defaultEvictionIdleTime
-    /// Connections beyond those that are held for a moment.
+    /// The number of connections beyond `connectionsMax` that are accepted briefly for health probes.
     ///
-    /// So many for probes of the node's health, and as many again to be turned away; still further
-    /// ones wait in the kernel's queue.
+    /// As many again are accepted only to send them an error, and any others wait in the kernel's accept queue.
     package var spareConnectionsMax = 256
-    /// Connections that the kernel holds until they are accepted; at a full node a probe waits for all ahead of it.
+    /// The length of the kernel's accept queue; on a full node, a probe waits behind every queued connection.
     package var backlogMax = 512
-    /// Bytes of a request's target; longer ones are answered 414.
+    /// The maximum size of a request target; a longer one gets 414.
     package var targetBytesMax = 16_384
-    /// Bytes of one header field, and of the target before it is even looked at.
+    /// The parser's size limit for one header field, which also applies to the request target.
     package var headerFieldBytesMax = 20_480
-    /// Bytes of the request line and all headers together.
+    /// The maximum size of the request line and all headers together.
     package var headerBytesMax = 32_768
-    /// Header fields in one request.
+    /// The maximum number of header fields in one request.
     package var headerFieldsMax = 64
-    /// Bytes of a request's body.
+    /// The maximum size of a request body.
     package var bodyBytesMax = 131_072
-    /// Of unfinished bodies and answers that aren't taken yet, over all connections; beyond, some are cut off.
+    /// The memory budget for partial request bodies and unsent replies; above it, some connections are closed.
     package var bufferBytesMax = BufferBudget.usualBytes
-    /// SKUs in one `GET /v1/availability`.
+    /// The maximum number of SKUs in one `GET /v1/availability`.
     package var skusMax = 100
-    /// SKUs in one `POST /v1/availability:batchGet`.
+    /// The maximum number of SKUs in one `POST /v1/availability:batchGet`.
     package var batchSKUsMax = 1_000
-    /// Entries in one page of items, locations or movements.
+    /// The maximum number of entries in one page of a list.
     package var pageSizeMax = 500
-    /// Entries in a page when no size is asked for.
+    /// The page size if the request doesn't give one.
     package var pageSizeDefault = 100
-    /// Reads that wait for the node at once, over all connections; more are answered 503.
+    /// The maximum number of reads waiting for the node, over all connections; further ones get 503.
     package var waitingReadsMax = 1_024
-    /// Reads of the books that one client's address may have waiting; more are answered 429.
+    /// The maximum number of database queries in flight for one client address; further ones get 429.
     package var queriesPerClientMax = 32
-    /// Answers about items that are kept as bytes, to be sent again while nothing on them changes.
+    /// The size of the `ReplyCache`, which holds encoded replies about items until those items change.
     package var replyCacheBytesMax = 32 << 20
-    /// Bodies of so many bytes and more are compressed for those who accept it.
+    /// The minimum size of a body that is compressed for clients that accept gzip.
     package var compressedBytesMin = 1_024
-    /// Longer bodies are compressed on another thread.
+    /// The largest body that is compressed on the event loop; larger ones go to another thread.
     package var compressedInPlaceMax = 8_192
-    /// Bodies on those threads at once; further ones go out as they are.
+    /// The maximum number of bodies being compressed on other threads; further ones are sent uncompressed.
     package var compressionsMax = 64
-    /// How long a client may take over each step: to ask, to send a body, to take an answer.
+    /// The timeout for each of a client's steps: sending the next request, sending its body, and reading the reply.
     package var clientTimeout = TimeAmount.seconds(30)
-    /// How long a new connection may take for its first request.
+    /// The timeout for the first request on a new connection.
     package var firstRequestTimeout = TimeAmount.seconds(10)
-    /// How long a closing connection is kept, once the last answer has been taken, for the client to
-    /// close its own side.
+    /// How long the server waits for the client to close its side, after the last reply has been sent.
     package var lingerTimeout = TimeAmount.seconds(2)
-    /// The same for a connection that was turned away.
+    /// The shorter linger timeout for a connection that was rejected at the connection limit.
     package var refusalTimeout = TimeAmount.milliseconds(250)
     /// How long a `session` read waits for its position.
     package var sessionWait = TimeAmount.milliseconds(250)
-    /// How long any other read may take.
+    /// The timeout for reads other than `session` reads.
     package var readTimeout = TimeAmount.seconds(1)
-    /// What those who follow the changes may cost.
+    /// The limits of the change feed.
     package var feed = FeedLimits()
 
-    /// Writes of carts under way at once, and as many of shops; more are answered 503.
+    /// The maximum number of writes in flight, for carts and for stores separately; further ones get 503.
     package var writesInFlightMax = 512
-    /// How long a hold lasts when its cart doesn't say.
+    /// The lifetime of a hold whose request has no `ttlMs`.
     package var holdTTL = Milliseconds(600_000)
-    /// How long a write may take before whoever asked is told that nobody knows.
+    /// The timeout for a write, after which the client gets `OUTCOME_UNKNOWN`.
     package var writeTimeout = TimeAmount.seconds(5)
-    /// What callers without a name may hold.
+    /// The limits on anonymous visitors' holds.
     package var visitors = VisitorLimits()
-    /// The cluster's state is asked for at most this often, whoever looks at it.
+    /// The minimum interval between status queries to the other members, however many clients read `/v1/cluster`.
     package var clusterInterval = TimeAmount.milliseconds(500)
-    /// Members that are asked then; a cluster has no more.
+    /// The maximum number of members to query for their status, which no cluster exceeds.
     package var clusterMembersMax = 64
-    /// The database is asked what is known of stores at most so often, for the metrics.
+    /// The minimum interval between database queries for the stores' metrics.
     package var storesInterval = TimeAmount.seconds(5)
-    /// Metrics wait no longer than this for what is known of stores.
+    /// How long `/metrics` waits for the database query about the stores.
     package var storesTimeout = TimeAmount.seconds(1)
 
     package init() {}
 
-    /// Those that are served, and the spare ones.
+    /// The maximum number of open connections, including the spare ones.
     package var heldConnectionsMax: Int { connectionsMax + 2 * spareConnectionsMax }
 
-    /// Takes at most half of the files that the process may have open.
+    /// Lowers the connection limits so that they use at most half of the process's file descriptors.
     package mutating func fit(files: Int) {
         spareConnectionsMax = min(spareConnectionsMax, files / 16)
         connectionsMax = min(connectionsMax, files / 2 - 2 * spareConnectionsMax)

@@ -10,22 +10,21 @@ package import NodeInterface
 import ServiceLifecycle
 import WebAssets
 
-/// Serves reads, health and metrics of one node over HTTP/1.1 until it is shut down.
+/// Serves one node's reads, writes, pages, health probes and metrics over HTTP/1.1.
 ///
-/// A ``ConnectionHandler`` answers reads on each connection's own event loop. It passes all other requests
-/// on to ``OperationsResponder``.
-/// Give it to the process's one `ServiceGroup`: graceful shutdown reaches it through there.
+/// A ``ConnectionHandler`` answers reads on each connection's own event loop, and passes all other requests on to
+/// ``OperationsResponder``. Add the server to the process's `ServiceGroup`, which delivers the graceful shutdown.
 package struct NodeHTTPServer: Service {
     private let listener: HTTPListener
     private let feed: Feed
     private let vitals: VitalsRecorder
-    /// Where the feed's source lives.
+    /// The event loop on which the `FeedSource` runs.
     private let feedLoop: any EventLoop
 
-    /// Prepares a server of `node` on the loops of `eventLoopGroup`; nothing listens before `run`.
+    /// Creates a server for `node`, which starts listening in `run`.
     ///
-    /// `samples` are told with the metrics, being read at each scrape.
-    /// `onServerRunning` is called once it listens, with the address that it got.
+    /// `samples` supplies further metrics at each scrape. `onServerRunning` is called with the bound address once the
+    /// server listens.
     package init(
         node: any LedgerNode,
         configuration: NodeHTTPConfiguration = NodeHTTPConfiguration(),
@@ -105,7 +104,7 @@ package struct NodeHTTPServer: Service {
         }
     }
 
-    /// Serves until graceful shutdown or cancellation; throws when the address can't be had.
+    /// Serves until graceful shutdown or cancellation; throws if the address can't be bound.
     package func run() async throws {
         feed.start(on: feedLoop)
         defer { feed.stop(on: feedLoop) }
@@ -115,7 +114,7 @@ package struct NodeHTTPServer: Service {
 }
 
 extension CartService {
-    /// A service with the cart limits that the node's settings put into `limits`.
+    /// Creates a cart service with the visitor and in-flight limits from `limits`.
     package convenience init(node: any LedgerNode, limits: HTTPLimits, logger: Logger) {
         self.init(
             node: node,

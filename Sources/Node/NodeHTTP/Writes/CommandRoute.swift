@@ -10,19 +10,19 @@ struct CommandRoute: Sendable {
     typealias Reader = @Sendable (BodyValue, RequestTarget) throws(HTTPProblem) -> Command
 
     let kind: JournalRow.Kind
-    /// The path below `/v1/` has at most three segments, of which the second may be a `{name}`.
+    /// The route's path, with at most three segments after `/v1/`, of which the second may be a `{parameter}`.
     let path: String
     /// The route's label in the metrics.
     let label: String
-    /// The operation's name for generated clients.
+    /// The OpenAPI `operationId`, from which generated clients derive method names.
     let id: String
     let summary: String
     var description = ""
-    /// An example of the path, if it has a name in it.
+    /// An example path, if the path has a parameter.
     var example: String?
     /// The name of the body's schema in ``OpenAPI/shops``.
     let body: String
-    /// Makes the command of a request.
+    /// Parses a request's body and target into the command.
     let read: Reader
 
     /// Returns a reader for a body that a store's till also accepts.
@@ -54,7 +54,7 @@ struct CommandRoute: Sendable {
 }
 
 extension RequestTarget {
-    /// The identifier in the path of a ``CommandRoute``; a malformed one leads nowhere.
+    /// Parses the identifier in a ``CommandRoute``'s path, and throws 404 if it is malformed.
     func name<Name: ClientIdentifier>() throws(HTTPProblem) -> Name {
         guard let text = segments.first.flatMap(PercentEncoding.decode), let name = Name(text)
         else { throw .notFound }

@@ -3,7 +3,7 @@ import HTTPSupport
 import Ledger
 
 extension Entity {
-    /// What a body says of an item or a location; with `only`, just those members are replaced.
+    /// Parses a JSON body into the upsert of an item or a location; `only` limits the edit to the listed members.
     static func command(of body: BodyValue) throws(HTTPProblem) -> Command {
         let members = try BodyMembers(
             body,

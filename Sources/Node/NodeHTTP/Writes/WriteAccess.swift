@@ -4,15 +4,15 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 
-/// Who may write over HTTP what shops write.
+/// Decides who may use the stores' write routes, such as `POST /v1/sales`, on an HTTP port.
 enum WriteAccess: Sendable {
-    /// Nobody: the port is for everybody, and may be open to the public.
+    /// Nobody may, because the port has no access control and may be public.
     case nobody
-    /// Whoever gets there: the address is for staff alone.
+    /// Anyone who can connect may, because only staff can reach this address.
     case everybody
-    /// Whom the connection's handler has let in.
+    /// Callers that the `ConnectionHandler` has already authorized may.
     case admitted(Authorizer)
-    /// Who shows a token.
+    /// Callers with a valid token may.
     case tokens(Authorizer)
 
     var authorizer: Authorizer? {
@@ -22,7 +22,7 @@ enum WriteAccess: Sendable {
         }
     }
 
-    /// Who asks; nil where everybody may do everything.
+    /// Returns the caller's grant, or nil if access control is off; throws if the caller may not write here.
     func grant(for request: HTTPRequest) throws(HTTPProblem) -> AccessGrant? {
         switch self {
         case .nobody:
@@ -33,8 +33,8 @@ enum WriteAccess: Sendable {
         case .everybody: return nil
         case .admitted(let authorizer):
             let name = request[header: HTTPCaller.nameField].flatMap { Ledger.Actor($0) }
-            // What was taken from somebody a moment ago is taken.
-            // The token in the node's own data directory has no grant that a name would find.
+            // Looks the grant up again, so that a revocation takes effect at once. The token comes first, because the
+            // token in the node's own data directory has no grant under a name.
             let grant =
                 if let token = HTTPCaller.token(in: request, or: .node) {
                     authorizer.grants.grant(token: token)

@@ -8,11 +8,11 @@ import NIOHTTP1
 import NodeInterface
 import Synchronization
 
-/// Answers what shops write at a node: sales, goods that come and go, counts, prices.
+/// Handles the stores' write routes on a node: sales, deliveries, transfers, counts and prices.
 ///
-/// The bodies are those of a store's till, with the location in them; who may do what is decided as over gRPC.
+/// The request bodies are those of the till's API, plus a location. Authorization follows the same rules as gRPC.
 final class WriteResponder: Sendable {
-    /// In the journal stands who is known to have asked; otherwise this.
+    /// The actor that the journal records if access control is off.
     private static let anonymousActor = Ledger.Actor(unchecked: "staff")
 
     private let node: any LedgerNode
@@ -26,7 +26,7 @@ final class WriteResponder: Sendable {
         self.limits = limits
     }
 
-    /// The answer to a request for a route that is ``Route/isShopWrite``.
+    /// Handles a request whose route is ``Route/isShopWrite``.
     func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
@@ -73,7 +73,7 @@ final class WriteResponder: Sendable {
 }
 
 extension Authorizer {
-    /// Throws unless the caller may have the command done, at all the places that it reaches.
+    /// Throws unless the caller may run the command at every location that it affects.
     fileprivate func check(
         _ command: Command,
         of grant: AccessGrant,

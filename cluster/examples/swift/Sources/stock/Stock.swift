@@ -1,6 +1,6 @@
 import LedgerClient
 
-/// Holds two units of an item, asks again without holding more, and follows what changes.
+/// Reserves two units of an item, shows that a retry reserves no more, and watches the changes.
 @main struct Stock {
     static func main() async throws {
         let arguments = CommandLine.arguments
@@ -23,19 +23,19 @@ import LedgerClient
         let held = try await client.reserve(hold, id: id)
         print("held:", held.position.rawValue)
 
-        // As if that answer had been lost on its way.
+        // Retry with the same id, as a client would if the answer had been lost.
         let again = try await client.reserve(hold, id: id)
         print("asked again:", again.position.rawValue, "replayed:", again.isReplay)
 
         let before = Position(held.position.rawValue - 1)
         let seen = try await follow(client, after: before, until: held.position)
         let released = try await client.release(Release(reservation: hold.reservation))
-        // Nobody followed meanwhile, and nothing is missed.
+        // The release happened while nothing was watching, but resuming from a position misses nothing.
         _ = try await follow(client, after: seen, until: released.position)
         await client.close()
     }
 
-    /// Prints what changed behind one position, up to another.
+    /// Prints the changes after `start` until it reaches `end`, and returns the position to resume from.
     ///
     /// Positions are the same on every node.
     static func follow(
