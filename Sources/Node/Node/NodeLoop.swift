@@ -18,7 +18,7 @@ final class NodeLoop {
     typealias Machine = LedgerMachine<SQLiteLedgerState>
     typealias Core = ReplicaCore<Machine>
 
-    /// With this much waiting for a peer's socket, heartbeats are already late.
+    /// A peer counts as congested when this many bytes are queued for its socket, which already delays heartbeats.
     private static let congestedBytes = 1 << 20
 
     let eventLoop: any EventLoop
@@ -94,7 +94,7 @@ final class NodeLoop {
         self.core = core
         self.cluster = cluster
         self.onHalt = onHalt
-        // It takes the applied position for the stored one, which holds only before the first turn.
+        // `DatabaseWriteBack` starts from the applied position, which equals the stored one only before the first turn.
         _ = writeBack
     }
 
@@ -112,22 +112,22 @@ final class NodeLoop {
         }.nonisolated()
     }
 
-    // MARK: - What the parts share
+    // MARK: - Shared by the parts
 
-    /// Whether the state is damaged, or is being replaced by a snapshot.
+    /// Whether the ledger state is unreadable, because it is damaged or a snapshot is being installed.
     var isStateAway: Bool { snapshotReceiver.pendingInstall != nil || health.isDamaged }
 
-    /// The ledger's time now, and not later than any other node would say: their clocks agree within a second.
+    /// The current ledger time, less the tolerated clock skew of one second, so that it is ahead of no node's clock.
     var ledgerTime: LogTime {
         let tolerance = UInt64(ClockComparison.tolerance)
         let time = LogTime(microseconds: core.stamp - min(core.stamp, tolerance))
         return max(core.machine.state.header.logTime, time)
     }
 
-    /// Of the state; a disk that fails here fails at the next read that matters, too.
+    /// The retention horizon; a disk error is ignored here, because the next important read will hit it too.
     var horizon: LogTime { ((try? core.machine.state.retention()) ?? Retention()).horizon }
 
-    /// Reads the core in place; as a property of this class it would be copied whole for each query.
+    /// Accesses the core in place, because reading the class property would copy the whole struct for each query.
     func withCore<Value>(_ query: (inout Core) -> Value) -> Value { query(&core) }
 
     func makeGroup() -> SchedulingGroup {
@@ -147,14 +147,14 @@ final class NodeLoop {
         scheduleTurn()
     }
 
-    /// The turn runs after the sockets of the current poll have been read.
+    /// Schedules a turn to run after all sockets of the current poll have been read.
     func scheduleTurn() {
         guard !isTurnScheduled, !isStopped else { return }
         isTurnScheduled = true
         eventLoop.assumeIsolated().execute { [self] in turn() }
     }
 
-    /// Schedules the turn that the core wants without any input, if there is one.
+    /// Schedules the next turn if the core has work or a timer that needs no further input.
     func scheduleNextTurn() {
         guard !isStopped, let due = withCore({ $0.nextTurn }) else { return }
         let wait = due.nanoseconds(since: SystemClock.monotonic())
@@ -212,7 +212,7 @@ final class NodeLoop {
         if let halt = effects.halt { return stopAfter(halt) }
         health.noteDamage()
         sendAndWrite()
-        // The view comes first, so that a client that has its answer can read the result from this node.
+        // Update the view before answering, so that a client can read its own write from this node.
         view.update()
         writes.performEffects()
         admin.performEffects()
@@ -237,7 +237,7 @@ final class NodeLoop {
         )
     }
 
-    /// The peers come first, because their way to a disk is the longer one.
+    /// Sends to the peers before writing the local log, because their copies take longer to reach a disk.
     private func sendAndWrite() {
         if let index = effects.persist.last?.entries.last?.index {
             connections.pace.noteWrite(through: index, now: SystemClock.monotonic())
@@ -251,11 +251,11 @@ final class NodeLoop {
 
     // MARK: - Stopping
 
-    /// Stops because going on could break a promise; the owner ends the process.
+    /// Halts the node because continuing could break a guarantee; `onHalt` then ends the process.
     func stopAfter(_ halt: ReplicaHalt) {
         guard !isStopped else { return }
         var halt = halt
-        // The core knows only that a write has failed; the cause decides whether a person must look.
+        // The core only knows that a write failed. The cause decides whether an operator must intervene.
         if case .consensus(.storageFailed) = halt, let failure = logDriver.logFailure {
             halt = ReplicaHalt(failure)
         }
@@ -264,7 +264,7 @@ final class NodeLoop {
         onHalt(halt)
     }
 
-    /// Stops in good order: what is applied reaches the database before the files close, if the log has it in time.
+    /// Shuts down gracefully, writing applied changes to the database if the log makes them durable by `latest`.
     func stop(by latest: NIODeadline = .now() + .seconds(1), _ done: @escaping @Sendable () -> Void)
     {
         guard !isStopped else {
@@ -283,11 +283,11 @@ final class NodeLoop {
         }
         rollback.saveWatermarks()
         failEverything()
-        // It has the database open, which is to be closed whole.
+        // The state holds a database connection, which must be released for the database to close cleanly.
         if let nothing = try? SQLiteLedgerState.placeholder() { core.machine.state = nothing }
         network.shutdown().whenComplete {
             [log, database, snapshots, bound = NIOLoopBound(self, eventLoop: eventLoop)] _ in
-            // The network calls its delegate until now.
+            // Keep the loop alive until here, because the network calls its delegate until it has shut down.
             withExtendedLifetime(bound) {}
             snapshots.close {
                 database.close {

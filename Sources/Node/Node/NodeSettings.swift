@@ -7,38 +7,38 @@ package import RaftLog
 package import RaftTransport
 package import Replica
 
-/// Everything a node must be told to start.
+/// The configuration with which a node starts.
 package struct NodeSettings: Sendable {
     package var id: NodeID
-    /// Log, database and markers live here; created when it isn't there.
+    /// The directory for the log, the database and marker files, which is created if it is missing.
     package var dataDirectory: String
-    /// Where this node listens for its peers.
+    /// The address on which this node listens for its peers.
     package var peerListen: PeerAddress
-    /// Where they reach it; nil: where it listens.
+    /// The address at which peers reach this node; nil means `peerListen`.
     package var peerAddress: PeerAddress?
-    /// The voters that the cluster began with, this node among them unless it joins, by name.
+    /// The cluster's initial voters, sorted by name, including this node unless it is joining.
     package var members: [(id: NodeID, address: PeerAddress)]
-    /// The cluster's name; part of its identity.
+    /// The cluster's name, from which its identity is partly derived.
     package var clusterName: String
-    /// The cluster's identity, when it is not to be computed from name and members: they are
-    /// others than in the beginning.
+    /// An explicit cluster identity, needed when the name and members differ from the initial ones that it derives
+    /// from.
     package var clusterID: ClusterID?
-    /// The node is no member yet and waits to be added; `members` are some that it can reach.
+    /// Whether the node is waiting to be added to the cluster, in which case `members` lists nodes to contact.
     package var isJoining = false
     package var limits = NodeLimits()
-    /// Where rows go that leave the database.
+    /// The storage for volumes, the files that hold old journal rows after they leave the database.
     package var volumeArchive: VolumeArchive
-    /// Of the program, as others are told it.
+    /// The program's version, as reported to peers and clients.
     package var version = "unknown"
-    /// Where it serves HTTP, for links from the other nodes' pages.
+    /// This node's HTTP URL, to which the other nodes' web pages link.
     package var url: String?
-    /// Somebody takes its entries by ``ReplicaNode/entriesToArchive(after:)``.
+    /// Whether an archiver collects this node's log entries with ``ReplicaNode/entriesToArchive(after:)``.
     package var isArchived = false
-    /// What secures the connections to other nodes; nil: nothing.
+    /// The TLS settings for connections to other nodes; nil means plaintext.
     package var peerSecurity: PeerSecurity?
-    /// Tells how its ports are secured, which may change while it runs.
+    /// Returns the current security status of the node's ports, which may change at run time.
     package var ports: @Sendable () -> PortStatus = { PortStatus() }
-    /// Where the log is; another one than the operating system's in tests.
+    /// The file system that holds the log, which tests replace.
     package var logFileSystem: any FileSystem = PosixFileSystem()
 
     package init(
@@ -57,75 +57,77 @@ package struct NodeSettings: Sendable {
     }
 }
 
-/// Timers and bounds of a node.
+/// A node's timeouts and size limits.
 package struct NodeLimits: Sendable {
     /// The length of a tick in milliseconds.
     package var tickMilliseconds: Int64 = 10
     package var heartbeatTicks = 5
-    /// The minimum election timeout; deadlines lie between one and two of it.
+    /// The minimum election timeout; each actual timeout is between one and two times this value.
     package var electionTicks = 30
-    /// SQLite follows the answers by one transaction in this time.
+    /// The interval at which applied changes are written to SQLite, as one transaction.
     package var sealMilliseconds: Int64 = 200
-    /// A transaction closes after so many entries even before that.
+    /// A transaction is written early once it holds this many entries.
     package var sealEntries = 16_384
-    /// Entries that may be applied in memory and not yet in SQLite; then apply waits.
+    /// Applying pauses when this many entries are applied in memory but not yet written to SQLite.
     package var backlogMax = 65_536
-    /// For both bounds so many bytes of rows count as an entry: one command may write hundreds of times as much as a sale.
+    /// This many bytes of changed rows count as one entry towards `sealEntries` and `backlogMax`.
+    ///
+    /// One command may write hundreds of times as much as a sale, so counting entries alone isn't enough.
     package var entryWeightBytes = 2 << 10
-    /// With half of them waiting and the database taking nothing for so long, others should lead.
+    /// A node yields leadership if half of `backlogMax` is waiting and the database makes no progress for this long.
     package var databaseStallMilliseconds: UInt64 = 1_000
-    /// Items that readers find in memory.
+    /// The maximum number of items cached in `AvailabilityView`.
     package var viewItemsMax = 100_000
-    /// About as many bytes as those may take.
+    /// The approximate memory limit of `AvailabilityView`.
     package var viewBytesMax = 128 << 20
-    /// Locations that are known to exist without asking the loop.
+    /// The maximum number of location ids cached for existence checks that bypass the node's loop.
     package var knownLocationsMax = 16_384
     /// The time that each kind of work gets between two polls of the sockets; tests shorten it.
     package var runQueueBudget: TimeAmount = RunQueue.budget
     package var writes = WriteSchedulerSettings()
-    /// So many readers may wait for items that the view lacks; more are turned away.
+    /// The maximum number of reads that may wait for items missing from the view; further reads are refused.
     package var itemFetchesMax = 4_096
-    /// So many bytes of requests that only ask may wait; decoded they take some four times as many.
+    /// The maximum encoded size of all waiting dry runs, which take about four times as much memory once decoded.
     package var dryRunBytesMax = 64 << 20
-    /// `session` reads wait so long at most for apply.
+    /// The timeout for a `session` read to wait until its position is applied.
     package var sessionWaitMilliseconds: Int64 = 250
-    /// Digests of boundaries that are kept for comparison.
+    /// The number of recent state digests that are retained for comparison between nodes.
     package var digestsRetained = 64
 
-    /// Threads that read pages of the books, and how many reads wait for them at most.
+    /// The number of threads that serve history and list queries.
     package var queryThreads = 2
     package var queuedQueriesMax = 256
-    /// Bytes of applied changes that stay in memory although the database has them.
+    /// The number of bytes of recent changes that stay cached in memory after the database has stored them.
     package var changeBytesRetained = 8 << 20
-    /// Those who wait for changes.
+    /// The maximum number of long polls that may wait for changes.
     package var changeWaitersMax = 65_536
-    /// A read of the books waits so long at most for the database to reach a position.
+    /// The timeout for a history or list query to wait until the database has stored a position.
     package var storedWaitMilliseconds: Int64 = 2_000
 
-    /// That a store's agent has nothing to tell is written to the log so often at most.
+    /// The minimum interval between log entries that only record that an idle store agent is still connected.
     package var contactMilliseconds: UInt64 = 900_000
 
     /// A store that has been silent for this long, three of its heartbeats, is marked as disconnected.
     package var storeSilenceMilliseconds: UInt64 = 15_000
     /// The timeout for stores to return the allotments that a request needs.
     package var recallMilliseconds: Int64 = 1_500
-    /// Sizes of the log's files and writes.
+    /// The sizes of the log's files and writes.
     package var log = LogLimits()
-    /// The database's caches, backlog and checkpoints.
+    /// The limits for the database's caches, backlog and checkpoints.
     package var database = DatabaseLimits()
-    /// States on their way between nodes.
+    /// The limits for snapshot transfers between nodes.
     package var snapshots = SnapshotLimits()
-    /// So many bytes of log are kept for peers that come back, though nobody needs them now.
+    /// The number of log bytes that are retained, even if unneeded, so that a returning peer can catch up.
     ///
-    /// Whole segments go, so it should be some of `log.segmentBytes`.
+    /// Compaction removes whole segments, so this should be a few times `log.segmentBytes`.
     package var logBytesRetained = 64 << 20
-    /// From so many bytes on, a peer that needs the log gets a copy of the state instead.
+    /// Above this size the log is compacted even if a peer still needs it, and that peer gets a snapshot.
     package var logBytesMax = 1 << 30
-    /// The log is looked through for what may go so often at most.
+    /// The minimum interval between checks for log segments to compact.
     package var compactionMilliseconds: UInt64 = 1_000
 
     package init() {}
 
-    /// What is held against `sealEntries` and `backlogMax`.
+    /// Returns a batch's size in the unit of `sealEntries` and `backlogMax`.
     func weight(entries: Int, bytes: Int) -> Int { max(entries, bytes / entryWeightBytes) }
 }

@@ -6,10 +6,10 @@ package import Raft
 package import Replica
 import Synchronization
 
-/// A running node, as the edges see it: any thread may call it, the loop does the work.
+/// A running node's thread-safe interface to the HTTP and gRPC services, which hands all work to the node's loop.
 ///
-/// Requests made on the node's own loop (which is where its gRPC connections live) join the
-/// loop's next turn without a hop; others are gathered, and one wake-up brings them all.
+/// Calls made on the node's own event loop, where its gRPC connections live, join the next turn without a thread hop.
+/// Calls from other threads are queued, and one wake-up delivers them all.
 package final class ReplicaNode: LedgerNode {
     package let eventLoop: any EventLoop
     let loop: NIOLoopBound<NodeLoop>
@@ -37,7 +37,7 @@ package final class ReplicaNode: LedgerNode {
         return status
     }
 
-    /// Who may do what, for ports that don't let everybody do everything.
+    /// The granted roles, for ports that enforce access control.
     package var access: GrantTable { shared.access }
     package var connectionCapacities: ConnectionCapacities { shared.connectionCapacities }
     package var metrics: NodeMetrics { shared.metrics() }
@@ -52,7 +52,8 @@ package final class ReplicaNode: LedgerNode {
         guard level < FeatureVersion.storeLinks.rawValue,
             requests.contains(where: { $0.command.kind == .setAccess })
         else { return submit(requests, options, at: level, deadline: deadline, completion) }
-        // From this version on the journal shows what was granted. A member that is behind must not block a revocation.
+        // Try to raise the feature version so that the journal records the grant, but submit the request either way: a
+        // member that runs an older release must not block a revocation.
         raise(
             to: FeatureVersion.storeLinks.rawValue,
             for: requests,
@@ -100,7 +101,7 @@ package final class ReplicaNode: LedgerNode {
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let call = EncodedCall(requests, options)
-        // A session's next message must not overtake a long one.
+        // Keep the order, so that a session's next message can't overtake a long one that was encoded off the loop.
         onLoop(inOrder: true) { loop in
             loop.writes.submit(call, deadline: deadline) { index, result in
                 if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
@@ -257,7 +258,8 @@ package final class ReplicaNode: LedgerNode {
             if let position {
                 return loop.writeBack.digests.wait(for: position, deadline: deadline, completion)
             }
-            // One is computed at a time: a boundary that came meanwhile would hold up the writer, and get none.
+            // Only one digest is computed at a time. A second boundary would stall the database writer and still get no
+            // digest, so wait for the running digest and try again.
             if let earlier = loop.writeBack.digests.inFlight.last {
                 return loop.writeBack.digests.wait(for: earlier, deadline: deadline) {
                     [self] result in
@@ -274,9 +276,9 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
-    /// Gives leadership to another node, if this one leads and there is one, and waits until that one has it.
+    /// Transfers leadership to another node if this node leads, and waits for the transfer to end.
     ///
-    /// Who is about to stop spares its clients an election timeout without a leader.
+    /// A node calls this before it stops, to spare its clients an election timeout without a leader.
     package func handOverLeadership(within limit: TimeAmount) async {
         let deadline = NIODeadline.now() + limit
         guard status.role == .leader else { return }
@@ -295,17 +297,17 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
-    /// Stops for good: what waits is failed, the log and the database are closed in order.
+    /// Stops the node permanently: fails all pending requests, and closes the database and the log cleanly.
     package func shutdown() async {
         await withCheckedContinuation { continuation in
             onLoop { loop in loop.stop { continuation.resume() } }
         }
     }
 
-    /// Runs `work` on the loop: now, when this is the loop, else with whatever else has gathered.
+    /// Runs `work` on the node's loop: at once if called there, and otherwise in a batch with other threads' work.
     ///
-    /// `inOrder` puts it ahead of whatever this thread gives the event loop next, also where another thread has
-    /// begun to fill the inbox and has yet to wake the loop.
+    /// With `inOrder`, `work` runs before anything that this thread later submits to the event loop, even if another
+    /// thread has added to the inbox but hasn't woken the loop yet.
     func onLoop(inOrder: Bool = false, _ work: @escaping @Sendable (NodeLoop) -> Void) {
         if eventLoop.inEventLoop {
             work(loop.value)
@@ -319,11 +321,11 @@ package final class ReplicaNode: LedgerNode {
     }
 }
 
-/// Work for the loop from other threads: a lock, an array, one wake-up for all of it.
+/// A queue of work from other threads for the node's loop, which needs only one wake-up per batch.
 final class Inbox: Sendable {
     private let waiting = Mutex<[@Sendable (NodeLoop) -> Void]>([])
 
-    /// Returns true when the loop has to be woken.
+    /// Queues `work`, and returns true if the caller must wake the loop.
     func add(_ work: @escaping @Sendable (NodeLoop) -> Void) -> Bool {
         waiting.withLock { waiting in
             waiting.append(work)

@@ -6,16 +6,16 @@ import NodeInterface
 import Replica
 import Synchronization
 
-/// What the loop publishes and any thread may read without it.
+/// The state that the node's loop publishes, which any thread can read without a hop to the loop.
 final class SharedNodeState: Sendable {
     private struct Published {
         var status: NodeStatus
         var completeAsOf: NodeInstant?
-        /// A single node that leads is never older than itself.
+        /// Whether this node leads as the only voter, in which case its staleness bound is zero.
         var isSoleAuthority = false
-        /// The database has all that is applied.
+        /// Whether the database has stored every applied entry.
         var isStored = false
-        /// What the database has was complete as of then.
+        /// The instant as of which the database's contents are known to be complete.
         var storedCompleteAsOf: NodeInstant?
         var metrics = NodeMetrics(samples: [])
         var watermark: SalesWatermark?
@@ -27,9 +27,9 @@ final class SharedNodeState: Sendable {
     let contacts = StoreContacts()
     let access = GrantTable()
     let connectionCapacities = ConnectionCapacities()
-    /// What entries may hold, as far as is committed here.
+    /// The committed feature version, which limits what new entries may contain.
     let featureVersion = Atomic<UInt8>(0)
-    /// The second of uptime in which a level was last asked for that no request waits for.
+    /// The uptime, in seconds, at which a higher feature version was last requested in the background.
     let featureVersionRequestedAt = Atomic<UInt64>(0)
     private let published: Mutex<Published>
     private let locations = Mutex<Set<LocationID>>([])
@@ -45,7 +45,7 @@ final class SharedNodeState: Sendable {
     /// A node has caught up once its staleness bound has been at most this.
     private static let caughtUpStaleness = TimeAmount.seconds(1)
 
-    /// The loop's turn is over: this is how things stand.
+    /// Publishes the node's status and its staleness proof.
     func publish(status: NodeStatus, completeAsOf: NodeInstant?, isSoleAuthority: Bool) {
         published.withLock { published in
             let hadCaughtUp = published.status.hasCaughtUp
@@ -74,7 +74,7 @@ final class SharedNodeState: Sendable {
         }
     }
 
-    /// The stamp of a read from the database that begins after this call; its position is the read's.
+    /// Returns the stamp for a database read that starts after this call; the caller fills in the position.
     func storedStamp() -> ReadStamp {
         published.withLock { published in
             var stamp = ReadStamp(
@@ -92,7 +92,7 @@ final class SharedNodeState: Sendable {
         }
     }
 
-    /// The view must have reached the watermark's position.
+    /// Publishes the sales watermark, whose position the view must already have reached.
     func publish(watermark: SalesWatermark?) { published.withLock { $0.watermark = watermark } }
 
     var watermark: SalesWatermark? { published.withLock { $0.watermark } }
@@ -129,9 +129,10 @@ final class SharedNodeState: Sendable {
         stamped { view.position(ifUnchanged: skus, since: earlier).map { ((), $0) } }?.stamp
     }
 
-    /// The certificate is taken *before* the view is read.
+    /// Reads from the view and stamps the result, taking the staleness proof *before* the read.
     ///
-    /// That is then at least as new as it says. The other way round, a certificate for later entries could be put on earlier ones.
+    /// The data is then at least as fresh as the stamp claims. In the opposite order, a proof for later entries could
+    /// be attached to older data.
     private func stamped<Value>(_ read: () -> (Value, Position)?) -> Stamped<Value>? {
         let proof = published.withLock { $0.status.isReady ? $0 : nil }
         guard let proof, let (value, position) = read() else { return nil }
@@ -145,7 +146,7 @@ final class SharedNodeState: Sendable {
         return Stamped(value: value, stamp: stamp)
     }
 
-    /// Remembers that a location exists; a full memory begins anew.
+    /// Caches that a location exists, first emptying the cache if it is full.
     func note(known id: LocationID) {
         locations.withLock { locations in
             if locations.count >= locationsMax { locations.removeAll() }

@@ -6,14 +6,14 @@ import Glibc
 import Musl
 #endif
 
-/// The clocks of the machine, read by the driver and handed to the core as data.
+/// The machine's clocks, which the node's loop reads and passes to the core as data.
 enum SystemClock {
-    /// Monotonic, suspended time included (`CLOCK_BOOTTIME`).
+    /// Returns the monotonic time, including time spent suspended (`CLOCK_BOOTTIME`).
     static func monotonic() -> NodeInstant {
         NodeInstant(nanoseconds: read(CLOCK_BOOTTIME))
     }
 
-    /// Microseconds since the Unix epoch; a leader stamps entries with it.
+    /// Returns the microseconds since the Unix epoch, from which a leader derives the timestamps of entries.
     static func wallMicroseconds() -> UInt64 {
         read(CLOCK_REALTIME) / 1_000
     }

@@ -1,20 +1,20 @@
 import Bytes
 package import Raft
 
-/// A file of consecutive committed entries, which names the cluster and the ledger that they belong to.
+/// An archive file of consecutive committed log entries, labelled with their cluster and ledger.
 ///
-/// It is a ``CheckedRecord`` of the cluster's id, the ledger's identity unless that is ``LedgerID/legacy``, and the
-/// entries in the encoding that nodes send to each other.
+/// The file is a ``CheckedRecord`` of the cluster id, the ledger id (omitted for ``LedgerID/legacy``), and the entries
+/// in the encoding that nodes send to each other.
 package struct ArchiveSegment: Equatable, Sendable {
     package let cluster: String
     package let ledger: LedgerID
     package let range: ClosedRange<LogIndex>
-    /// `CLUSTER-FIRST-LAST-WRITER.LEDGER.entries`, so that no two nodes or ledgers write the same file.
+    /// The file name, `CLUSTER-FIRST-LAST-WRITER.LEDGER.entries`, which no other node or ledger would choose.
     package let name: String
 
     private static let ending = ".entries"
 
-    /// Nil without entries.
+    /// Fails if `entries` is empty.
     package init?(of entries: [Entry], cluster: String, ledger: LedgerID, node: NodeID) {
         guard let first = entries.first, let last = entries.last else { return nil }
         self.cluster = cluster
@@ -28,7 +28,7 @@ package struct ArchiveSegment: Equatable, Sendable {
             + (ledger == .legacy ? "" : ".\(ledger)") + Self.ending
     }
 
-    /// Nil for any other file.
+    /// Parses a file name, and fails if it isn't the name of an archive segment.
     package init?(name: String) {
         let parts = name.split(separator: "-")
         guard name.hasSuffix(Self.ending), parts.count == 4, let first = UInt64(parts[1]),
@@ -41,7 +41,7 @@ package struct ArchiveSegment: Equatable, Sendable {
         self.name = name
     }
 
-    /// "ARC1", or "ARC2" where the ledger's identity follows the cluster's id.
+    /// The magic number is "ARC1", or "ARC2" if the header has a ledger id after the cluster id.
     private var magic: UInt32 { ledger == .legacy ? 0x3143_5241 : 0x3243_5241 }
 
     private var header: [UInt8] {
@@ -54,7 +54,7 @@ package struct ArchiveSegment: Equatable, Sendable {
         return CheckedRecord.encode(magic, payload)
     }
 
-    /// Nil unless the entries are whole, and are those that the file's name promises.
+    /// Returns nil if the file is damaged, or if its entries don't match the range in its name.
     package func decode(_ bytes: [UInt8]) -> [Entry]? {
         guard let payload = CheckedRecord.decode(magic, bytes), payload.starts(with: header)
         else { return nil }

@@ -7,9 +7,9 @@ import Replica
 import SQLiteSupport
 import Threads
 
-/// A backup on its way out of a node: a copy of the database, read piece by piece on a thread of its own.
+/// Streams a snapshot of the database to a backup client, reading the file on a dedicated thread.
 ///
-/// Each piece is read when it is asked for, and no sooner than the rate allows. The copy may lose its name meanwhile.
+/// Each chunk is read on demand, within the rate limit. The snapshot file may be deleted while it is being read.
 final class BackupSender: BackupRun {
     private struct State {
         var wanted = 0
@@ -21,15 +21,15 @@ final class BackupSender: BackupRun {
 
     init(_ report: @escaping @Sendable (BackupEvent) -> Void) { self.report = report }
 
-    /// Whoever takes the backup is ready for one more piece.
+    /// Signals that the client is ready for one more chunk.
     func next() { state.update { $0.wanted += 1 } }
 
-    /// Nobody takes it any more.
+    /// Stops the backup because the client has gone.
     func cancel() { state.update { $0.isCancelled = true } }
 
     func fail(_ reason: QueryFailure) { report(.failed(reason)) }
 
-    /// The copy is there.
+    /// Starts sending the snapshot, which must be complete on disk.
     func start(
         _ snapshot: DatabaseFile,
         _ description: SnapshotDescription,

@@ -31,15 +31,15 @@ extension ReplicaNode {
         )
     }
 
-    /// The next committed entries behind those that an archive has, which the log may let go.
+    /// Returns the next committed entries after `archived`, and allows the log to be compacted through `archived`.
     ///
-    /// They begin later where the log no longer has the next one.
+    /// If the entry after `archived` has been compacted already, the result starts at the log's first entry.
     package func entriesToArchive(after archived: LogIndex) async throws -> [Entry] {
         try await withCheckedThrowingContinuation { continuation in
             onLoop { loop in
                 loop.logDriver.archivedThrough = archived
                 let first = max(archived.next, loop.log.firstIndex)
-                // Beyond what is durable the files may still have what a leader has cut off.
+                // Beyond the durable index, the log files may still hold entries that a leader has truncated.
                 let last = min(loop.core.raftStatus.commitIndex, loop.core.raftStatus.durableIndex)
                 guard !loop.isStopped, loop.snapshotReceiver.pendingInstall == nil, first <= last
                 else {

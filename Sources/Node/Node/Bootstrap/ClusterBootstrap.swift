@@ -14,10 +14,13 @@ import SQLiteSupport
 package struct ClusterBootstrap: Sendable {
     package let id: ClusterID
     package let node: NodeID
-    /// Where other nodes will find it.
+    /// The address at which other nodes will reach this node.
     package let address: PeerAddress
 
-    /// More than a year of 20,000 entries a second; a client's number in a double still holds thousands of them.
+    /// The gap between the old cluster's last known position and the start of the new log.
+    ///
+    /// It is more than a year of 20,000 entries a second. A client that stores positions in a `Double` can still
+    /// represent thousands of such gaps exactly.
     package static let positionsSkipped: UInt64 = 1 << 40
 
     package init(node: NodeID, address: PeerAddress) {
@@ -26,7 +29,7 @@ package struct ClusterBootstrap: Sendable {
         self.address = address
     }
 
-    /// The cluster that a directory's node has founded already.
+    /// Reads the identity of the cluster that was already bootstrapped in `directory`.
     package init(in directory: DataDirectory, node: NodeID, _ address: PeerAddress) throws {
         let identity = try LogStorage.identity(
             fileSystem: PosixFileSystem(),
@@ -40,14 +43,13 @@ package struct ClusterBootstrap: Sendable {
         self.address = address
     }
 
-    /// Makes a node's files out of a database.
-    ///
+    /// Turns a database into the data directory of a one-node cluster.
     /// - Parameters:
-    ///   - directory: Has the database, as one file that nobody has open, and no log.
-    ///   - term: The last one that is known of the old cluster.
-    ///   - limits: Sizes of the log's files.
+    ///   - directory: Holds the database as a single closed file, and no log.
+    ///   - term: The old cluster's last known term.
+    ///   - limits: The sizes of the log files.
     /// - Returns: The position after which the new log begins.
-    /// - Throws: Why it can't be; then the files are of no use.
+    /// - Throws: If the files can't be read or written. The directory is then unusable.
     @discardableResult
     package func found(
         in directory: DataDirectory,
@@ -83,12 +85,12 @@ package struct ClusterBootstrap: Sendable {
         return Position(install.last.index.rawValue)
     }
 
-    /// Where the log begins, with this node as the only member.
+    /// Returns the snapshot record with which the new log begins, with this node as the only member.
     private func initialSnapshot(
         after header: DatabaseHeader,
         _ term: Term
     ) throws(DatabaseError) -> SnapshotInstall {
-        // It is still the same ledger, so it keeps its identity and its feature version.
+        // The new cluster continues the same ledger, so the ledger's identity and feature version are kept.
         let old = Membership.decode(header.membership)?.configuration ?? .empty
         guard let memberAddress = MemberAddress(id: node, text: address.description),
             let members = Configuration(

@@ -5,15 +5,14 @@ package import Raft
 import Replica
 
 extension DatabaseFile {
-    /// Entries between two checkpoints, which closing the database makes.
+    /// The number of entries to apply before the database is closed, which checkpoints its WAL.
     private static let entriesAtOnce = 250_000
 
-    /// Applies entries to a database that no node has open.
-    ///
+    /// Applies log entries to a database that no node has open.
     /// - Parameters:
-    ///   - entries: Gives some that begin at an index, and none at the end.
+    ///   - entries: Returns a batch of entries that starts at the given index, or an empty batch at the end.
     ///   - answered: Receives the ledger's answer to each request.
-    /// - Throws: What `entries` does, or why they can't be applied.
+    /// - Throws: Any error from `entries`, or the reason why an entry can't be applied.
     package func apply(
         _ entries: (LogIndex) throws -> [Entry],
         answered: (LogIndex, Answer) -> Void = { _, _ in }
@@ -21,7 +20,7 @@ extension DatabaseFile {
         while try applySome(entries, answered) {}
     }
 
-    /// False at the end.
+    /// Applies about `entriesAtOnce` entries, and returns false once there are no more.
     private func applySome(
         _ entries: (LogIndex) throws -> [Entry],
         _ answered: (LogIndex, Answer) -> Void

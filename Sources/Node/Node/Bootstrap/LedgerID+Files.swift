@@ -8,7 +8,7 @@ extension LedgerID {
         LedgerID(high: .random(in: .min ... .max), low: .random(in: 1 ... .max))
     }
 
-    /// The identity in a database's header; nil if the database has applied no entry.
+    /// Reads the ledger id from a database header, and fails if the database has applied no entry yet.
     package init?(of header: DatabaseHeader) {
         guard header.ledger.position.rawValue > 0 else { return nil }
         self = Membership.decode(header.membership)?.configuration.ledger ?? .legacy
@@ -16,7 +16,7 @@ extension LedgerID {
 }
 
 extension VolumeArchive {
-    /// Makes this the directory of a ledger, or of one that is not known yet.
+    /// Ties the volume archive to a ledger; nil means that the ledger's identity isn't known yet.
     package func assign(to ledger: LedgerID?) {
         setLedgerSuffix(ledger.map { $0 == .legacy ? "" : "-\($0)" })
     }

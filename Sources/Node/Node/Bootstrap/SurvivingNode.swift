@@ -16,7 +16,7 @@ import Threads
 /// DATA/replaced-by-ID/    the old files, retained until an operator deletes them
 /// ```
 package final class SurvivingNode {
-    /// Everything up to here is in its log; whether the others had more, it can't know.
+    /// The last position in this node's log; the lost nodes may have had later entries.
     package let lastPosition: Position
     package let node: NodeID
     package var cluster: String { found.clusterID.description }
@@ -24,7 +24,7 @@ package final class SurvivingNode {
     private let log: LogStorage
     private let found: RecoveredFiles
 
-    /// Opens a stopped node's files, which nobody else can do meanwhile.
+    /// Opens and locks a stopped node's files.
     package init(
         _ expected: NodeID? = nil,
         in directory: DataDirectory,
@@ -54,13 +54,13 @@ package final class SurvivingNode {
         lastPosition = Position(log.lastIndex.rawValue)
     }
 
-    /// Leaves everything as it is.
+    /// Closes the files without changing them.
     package func close() throws { try log.close() }
 
-    /// Makes the node a cluster of its own, with everything that is in its log.
+    /// Turns this node into a one-node cluster that contains every entry of its log.
     ///
-    /// All of it is made beside the old files first. Whatever stops it before those give way leaves the node as it
-    /// was; after that, ``finish(in:)`` does the rest.
+    /// The new files are first built next to the old ones. A crash before they are complete leaves the node unchanged.
+    /// After a later crash, ``finish(in:)`` completes the swap.
     package func found(_ cluster: ClusterBootstrap) throws -> Position {
         let fileSystem = PosixFileSystem()
         let recoveryPath = found.directory.recovery
@@ -90,10 +90,10 @@ package final class SurvivingNode {
         _ = try end.wait { $0 }.get()
     }
 
-    /// Makes a database elsewhere that has everything up to the log's end, as one file.
+    /// Writes a single-file database to `path`, with the whole log applied, committed or not.
     ///
-    /// What the old cluster has acknowledged is there, since a majority had it, or was lost with the others. Some
-    /// of it nobody was told of: such requests were without an answer, and are known by their ids.
+    /// A write that the old cluster acknowledged is included, unless only the lost nodes had it. Writes that were never
+    /// acknowledged may be included too; a client that retries one is recognized by its request id.
     package func copyLedger(to path: String) throws {
         try copyDatabase(to: path)
         let file = DatabaseFile(path: path, cluster: cluster)
@@ -103,7 +103,7 @@ package final class SurvivingNode {
         try file.adopt { _ in }
     }
 
-    /// The same, with what a backup says of it.
+    /// Writes the ledger to `path` as `copyLedger(to:)` does, and describes the file as a backup.
     package func backUp(to path: String) throws -> BackupDescription {
         try copyLedger(to: path)
         let file = try PosixFileSystem().open(path, create: false)
@@ -119,7 +119,7 @@ package final class SurvivingNode {
         )
     }
 
-    /// Lets the new cluster's files take the old ones' place, as far as that isn't done; false if there are none.
+    /// Completes the swap of the old files for the recovered ones, or returns false if no recovery is pending.
     @discardableResult
     package static func finish(in directory: DataDirectory) throws -> Bool {
         let fileSystem = PosixFileSystem()
@@ -137,7 +137,7 @@ package final class SurvivingNode {
                 directory.peers, directory.marks, directory.archived, directory.incoming,
                 directory.progress,
             ] + companions
-        // The log comes last: where it is the new one, everything else is, too.
+        // The log moves last, so a new log in place proves that all other files have been replaced.
         for (from, to, old) in [
             (new.database, directory.database, beside), (new.log, directory.log, []),
         ] where try fileSystem.exists(from) {

@@ -11,10 +11,10 @@ package final class ConnectionCapacities: Sendable {
 
     private let state = Mutex(State())
 
-    /// Says how this node's is found.
+    /// Installs the function that counts this node's free connection slots.
     package func measure(by own: @escaping @Sendable () -> Int) { state.withLock { $0.own = own } }
 
-    /// The nodes that have lately told of room, those with the most first.
+    /// The names of the nodes that recently reported free slots, those with the most slots first.
     package var others: [String] {
         let now = NIODeadline.now()
         return state.withLock { $0.reported }.filter {

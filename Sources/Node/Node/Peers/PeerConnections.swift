@@ -5,13 +5,13 @@ import RaftTransport
 import Replica
 import Synchronization
 
-/// Sends the core's messages to the peers, passes on what they send, and decides whom to dial.
+/// Sends the core's messages to the peers, dispatches incoming frames, and decides which peers to dial.
 final class PeerConnections: PeerNetworkDelegate {
     private unowned let node: NodeLoop
     var pace = SendPace()
     private var isFlushScheduled = false
     private var peersAsOf = PeersAsOf()
-    /// A peer has said that this node was removed.
+    /// Whether a peer has reported that this node was removed from the cluster.
     var isTurnedAway = false
     /// The ledger's identity; nil until the first entry is applied.
     var ledger: LedgerID?
@@ -54,7 +54,7 @@ final class PeerConnections: PeerNetworkDelegate {
         node.step(.arriving(from: peer, isOfConsensus: kind == FrameKinds.raft))
     }
 
-    /// The turn is scheduled already, behind the sockets that are still to be read.
+    /// Does nothing, because `step` has already scheduled a turn to run after the remaining sockets are read.
     func readCompleted() {}
 
     func authorize(
@@ -69,7 +69,7 @@ final class PeerConnections: PeerNetworkDelegate {
             returnAddress: returnAddress
         )
         if node.peers.peers != known {
-            // Not now: the network is in the middle of a handshake.
+            // Dial later, because the network is in the middle of a handshake.
             let bound = NIOLoopBound(node, eventLoop: node.eventLoop)
             node.eventLoop.execute { bound.value.connections.dialPeers() }
         }
@@ -92,7 +92,7 @@ final class PeerConnections: PeerNetworkDelegate {
             }
         case .connected:
             node.rollback.remindNewPeers()
-            // A removal that was taken back before it committed.
+            // A peer accepts this node again, so any reported removal was rolled back before it committed.
             isTurnedAway = false
             if let version = node.network.version(of: peer) {
                 node.step(.peerConnected(peer, version: version))
@@ -136,7 +136,7 @@ final class PeerConnections: PeerNetworkDelegate {
         node.effects.peerMessages.removeAll(keepingCapacity: true)
     }
 
-    /// Peers of an earlier version are not sent what they don't know.
+    /// Returns whether the peer's protocol version includes this message.
     private func isUnderstood(_ message: PeerMessage, by peer: NodeID) -> Bool {
         message.version <= node.network.version(of: peer) ?? PeerMessage.versions.lowerBound
     }
@@ -151,7 +151,7 @@ final class PeerConnections: PeerNetworkDelegate {
         }
     }
 
-    /// A message that can't wait takes along all that wait for its peer.
+    /// Flushes urgent messages at once, along with everything queued for their peer, and the rest after a delay.
     private func flushByPace() {
         for (peer, message) in node.effects.peerMessages {
             pace.note(sent: message, to: peer)
@@ -176,7 +176,7 @@ final class PeerConnections: PeerNetworkDelegate {
         }
     }
 
-    /// The configuration, or who has come by, says whom to dial.
+    /// Updates the set of dialled peers from the configuration and from the nodes that have connected to this one.
     func dialPeers() {
         guard !node.isStopped else { return }
         peersAsOf = PeersAsOf(node.core.raftStatus, leader: node.core.answeringLeader)
@@ -190,13 +190,13 @@ final class PeerConnections: PeerNetworkDelegate {
         node.network.setPeers(node.peers.peers)
     }
 
-    /// Who is to be dialled hangs on the members, on whether they are committed, and on who leads.
+    /// Calls `dialPeers` if the configuration, its commit status or the leader has changed.
     func dialPeersIfChanged(_ raft: Status) {
         let leader = node.withCore { $0.answeringLeader }
         if peersAsOf != PeersAsOf(raft, leader: leader) { dialPeers() }
     }
 
-    /// What is committed here says what entries may hold, and that whoever can't read it stays out.
+    /// Publishes the committed feature version, and refuses peers that are too old to read its entries.
     func noteFeatureVersion() {
         let level = node.core.appliedConfiguration.configuration.level
         guard node.shared.featureVersion.exchange(level, ordering: .relaxed) != level else {
@@ -215,7 +215,7 @@ final class PeerConnections: PeerNetworkDelegate {
     }
 }
 
-/// What the peers were last taken from.
+/// The Raft state from which the set of dialled peers was last computed.
 struct PeersAsOf: Equatable {
     var index = LogIndex(0)
     var isCommitted = true
@@ -235,7 +235,8 @@ enum FrameKinds {
     static let raft: UInt8 = 1
     static let replica: UInt8 = 2
     static let status: UInt8 = 3
-    /// Stores' agents that were heard of; to peers that speak this version of ``PeerMessage`` or a later one.
+    /// Reports of recently seen store agents; each `…Since` constant is the first peer protocol version with that
+    /// frame.
     static let contacts: UInt8 = 4
     static let contactsSince: UInt16 = 3
     static let marks: UInt8 = 5

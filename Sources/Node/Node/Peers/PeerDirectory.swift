@@ -2,32 +2,28 @@ import Raft
 import RaftLog
 import RaftTransport
 
-/// Who this node may talk to, where they are, and which incarnation of each one's data directory it
-/// has met first.
+/// Decides which peers may connect, and remembers their addresses and the incarnations of their data directories.
 ///
-/// The incarnations are kept in a file, so that a node whose directory was wiped is not taken for
-/// the voter that made its promises, not even after this node restarted (rule 19). It is for people to
-/// read, and has a checksum:
+/// The first incarnation seen of each peer is saved in a file, so that a node with a wiped directory is never mistaken
+/// for the voter that it was, even after this node restarts (rule 19). The file is readable text with a checksum:
 /// ```
 /// n2 93ab5c0e51d00f27
 /// n3 0d5e3a7a90cc41bb
 /// checksum 5f1c02aa
 /// ```
-///
-/// Members are those of the active configuration; but a node that has been cut off may know an old
-/// one, and must still answer a leader that joined meanwhile. So any node of this cluster is let in
-/// and answered, at the address that it names itself, unless its name has retired: once that is
-/// committed, and not while the node leads. A leader that removes itself needs the others to commit that, and to
-/// hand over (rule 10).
+/// A node that was partitioned may have an old configuration, and must still answer a leader that joined meanwhile. So
+/// any node of this cluster is admitted, and answered at the address that it announces, unless its removal is
+/// committed. A removed node is still admitted while it leads, because it needs the others to commit its removal and to
+/// take over (rule 10).
 final class PeerDirectory {
     let directory: DataDirectory
     private let fileSystem: any FileSystem
     private let node: NodeID
-    /// What the operator says, which counts before anything else: addresses may have changed.
+    /// The addresses configured by the operator, which take precedence because a member's address may have changed.
     private let settings: [NodeID: PeerAddress]
     private var configuration = Configuration.empty
     private var committed = Configuration.empty
-    /// A leader that is no member any more, until it has been heard out.
+    /// A leader that has been removed from the configuration, which stays connected until it has handed over.
     private var departingLeader: (id: NodeID, address: PeerAddress)?
     private var met: [NodeID: PeerAddress] = [:]
     private var incarnations: [NodeID: Incarnation] = [:]
@@ -36,9 +32,7 @@ final class PeerDirectory {
 
     private var path: String { directory.peers }
 
-    /// Reads what is known.
-    ///
-    /// - Throws: `NodeStartError.badPeerDirectory` when the file is there and is not one.
+    /// Loads the saved incarnations, and throws `NodeStartError.badPeerDirectory` if their file is damaged.
     init(
         directory: DataDirectory,
         fileSystem: any FileSystem = PosixFileSystem(),
@@ -63,12 +57,11 @@ final class PeerDirectory {
         }
     }
 
-    /// These are the members now.
-    ///
+    /// Records the current membership.
     /// - Parameters:
-    ///   - configuration: The active one.
-    ///   - committed: The last one that can't be taken back.
-    ///   - leader: Whom this node follows, or still hears out.
+    ///   - configuration: The active configuration, which may be uncommitted.
+    ///   - committed: The latest committed configuration.
+    ///   - leader: The leader that this node follows, even if that leader has been removed.
     func update(_ configuration: Configuration, committed: Configuration, leader: NodeID?) {
         let before = peers
         self.configuration = configuration
@@ -80,7 +73,7 @@ final class PeerDirectory {
         met = met.filter { !hasRetired($0.key) }
     }
 
-    /// Earlier releases send the same words, and no code of their own.
+    /// Peers recognize this refusal by its text, because earlier releases send no code for it; never change it.
     private static let wipeReport = "came with another data directory than before"
 
     /// Whether a peer refused this node because it remembers another data directory under its name.
@@ -99,8 +92,7 @@ final class PeerDirectory {
             ?? committed.address(of: peer).flatMap { PeerAddress($0) } ?? met[peer]
     }
 
-    /// Everyone to dial: the members, whom the operator named before there were any, and whoever
-    /// came by.
+    /// The peers to dial: all members (the configured nodes until members are known), and nodes that have connected.
     var peers: [NodeID: PeerAddress] {
         let members = configuration.members + committed.members
         var peers = met
@@ -135,7 +127,7 @@ final class PeerDirectory {
         } else if let refusal = note(incarnation, of: peer) {
             return .refused(refusal)
         }
-        // Whom the operator named may be no member yet as far as this node knows, and lead all the same.
+        // Remember configured nodes too: such a node may be the leader before this node learns that it is a member.
         if !isMember, let returnAddress { met[peer] = returnAddress }
         return .welcome
     }
@@ -153,7 +145,7 @@ final class PeerDirectory {
 
     // MARK: - The file
 
-    /// Replaces the file durably: what was noted must not be forgotten by a power cut.
+    /// Replaces the file durably, because an incarnation must not be forgotten in a power cut.
     private func save() throws {
         try fileSystem.replace(path, in: directory.path, with: Self.text(incarnations))
     }
@@ -170,7 +162,7 @@ final class PeerDirectory {
         return "\(checksumLine)\(String(checksum, radix: 16))\n"
     }
 
-    /// What a file says; nil if that is not what was written, to the last byte.
+    /// Parses the file, and returns nil unless it is byte for byte what `save` would have written.
     private static func parse(_ bytes: [UInt8]) -> [NodeID: Incarnation]? {
         var incarnations: [NodeID: Incarnation] = [:]
         for line in String(decoding: bytes, as: UTF8.self).split(separator: "\n").dropLast() {

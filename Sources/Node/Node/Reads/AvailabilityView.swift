@@ -2,26 +2,25 @@ import Ledger
 import NodeInterface
 import Synchronization
 
-/// Items with their levels and offers in memory, for readers on any thread; kept current by apply.
+/// A cache of items with their levels and offers, which the node's loop updates and any thread can read.
 ///
-/// Invariant: what readers get is the state at `position`, exactly: the loop that applies
-/// updates every entry that a batch changed, and the position, under one lock. An item that isn't
-/// there has to be fetched by the loop.
+/// Readers always see exactly the state at `position`, because the loop updates the position and all changed entries
+/// under one lock. A missing item must be fetched by the loop.
 final class AvailabilityView: Sendable {
-    /// What one batch changed, for an entry if there is one.
+    /// A change made by an applied batch, which is ignored if its item isn't cached.
     enum Change {
-        /// The item itself; a new one comes before its levels and offers.
+        /// A new or edited item; a new item must precede its levels and offers.
         case item(Item, ItemKey)
         case level(SKU, LocatedLevel)
         case offer(SKU, LocatedOffer)
-        /// It may stand in any entry.
+        /// An edited location, which may appear in any cached item.
         case location(LocationInfo)
     }
 
     private struct Content {
         var position = Position(0)
         var entries: ViewEntries
-        /// Locations that have changed: each may stand in every entry, which takes it up when it is read.
+        /// The locations that have changed, which each entry picks up lazily when it is next read.
         var locations: [LocationID: LocationInfo] = [:]
         var locationChanges = 0
         var locationsChangedAt = Position(0)
@@ -57,9 +56,9 @@ final class AvailabilityView: Sendable {
         content = Mutex(Content(entries: ViewEntries(countMax: countMax, bytesMax: bytesMax)))
     }
 
-    /// The items in the order asked for with the position they show, or nil if one is missing.
+    /// Returns the items in the requested order with their position, or nil if any of them isn't cached.
     ///
-    /// Those that are there count as read even then, so that the missing ones don't take their place.
+    /// The cached items are marked as recently used even on a miss, so that fetching the others doesn't evict them.
     func read(_ skus: [SKU]) -> (items: [ItemView?], position: Position)? {
         content.withLock { content in
             let (locations, locationChanges) = (content.locations, content.locationChanges)
@@ -79,7 +78,7 @@ final class AvailabilityView: Sendable {
         }
     }
 
-    /// The view's position, if the items surely are there what they were at an earlier one.
+    /// Returns the view's position if the items are certainly unchanged since `earlier`, and nil otherwise.
     func position(ifUnchanged skus: [SKU], since earlier: Position) -> Position? {
         content.withLock { content in
             guard content.position >= earlier, content.locationsChangedAt <= earlier else {
@@ -92,7 +91,7 @@ final class AvailabilityView: Sendable {
         }
     }
 
-    /// Puts in what the loop has fetched at the view's own position.
+    /// Caches an item, which the loop must have fetched at the view's current position.
     func insert(_ view: ItemView?, for sku: SKU, key: ItemKey?) {
         content.withLock {
             $0.entries.insert(
@@ -107,7 +106,7 @@ final class AvailabilityView: Sendable {
         }
     }
 
-    /// Brings the view to `position` by what changed since the one before, in that order.
+    /// Advances the view to `position` by applying, in order, the changes since its previous position.
     func advance(to position: Position, by changes: [Change]) {
         content.withLock { content in
             content.position = position
@@ -115,21 +114,21 @@ final class AvailabilityView: Sendable {
         }
     }
 
-    /// Whether the SKU is in the view, known to exist or not.
+    /// Returns whether the SKU is cached, either as an item or as known not to exist.
     func contains(_ sku: SKU) -> Bool { content.withLock { $0.entries.contains(sku) } }
 
-    /// The same, and it counts as read: what is fetched next doesn't take its place.
+    /// Returns whether the SKU is cached, and marks it as recently used so that the next fetch doesn't evict it.
     func keep(_ sku: SKU) -> Bool { content.withLock { $0.entries.read(sku) { _ in } != nil } }
 
-    /// The name of an item that is in the view.
+    /// Returns the SKU of a cached item.
     func sku(of key: ItemKey) -> SKU? { content.withLock { $0.entries.sku(of: key) } }
 
     var count: Int { content.withLock { $0.entries.count } }
 
-    /// About what all entries take in memory.
+    /// The approximate memory used by all entries.
     var bytes: Int { content.withLock { $0.entries.bytes } }
 
-    /// Forgets everything; the next readers fetch anew.
+    /// Empties the cache and sets its position.
     func removeAll(at position: Position) {
         content.withLock {
             let none = ViewEntries(countMax: $0.entries.countMax, bytesMax: $0.entries.bytesMax)

@@ -4,7 +4,7 @@ package import NIOCore
 package import NodeInterface
 
 extension ReplicaNode {
-    /// Rows that one batch may be asked for.
+    /// The maximum number of journal rows that one request may ask for.
     private static let changesMax = 5_000
 
     package func changes(

@@ -7,7 +7,7 @@ package import NIOCore
 package import NodeInterface
 import SQLiteSupport
 
-/// Questions about the books go to the readers' threads; the loop is asked only to wait for a position.
+/// History and list queries run on reader threads, and use the node's loop only to wait for a position.
 extension ReplicaNode: LedgerQueryService {
     package func history(
         _ query: HistoryQuery,
@@ -109,7 +109,7 @@ extension ReplicaNode: LedgerQueryService {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<RetentionReport>, QueryFailure>) -> Void
     ) {
-        // Whoever has just chosen the days sees them.
+        // Wait for the applied position, so that a caller who has just set the retention period sees the new value.
         read(shared.changes.applied, deadline, completion) { (reader) throws(LedgerQueryError) in
             do throws(DatabaseError) {
                 let answer = try reader.retentionReport()
@@ -145,7 +145,7 @@ extension ReplicaNode: LedgerQueryService {
         }.map(VerifyRun.init)
     }
 
-    /// Runs a question on a reader's thread, once the database has reached a position.
+    /// Runs a query on a reader thread, once the database has stored `minPosition`.
     func read<Value: Sendable>(
         _ minPosition: Position?,
         _ deadline: NIODeadline,
@@ -195,9 +195,9 @@ extension ReplicaNode: LedgerQueryService {
         )
     }
 
-    /// Calls one of both: with a reader, on its thread, or with why there is none.
+    /// Calls `body` on a reader thread, or calls `failed` if no reader is available before the deadline.
     ///
-    /// It is one of the books' unless another pool is named.
+    /// The default pool is the one for history and list queries.
     func onReader(
         _ deadline: NIODeadline,
         of pool: ReaderPool? = nil,

@@ -12,12 +12,12 @@ import Replica
 /// Reads go through the run queue, so that a thousand cold items delay no heartbeat.
 final class StateReads {
     private unowned let node: NodeLoop
-    /// Most lookups take microseconds, and would otherwise wait behind the long jobs of the other groups.
+    /// Lookups have their own group because most take microseconds, and shouldn't wait behind long jobs.
     private lazy var lookups = node.makeGroup()
     private lazy var fetches = node.makeGroup()
     private lazy var dryRuns = node.makeGroup()
     private lazy var background = node.makeGroup()
-    /// Of unanswered requests that only ask, as entries.
+    /// The total encoded size of the dry runs that are in flight.
     var dryRunBytes = 0
     private var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
     private var lastTicket: UInt64 = 0
@@ -25,7 +25,7 @@ final class StateReads {
 
     init(_ node: NodeLoop) { self.node = node }
 
-    /// Calls back once the state may be read at the level asked for; a failure says why not.
+    /// Calls `ready` with nil once the state satisfies the consistency level, or with the reason why it doesn't.
     func whenReadable(
         _ consistency: Consistency,
         deadline: NIODeadline,
@@ -84,7 +84,7 @@ final class StateReads {
         }
     }
 
-    /// Each waiting job fails in its next step, because the node has stopped.
+    /// Fails all waiting reads because the node has stopped; queued jobs fail when they next run.
     func failAll() {
         failReaders()
         for group in [lookups, fetches, dryRuns, background] { group.liftBudget() }
@@ -98,9 +98,10 @@ final class StateReads {
         }
     }
 
-    /// Calls back once the state may be read at that level, and the readers who came before have been served.
+    /// Calls `ready` once the state satisfies the consistency level and earlier lookups have been served.
     ///
-    /// The wait for the level comes first, since all who wait for one quorum round or position end it together.
+    /// The read is queued only after the consistency wait, because all reads that share a quorum round or position wake
+    /// up at once.
     func whenItsTurn(
         toRead consistency: Consistency,
         deadline: NIODeadline,
@@ -118,9 +119,9 @@ final class StateReads {
         }
     }
 
-    /// The items as of one position: from the view, or fetched into it first.
+    /// Reads items as of one position from the view, first fetching those that aren't cached.
     ///
-    /// Each is fetched once however many wait for it, since whoever comes later finds it in the view.
+    /// Each item is fetched only once, because later readers find it in the view.
     func readItems(
         _ skus: [SKU],
         deadline: NIODeadline,
@@ -142,7 +143,7 @@ final class StateReads {
         add(read, to: fetches, unlessWaiting: node.limits.itemFetchesMax)
     }
 
-    /// Tries a request on rows over the state's, which are dropped.
+    /// Dry-runs a request on a temporary overlay of the state, and discards its changes.
     func validate(
         _ request: Request,
         deadline: NIODeadline,
@@ -192,7 +193,7 @@ final class StateReads {
         }
     }
 
-    /// Sees to it that the view has an item; false when the state has failed.
+    /// Ensures that the item is cached in the view, and returns false if the state can't be read.
     private func fetch(_ sku: SKU) -> Bool {
         guard !node.shared.view.keep(sku) else { return true }
         do {
@@ -206,10 +207,10 @@ final class StateReads {
         }
     }
 
-    /// Reads what was fetched, all as of now.
+    /// Reads the items that were just fetched, all at the current position.
     private func fetched(_ skus: [SKU]) -> ReadResult<[ItemView?]> {
         stamped { () throws(SQLiteLedgerState.Failure) in
-            // Where more was asked for than the view holds, what it has lost is read in one go.
+            // If the request is larger than the view, the evicted items are read again here, without yielding.
             try skus.map { sku throws(SQLiteLedgerState.Failure) -> ItemView? in
                 if let kept = node.shared.view.read([sku]) { return kept.items[0] }
                 return try node.view.itemView(node.core.machine.state.itemKey(sku))
@@ -251,7 +252,7 @@ typealias ReadResult<Value: Sendable> = Result<Stamped<Value>, ReadFailure>
 
 private struct Job {
     let deadline: NIODeadline
-    /// Does one step, and returns true once it has answered.
+    /// Performs one step of the read, and returns true once the read has been answered.
     let advance: () -> Bool
     let fail: (ReadFailure) -> Void
 }

@@ -2,24 +2,22 @@ import Ledger
 import LedgerDatabase
 import NodeInterface
 
-/// What the readers' view keeps, bounded by a count and by bytes.
-///
-/// When either is reached, what was not read for the longest goes.
+/// The LRU cache behind `AvailabilityView`, limited by a number of entries and by bytes.
 struct ViewEntries {
-    /// What is known of a SKU; `key` and `view` are nil when it names no item.
+    /// The cached data for a SKU; `key` and `view` are nil if no such item exists.
     struct Entry {
         let sku: SKU
-        /// The item's; the ledger names what has changed by it.
+        /// The item's key, by which the ledger reports changes.
         var key: ItemKey?
         var view: ItemView?
-        /// It has been as it is from this position on, or longer.
+        /// A position since which this entry is known to be unchanged.
         var since: Position
-        /// How many of the changes of locations it has taken up.
+        /// The view's count of location changes when this entry last refreshed its locations.
         var locationChanges: Int
 
         static let bytesMin = 256
 
-        /// About what it takes in memory.
+        /// The approximate memory used by this entry.
         var bytes: Int { Self.bytesMin + (view?.memoryBytes ?? 0) }
     }
 
@@ -36,7 +34,7 @@ struct ViewEntries {
         precondition(countMax > 0 && bytesMax > 0)
         self.countMax = countMax
         self.bytesMax = bytesMax
-        // Room that is never touched costs nothing.
+        // Reserving the maximum is cheap, because untouched pages use no memory.
         entries.reserveCapacity(min(countMax, bytesMax / Entry.bytesMin) + 1)
     }
 
@@ -48,7 +46,7 @@ struct ViewEntries {
         byKey.slot(key.slotHash) { entries[$0].key == key }.map { entries[$0].sku }
     }
 
-    /// Hands an entry to a reader, who leaves its size as it is; nil when there is none.
+    /// Passes the entry, if cached, to `body` and marks it as recently used; `body` must not change its size.
     mutating func read<Value>(_ sku: SKU, _ body: (inout Entry) -> Value) -> Value? {
         guard let slot = slot(of: sku) else { return nil }
         order.remove(slot)
@@ -56,7 +54,7 @@ struct ViewEntries {
         return body(&entries[slot])
     }
 
-    /// Changes an entry, if there is one.
+    /// Changes the SKU's entry if it is cached, and evicts entries if the cache has outgrown its limits.
     mutating func edit(_ sku: SKU, _ change: (inout Entry) -> Void) {
         guard let slot = slot(of: sku) else { return }
         let key = entries[slot].key
@@ -98,14 +96,14 @@ struct ViewEntries {
     }
 }
 
-/// Slots in a linked ring, the last used at its end.
+/// A circular doubly linked list of slots, ordered from least to most recently used.
 private struct UseOrder {
-    /// A slot's link is at its number plus one; the first one closes the ring.
+    /// The link of slot `n` is at index `n + 1`, and index 0 is the sentinel.
     private var links = [(earlier: 0, later: 0)]
 
     var first: Int { links[0].later - 1 }
 
-    /// Takes a slot that was removed, or the next new one.
+    /// Appends a slot, which must be either a removed one or the next unused number.
     mutating func append(_ slot: Int) {
         let link = (earlier: links[0].earlier, later: 0)
         if slot + 1 == links.count { links.append(link) } else { links[slot + 1] = link }

@@ -11,9 +11,9 @@ import SQLiteSupport
 /// Publishes what each turn has changed: to the readers' view, to subscribers, and to the authorizer.
 final class ViewUpdater {
     private unowned let node: NodeLoop
-    /// Cached for the readers' view; an entry is dropped when its location or its agent's link changes.
+    /// A cache of location details for the view; an entry is dropped when its location or its agent's link changes.
     var locations: [LocationKey: LocationInfo] = [:]
-    /// What the applied entries came to, since the start.
+    /// The outcomes of all entries applied since the node started.
     private(set) var tally = LedgerTally()
 
     init(_ node: NodeLoop) { self.node = node }
@@ -60,8 +60,7 @@ final class ViewUpdater {
         return locations[key]
     }
 
-    /// Brings what changed since the last time into the readers' view, and lets them know how
-    /// complete it is: in this order, never the other.
+    /// Applies the latest changes to the view, and only then publishes the view's new staleness bound.
     private func bringViewUpToDate() {
         guard !node.isStateAway else { return }
         let position = Position(node.core.appliedIndex.rawValue)
@@ -95,12 +94,12 @@ final class ViewUpdater {
         }
     }
 
-    /// What changed of the items in the view, as it is now.
+    /// Returns the current value of each changed row that affects a cached item.
     ///
-    /// Each says the newest of its row. Items come first, so that a new one gets its levels.
+    /// Items come first, so that a new item exists before its levels are set.
     private func viewChanges() throws(SQLiteLedgerState.Failure) -> [AvailabilityView.Change] {
         var changes: [AvailabilityView.Change] = []
-        // The view may have one of them as unknown, and so without its key.
+        // A new item may be cached as "doesn't exist", in which case the view doesn't know its key yet.
         var edited: [ItemKey: SKU] = [:]
         for key in Set(node.core.machine.changes.items) {
             guard let item = try node.core.machine.state.item(key),
@@ -111,12 +110,12 @@ final class ViewUpdater {
             changes.append(.item(item, key))
             edited[key] = item.sku
         }
-        // Never by the state: a sale doesn't read its item, and of a wide catalogue most are on disk only.
+        // Don't look the SKU up in the state: sales don't load the item row, and most of a large catalogue is on disk.
         func skuInView(_ key: LevelKey) -> SKU? {
             node.shared.view.sku(of: key.item) ?? edited[key.item]
         }
         for key in Set(node.core.machine.changes.locations + node.core.machine.changes.stores) {
-            // Of a new one no item has a level, or the level is below.
+            // Skip new locations: any level at one is new too, and is reported by the next loop.
             if let place = try place(key), place.version > 1 { changes.append(.location(place)) }
         }
         var reported = Set<LevelKey>()
@@ -153,7 +152,7 @@ final class ViewUpdater {
         return names
     }
 
-    /// Lets followers have the turn's rows, once the readers' view shows them too.
+    /// Publishes the turn's journal rows to subscribers, and must run after the view has been updated.
     private func publishChanges(_ names: ChangedNames) {
         guard !node.isStateAway else { return }
         let last = node.shared.changes.last
@@ -165,12 +164,12 @@ final class ViewUpdater {
         )
     }
 
-    /// Reads all of them: at the start, and when another state has taken the old one's place.
+    /// Publishes all access records, at startup and after a snapshot has been installed.
     func loadAccess() {
         for row in 0..<StoreRecordKey.accessRows { publishAccess(.access(row)) }
     }
 
-    /// Lets the edges know what the state has there now.
+    /// Publishes the current value of one access record to the HTTP and gRPC services.
     private func publishAccess(_ key: StoreRecordKey) {
         guard !node.isStateAway else { return }
         do throws(DatabaseError) {

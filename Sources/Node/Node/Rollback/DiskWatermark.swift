@@ -3,14 +3,14 @@ import Raft
 
 /// The progress of a node's disk, in counters that decrease only if the disk is rolled back.
 package struct DiskWatermark: Equatable, Sendable {
-    /// How often the node has started on it.
+    /// The number of times that the node has started on this disk.
     var starts: UInt64 = 0
-    /// Drawn at the last start: a copy that is started counts as its original did, and draws another.
+    /// A random number drawn at the last start, which tells two copies of a disk apart when their `starts` are equal.
     var startNonce: UInt64 = 0
-    /// Durable in its log, and committed: no leader cuts that off.
+    /// The last index that is both durable on this disk and committed, which no leader can truncate.
     var settled: LogIndex = 0
 
-    /// Takes what is further in another mark, and nothing that is behind.
+    /// Raises each counter to the value in `other`, and never lowers one.
     package mutating func advance(to other: DiskWatermark) {
         settled = max(settled, other.settled)
         if other.starts > starts { (starts, startNonce) = (other.starts, other.startNonce) }
@@ -33,11 +33,11 @@ extension ByteReader {
 /// The watermarks that a node sends to a peer before any other message, and again when they advance.
 struct WatermarksFrame: Equatable {
     var own: DiskWatermark
-    /// What it remembers of the other.
+    /// The watermark that the sender remembers for the receiver's disk.
     var yours: DiskWatermark
-    /// Of its program.
+    /// The sender's program version.
     var version: String
-    /// Where it serves HTTP; left out for peers that wouldn't read it.
+    /// The sender's HTTP URL, which is omitted for peers too old to decode it.
     var url: String?
 
     func encode(into bytes: inout [UInt8]) {
@@ -54,7 +54,7 @@ extension WatermarksFrame {
         guard let own = reader.diskWatermark(), let yours = reader.diskWatermark(),
             let version = reader.text()
         else { return nil }
-        // It is shown in terminals.
+        // Keep only printable ASCII, because the version is shown in terminals.
         self.init(own: own, yours: yours, version: version.filter { (" "..."~").contains($0) })
         guard !reader.isAtEnd else { return }
         url = reader.text()

@@ -5,10 +5,10 @@ import RaftLog
 /// The watermarks of this node's disk and of its peers' disks, which are saved in a file to detect a rollback.
 package struct DiskWatermarks: Equatable, Sendable {
     private var marks: [NodeID: DiskWatermark] = [:]
-    /// Of the own disk's last starts, the present one at the end.
+    /// The nonces of this node's most recent starts, ending with the current one.
     private var startNonces: [UInt64] = []
     static let startNoncesMax = 1_024
-    /// "MRK1".
+    /// The file's magic number, "MRK1".
     private static let magic: UInt32 = 0x314B_524D
 
     package subscript(node: NodeID) -> DiskWatermark {
@@ -16,7 +16,7 @@ package struct DiskWatermarks: Equatable, Sendable {
         set { marks[node] = newValue }
     }
 
-    /// They are told and saved so often, in nanoseconds.
+    /// The interval, in nanoseconds, at which changed watermarks are sent to peers and saved.
     package static let interval: UInt64 = 500_000_000
 
     package init() {}
@@ -27,9 +27,10 @@ package struct DiskWatermarks: Equatable, Sendable {
         startNonces = startNonces.suffix(Self.startNoncesMax - 1) + [startNonce]
     }
 
-    /// Whether the own disk, whose log ends at `last`, lacks something that a neighbour remembers of it.
+    /// Returns whether this node's disk, whose log ends at `last`, is older than the watermark that a peer remembers.
     ///
-    /// More starts prove nothing: a copy gets there by being started often enough. It must have had that very start.
+    /// A higher start count proves nothing, because an old copy can be restarted until it catches up. So the nonce of
+    /// the remembered start must match too.
     package func hasRolledBack(_ remembered: DiskWatermark, of node: NodeID, last: LogIndex) -> Bool
     {
         let starts = self[node].starts
@@ -38,7 +39,7 @@ package struct DiskWatermarks: Equatable, Sendable {
         return startNonce != nil && startNonce != remembered.startNonce
     }
 
-    /// Takes in what consensus has settled: here, and on a leader at its peers.
+    /// Advances this node's watermark, and on a leader also its peers' watermarks, to the committed, durable index.
     package mutating func advance(_ raft: Status, peers: [PeerStatus]) {
         self[raft.id].advance(to: DiskWatermark(settled: min(raft.durableIndex, raft.commitIndex)))
         for peer in peers {
@@ -46,7 +47,7 @@ package struct DiskWatermarks: Equatable, Sendable {
         }
     }
 
-    /// Reads the file, and counts one more start in it.
+    /// Loads the watermarks file, and records one more start in it.
     init(starting node: NodeID, in directory: DataDirectory) throws(NodeStartError) {
         let (fileSystem, path) = (PosixFileSystem(), directory.marks)
         let bytes: [UInt8]?
@@ -68,11 +69,11 @@ package struct DiskWatermarks: Equatable, Sendable {
         }
         var next = self
         next.countStart(of: node, startNonce: .random(in: .min ... .max))
-        // A node starts on a full disk too; then it tells nobody of a start that it might forget.
+        // A node must start even on a full disk. If the start can't be saved, don't count it, so peers never see it.
         if (try? next.save(of: node, in: directory)) != nil { self = next }
     }
 
-    /// The own earlier starts come first, as marks that the last one of that name overrides.
+    /// Saves the watermarks; this node's earlier starts are written first, as records that its current one overrides.
     func save(of own: NodeID, in directory: DataDirectory) throws(FileSystemError) {
         var payload: [UInt8] = []
         for (index, startNonce) in startNonces.dropLast().enumerated() {

@@ -5,8 +5,8 @@ import Replica
 
 /// Halts a node whose data directory was wiped or replaced by an older copy.
 ///
-/// Peers remember how far each other's disks have come, and remind each other before they send anything else. So a node
-/// that has gone back in time halts before it exchanges a vote with anybody who knows (rule 27).
+/// Peers remember each other's disk watermarks, and exchange them before any other message. So a node whose disk was
+/// rolled back halts before it exchanges a vote with any peer that can detect the rollback (rule 27).
 final class RollbackDetector {
     private unowned let node: NodeLoop
     var records: PeerRecords
@@ -24,7 +24,7 @@ final class RollbackDetector {
         }
     }
 
-    /// Tells and saves what has changed; an idle cluster does neither.
+    /// Periodically sends the watermarks to the members and saves them, but only if they have changed.
     func shareWatermarks() {
         let now = SystemClock.monotonic()
         guard !node.isStopped,
@@ -84,7 +84,7 @@ final class RollbackDetector {
         )
     }
 
-    /// The programs of this node and of those that it is connected to, as far as they tell.
+    /// The program versions of this node and of the connected peers that report one.
     var versions: [NodeID: String] {
         records.versions.filter { $0.key == node.core.id || acceptsWatermarks($0.key) }
     }
@@ -111,7 +111,7 @@ final class RollbackDetector {
         node.network.flush()
     }
 
-    /// What a full disk doesn't take is in the next attempt.
+    /// Saves the watermarks in the background; a failure, such as a full disk, is made up for by the next save.
     func saveWatermarks() {
         node.log.runOnReader {
             [marks = records.marks, id = node.core.id, directory = node.peers.directory] in
@@ -120,17 +120,19 @@ final class RollbackDetector {
     }
 }
 
-/// What a node knows of its neighbours beside the log.
+/// A node's knowledge of its peers that isn't in the log: disk watermarks, program versions and URLs.
 struct PeerRecords {
     var marks: DiskWatermarks
-    /// Of the programs, this node's among them.
+    /// The program version of each node, including this one.
     var versions: [NodeID: String]
     var urls: [NodeID: String]
-    /// Being dialled: the marks are the first that they are sent.
+    /// The peers being dialled, which must be sent the watermarks before any other message.
     var awaitingWatermarks: Set<NodeID> = []
-    /// Those whose reminder it has stood since it started: only they are told its mark, which replaces what they remember.
+    /// The peers whose remembered watermark this node has been checked against since it started.
+    ///
+    /// Only these peers are sent this node's own watermark, because it overwrites what they remember.
     var agreeing: Set<NodeID> = []
-    /// As they were when they were last told and saved.
+    /// The watermarks as they were last sent and saved.
     var saved: DiskWatermarks?
     var checkedAt = NodeInstant(nanoseconds: 0)
 }

@@ -1,7 +1,7 @@
 import Bytes
 import CChecksum
 
-/// A few bytes with a checksum, for small files that must be right or be seen to be wrong.
+/// A checksummed record, for small files whose corruption must be detected.
 ///
 ///     magic  checksum  payload bytes  payload
 ///     u32    u32       u32            …
@@ -18,7 +18,7 @@ enum CheckedRecord {
         return bytes + covered
     }
 
-    /// The payload of a record that begins at an offset; nil if it is not one.
+    /// Returns the payload of the record at `offset`, or nil if its magic number, length or checksum is wrong.
     static func decode(_ magic: UInt32, _ bytes: [UInt8], at offset: Int = 0) -> [UInt8]? {
         var reader = ByteReader(Array(bytes.dropFirst(offset)))
         guard reader.integer() == magic, let expected: UInt32 = reader.integer(),
@@ -30,7 +30,7 @@ enum CheckedRecord {
         return Array(covered.dropFirst(4))
     }
 
-    /// CRC-32C of some bytes, continuing from `seed`.
+    /// Returns the CRC-32C of `bytes`, continuing from `seed`.
     static func checksum(_ bytes: UnsafeRawBufferPointer, seed: UInt32 = 0) -> UInt32 {
         estoque_crc32c(seed, bytes.baseAddress, bytes.count)
     }

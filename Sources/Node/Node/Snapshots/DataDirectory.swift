@@ -1,18 +1,18 @@
-/// The names in a node's data directory.
+/// The paths of the files in a node's data directory.
 ///
 /// ```
-/// DATA/log/…                segments, hard state, the directory's identity
-/// DATA/ledger.sqlite        the ledger, with the position it holds
-/// DATA/volumes/…            rows that have left it, unless they are kept elsewhere
-/// DATA/shelf                where else they were kept at the last start
-/// DATA/peers                the incarnation of each member's directory, as first met
-/// DATA/marks                how far this disk and the neighbours' have come
-/// DATA/archived             the position up to which entries are in the archive
-/// DATA/incoming.sqlite      a state that is being brought here
-/// DATA/incoming.progress    how much of it is here durably
-/// DATA/install              there while the incoming state takes the place of the ledger
-/// DATA/copies/…             copies of the ledger for other nodes
-/// DATA/halted               there when the node has halted, until an admin lets it start again
+/// DATA/log/…                log segments, the hard state, and the directory's identity
+/// DATA/ledger.sqlite        the database, which records its own position
+/// DATA/volumes/…            old journal rows, unless volumes are stored elsewhere
+/// DATA/shelf                that other location of the volumes, as of the last start
+/// DATA/peers                the first incarnation seen of each peer's data directory
+/// DATA/marks                the watermarks of this disk and of the peers' disks
+/// DATA/archived             the position through which entries have been archived
+/// DATA/incoming.sqlite      a snapshot that is being received
+/// DATA/incoming.progress    how much of that snapshot is durable
+/// DATA/install              exists while that snapshot replaces the database
+/// DATA/copies/…             snapshots built for other nodes and for backups
+/// DATA/halted               exists after a halt, until an operator clears it
 /// ```
 package struct DataDirectory: Sendable {
     package let path: String
@@ -29,16 +29,16 @@ package struct DataDirectory: Sendable {
     package var progress: String { path + "/incoming.progress" }
     package var marker: String { path + "/install" }
     package var copies: String { path + "/copies" }
-    /// There while the files of a new cluster take the place of an old one's.
+    /// A directory that exists while a recovered cluster's files replace the old cluster's files.
     package var recovery: String { path + "/recovery" }
-    /// There while a backup is restored.
+    /// A marker that exists while a backup is being restored.
     package var restoring: String { path + "/restoring" }
     package var halted: String { path + "/halted" }
 
-    /// What is said where ``restoring`` is found.
+    /// The error text for a data directory that contains the ``restoring`` marker.
     package static let unfinishedRestore =
         "a restore into it is under way, or was cut off: then empty it, and restore again"
 
-    /// A file that gets its name once it is whole and durable.
+    /// Returns the temporary path at which a file is written until it is complete and durable.
     package static func draft(of path: String) -> String { path + ".tmp" }
 }

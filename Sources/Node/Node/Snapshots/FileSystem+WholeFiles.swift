@@ -7,7 +7,7 @@ extension FileSystem {
         return try file.read(at: 0, count: try file.size())
     }
 
-    /// Durably; a power cut leaves the old contents or the new ones.
+    /// Replaces a file atomically and durably, so that a power cut leaves either the old or the new contents.
     package func replace(
         _ path: String,
         in directory: String,

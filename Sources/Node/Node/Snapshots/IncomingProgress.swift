@@ -1,20 +1,21 @@
 import Bytes
 import RaftLog
 
-/// The file beside an incoming state that says how much of it is durable.
+/// The progress file of an incoming snapshot, which records how many of the snapshot's bytes are durable.
 ///
-/// Two slots, written in turn after the state's own bytes are synced: a torn write leaves the other.
+/// The file has two slots that are written alternately, each time after the snapshot is synced. A torn write leaves the
+/// other slot intact.
 struct IncomingProgress: Hashable {
     var description: SnapshotDescription
-    /// So many bytes of it, from the beginning, survive a power cut.
+    /// The number of bytes at the start of the snapshot that would survive a power cut.
     var durableBytes: UInt64
-    /// Counts the writes, so that the newer slot is known.
+    /// The number of writes so far, which identifies the newer slot.
     var sequence: UInt64 = 0
 
     private static let magic: UInt32 = 0x4E49_5145  // "EQIN"
     private static let slotStride = 512
 
-    /// What the file says; nil when there is none, or none that is valid.
+    /// Reads the newer valid slot, or returns nil if the file is missing or has no valid slot.
     static func read(
         _ fileSystem: any FileSystem,
         _ path: String

@@ -5,30 +5,30 @@ package import RaftLog
 package import Replica
 package import SQLiteSupport
 
-/// A state that is being brought here, in a file beside the present one.
+/// A snapshot that is being received from another node, into a file next to the database.
 ///
-/// Its bytes come in order; some megabytes at a time they are made durable and noted, so that a
-/// transfer goes on where it was cut off, after a restart too. When the last byte is here the whole is
-/// verified. Confined to one thread that may block.
+/// Chunks arrive in order. They are synced and recorded at intervals, so that an interrupted transfer can resume, even
+/// after a restart. The whole file is verified after the last chunk. An instance is confined to one thread, which may
+/// block.
 package final class IncomingSnapshot {
-    /// What became of a piece.
+    /// The result of starting a transfer or of receiving a chunk.
     package enum Outcome: Equatable {
-        /// The state is wanted from this offset on: the piece was taken, or must come again.
+        /// The sender should continue at this offset, which repeats a chunk if that chunk was rejected.
         case wanted(offset: UInt64)
-        /// All of it is here, verified and durable.
+        /// The whole snapshot has been received, verified and synced.
         case complete
-        /// It can't be had; nothing of it is left.
+        /// The transfer has failed, and its files have been deleted.
         case failed(String)
     }
 
-    /// What is asked of the disk beside ``FileSystem``.
+    /// The disk operations that `IncomingSnapshot` needs beyond ``FileSystem``.
     package struct Inspection {
-        /// The compiler reports an import as unused if only a `throws` clause names its type.
+        /// This alias exists because the compiler calls an import unused if only a `throws` clause names its type.
         package typealias Failure = DatabaseError
 
-        /// Verifies the file as a store of this cluster.
+        /// Verifies that the file is a valid database of this cluster.
         package var verify: (_ path: String) throws(Failure) -> DatabaseHeader
-        /// The room that the disk has.
+        /// Returns the free space on the disk.
         package var freeBytes: () throws(Failure) -> Int
 
         package init(
@@ -68,7 +68,7 @@ package final class IncomingSnapshot {
         self.inspection = inspection
     }
 
-    /// Begins to bring a state here, or goes on with it; what is here of another is dropped.
+    /// Starts or resumes receiving a snapshot, and deletes any partial file of a different snapshot.
     package func begin(_ fetch: SnapshotFetch) -> Outcome {
         self.fetch = fetch
         badChunks = 0
@@ -80,7 +80,7 @@ package final class IncomingSnapshot {
         }
     }
 
-    /// Takes the next piece.
+    /// Writes the next chunk, and verifies the whole snapshot after the last one.
     package func take(_ chunk: SnapshotChunk, of position: LogPosition) -> Outcome {
         guard let fetch, fetch.last == position else {
             return .failed("nothing is being brought here from \(position)")
@@ -97,8 +97,8 @@ package final class IncomingSnapshot {
             try append(chunk)
             guard offset == chunk.totalBytes else { return .wanted(offset: offset) }
             try finish(fetch)
-            // Closing a file takes all locks that the process has on it: so not later, when it is
-            // SQLite's.
+            // Close the file before SQLite opens it, because closing any descriptor releases all of the process's POSIX
+            // locks on that file.
             files = nil
             self.fetch = nil
             return .complete
@@ -107,13 +107,13 @@ package final class IncomingSnapshot {
         }
     }
 
-    /// Removes what is here of a state that is not being brought any more.
+    /// Deletes the partial file of an abandoned transfer.
     func drop() throws(FileSystemError) {
         fetch = nil
         try removeFiles()
     }
 
-    /// Forgets what is here, on the disk too.
+    /// Gives up the transfer and deletes its files.
     private func abandon(_ reason: String) -> Outcome {
         fetch = nil
         do throws(FileSystemError) {
@@ -124,9 +124,9 @@ package final class IncomingSnapshot {
         return .failed(reason)
     }
 
-    // MARK: - Pieces
+    // MARK: - Chunks
 
-    /// Whether a piece can be written; a state that turns out to be another begins anew.
+    /// Returns whether the chunk is intact and next in order; a chunk of a different file restarts the transfer.
     private func isAcceptable(_ chunk: SnapshotChunk, _ position: LogPosition) throws -> Bool {
         let sum = chunk.bytes.withUnsafeBytes { CheckedRecord.checksum($0) }
         guard sum == chunk.checksum, !chunk.bytes.isEmpty else { return false }
@@ -136,7 +136,7 @@ package final class IncomingSnapshot {
             checksum: chunk.totalChecksum
         )
         if let files, files.progress.description != description {
-            // Another node's copy: the same ledger, but not the same bytes.
+            // The chunk is from another node's snapshot, which has the same contents but different bytes.
             try removeFiles()
         }
         guard chunk.offset == offset else { return false }
@@ -195,8 +195,8 @@ package final class IncomingSnapshot {
             try removeFiles()
             return
         }
-        // What is behind the durable part may be anything, and is written again. Of a whole state the
-        // last byte is asked for again, since it is the last piece that has everything verified.
+        // Bytes after the durable part may be garbage, so they are written again. If the snapshot is complete, request
+        // its last byte again, because receiving the last chunk is what triggers verification.
         offset = min(progress.durableBytes, progress.description.byteCount - 1)
         files = Files(
             state: state,

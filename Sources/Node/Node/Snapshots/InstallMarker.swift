@@ -3,14 +3,14 @@ import Raft
 import RaftLog
 import Replica
 
-/// Says that the state beside the present one takes its place, and the log begins after it.
+/// A marker file that records the decision to replace the database with a received snapshot.
 ///
-/// It is written once all of that is here and verified, and gone once it is done: a node that finds
-/// it on start completes what a crash interrupted (see ``SnapshotInstaller``).
+/// The marker is written once the snapshot is complete and verified, and removed when the install is done. A node that
+/// finds the marker at startup finishes the interrupted install (see ``SnapshotInstaller``).
 struct InstallMarker: Hashable {
-    /// The incoming file.
+    /// The snapshot that is being installed.
     var state: SnapshotDescription
-    /// Whether the log holds the position, and so keeps what follows.
+    /// Whether the log contains the snapshot's last entry, and therefore keeps the entries after it.
     var keepsSuffix: Bool
     var configuration: LoggedConfiguration
 
@@ -25,7 +25,7 @@ struct InstallMarker: Hashable {
         )
     }
 
-    /// Gives the marker its name durably, whole or not at all.
+    /// Writes the marker file atomically and durably.
     func write(
         to directory: DataDirectory,
         _ fileSystem: any FileSystem
@@ -39,7 +39,7 @@ struct InstallMarker: Hashable {
         try fileSystem.syncDirectory(directory.path)
     }
 
-    /// Takes the marker away durably.
+    /// Removes the marker file durably.
     static func remove(
         from directory: DataDirectory,
         _ fileSystem: any FileSystem
@@ -48,10 +48,10 @@ struct InstallMarker: Hashable {
         try fileSystem.syncDirectory(directory.path)
     }
 
-    /// The marker that is there.
+    /// Reads the marker file, or returns nil if there is none.
     ///
-    /// - Throws: `NodeStartError.damaged` for bytes that are none: it never has its name before it
-    ///   is whole.
+    /// An invalid marker throws `NodeStartError.damaged`. It can't be a torn write, because markers are written
+    /// atomically.
     static func read(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem

@@ -1,15 +1,15 @@
 package import Raft
 package import RaftLog
 
-/// How much of the log may go, by index and by bytes.
+/// The policy that decides how much of the log to compact, from positions and byte limits.
 package struct LogCompaction: Equatable, Sendable {
-    /// Nobody needs what is at or below this: not this node, no live peer, no copy on its way.
+    /// The last index that neither this node, nor a live peer, nor a snapshot transfer still needs.
     package var wanted: LogIndex
-    /// This node itself can do without what is at or below this.
+    /// The last index that this node itself can do without.
     package var allowed: LogIndex
-    /// So many bytes of log are kept for peers that come back.
+    /// The number of log bytes to retain, even if unneeded, so that a returning peer can catch up.
     package var retainedBytes: Int
-    /// From so many bytes on, peers get a copy of the state and not the log.
+    /// The log size above which entries are compacted even if a peer needs them; that peer then gets a snapshot.
     package var bytesMax: Int
 
     package init(wanted: LogIndex, allowed: LogIndex, retainedBytes: Int, bytesMax: Int) {
@@ -19,7 +19,7 @@ package struct LogCompaction: Equatable, Sendable {
         self.bytesMax = bytesMax
     }
 
-    /// The index through which the log is to be compacted; nil if nothing is to go.
+    /// Returns the index through which to compact the log, or nil if nothing should be removed.
     package func index(for extents: [LogExtent]) -> LogIndex? {
         let gentle = min(wanted, extents.end { retained, _ in retained >= retainedBytes })
         let firm = min(allowed, extents.end { retained, next in retained + next > bytesMax })
@@ -29,8 +29,10 @@ package struct LogCompaction: Equatable, Sendable {
 }
 
 extension [LogExtent] {
-    /// The last index that goes if newest segments are kept, at least one, until that is enough;
-    /// `isEnough` is told the bytes of the kept segments, and of the next older one.
+    /// Retains segments from the newest backwards until `isEnough`, and returns the last index that isn't retained.
+    ///
+    /// At least one segment is retained. `isEnough` receives the bytes retained so far and the size of the next older
+    /// segment.
     fileprivate func end(
         retainingUntil isEnough: (_ retained: Int, _ next: Int) -> Bool
     ) -> LogIndex {

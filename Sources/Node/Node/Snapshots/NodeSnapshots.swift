@@ -7,8 +7,7 @@ import Replica
 import SQLiteSupport
 import Synchronization
 
-/// The files of states on their way, as the loop uses them: what blocks runs on a thread of its own
-/// and calls back there.
+/// The event loop's handle on snapshot files, which does blocking I/O on a worker thread and calls back there.
 final class NodeSnapshots: Sendable {
     private let fileSystem: any FileSystem
     private let directory: DataDirectory
@@ -47,10 +46,10 @@ final class NodeSnapshots: Sendable {
         )
     }
 
-    /// The directory of copies for others.
+    /// The directory of the snapshots built for peers and backups.
     var copies: String { directory.copies }
 
-    /// Where copies are made; removed and made anew on each start.
+    /// Creates or empties the directory for outgoing snapshots, at each start.
     static func prepareSnapshotDirectory(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem
@@ -61,9 +60,9 @@ final class NodeSnapshots: Sendable {
         }
     }
 
-    // MARK: - Copies for others
+    // MARK: - Outgoing snapshots
 
-    /// What a copy is that was just made; to be called where blocking is allowed.
+    /// Returns the description and membership of a newly built snapshot; it blocks while it checksums the file.
     func describe(
         _ path: String,
         _ header: DatabaseHeader
@@ -84,7 +83,7 @@ final class NodeSnapshots: Sendable {
         return (description, configuration)
     }
 
-    /// Reads a piece of a copy; gives nil for what can't be read, or is beyond its end.
+    /// Reads a chunk of a snapshot, and passes nil to `done` if the read fails or `offset` is past the end.
     func read(
         _ path: String,
         of description: SnapshotDescription,
@@ -101,7 +100,7 @@ final class NodeSnapshots: Sendable {
         }
     }
 
-    /// Lets a backup begin to read a copy.
+    /// Starts sending a snapshot to a backup client.
     func start(_ backup: BackupSender, _ copy: SnapshotCache.Snapshot) {
         let file = DatabaseFile(
             path: copy.path,
@@ -111,7 +110,7 @@ final class NodeSnapshots: Sendable {
         backup.start(file, copy.description, fileSystem, limits)
     }
 
-    /// Deletes copies; what can't be deleted now is on the next start.
+    /// Deletes snapshot files; any that can't be deleted are removed at the next start.
     func remove(_ paths: [String]) {
         guard !paths.isEmpty else { return }
         worker.submit { [fileSystem] _ in
@@ -119,7 +118,7 @@ final class NodeSnapshots: Sendable {
         }
     }
 
-    // MARK: - A state for this node
+    // MARK: - Incoming snapshots
 
     func begin(
         _ fetch: SnapshotFetch,
@@ -142,8 +141,7 @@ final class NodeSnapshots: Sendable {
         }
     }
 
-    /// Removes what is here of a state that is not being brought any more; what can't be removed now is
-    /// replaced by the next one.
+    /// Deletes the partial file of an abandoned transfer; if that fails, the next transfer overwrites it.
     func dropIncoming() {
         worker.submit { [self] state in
             guard case .active = state else { return }
@@ -151,7 +149,7 @@ final class NodeSnapshots: Sendable {
         }
     }
 
-    /// Ends the thread after what it is doing; calls back on another thread.
+    /// Stops the worker thread after its current job, and calls `done` on another thread.
     func close(_ done: @escaping @Sendable () -> Void) {
         worker.shutdownGracefully { _ in done() }
     }

@@ -11,7 +11,7 @@ package struct SnapshotCache {
         package var configuration: LoggedConfiguration
         package var path: String
         package var takenAt: NodeInstant
-        /// When it was last offered or read.
+        /// The time at which the snapshot was last offered or read.
         package var usedAt: NodeInstant
 
         package init(
@@ -32,9 +32,9 @@ package struct SnapshotCache {
     /// A snapshot that is being built.
     package struct PendingSnapshot {
         package var path: String
-        /// It will not be of a position before this.
+        /// A lower bound on the position that the finished snapshot will have.
         package var floor: LogIndex
-        /// For whom.
+        /// The peers that are waiting for this snapshot.
         package var peers: [NodeID]
     }
 
@@ -45,12 +45,13 @@ package struct SnapshotCache {
 
     package init() {}
 
-    /// The log must not be compacted beyond this: a copy is of use only with the log that follows it.
+    /// The index beyond which the log must not be compacted, because a snapshot is useless without the entries after
+    /// it.
     package var floor: LogIndex? {
         (copies.map(\.description.last.index) + (inProgress.map { [$0.floor] } ?? [])).min()
     }
 
-    /// A copy that can be offered to a peer, if the log begins after `base`.
+    /// Returns a recent snapshot at or after `base` that can be offered to a peer, and marks it as used.
     package mutating func offer(
         after base: LogIndex,
         now: NodeInstant,
@@ -66,14 +67,14 @@ package struct SnapshotCache {
         return copies[index]
     }
 
-    /// Takes note that a peer waits for the copy in the making; false if there is none.
+    /// Adds a peer to those waiting for the snapshot being built, or returns false if none is being built.
     package mutating func join(_ peer: NodeID) -> Bool {
         guard inProgress != nil else { return false }
         if inProgress?.peers.contains(peer) == false { inProgress?.peers.append(peer) }
         return true
     }
 
-    /// Names the file for a new copy; without a peer it is for a backup.
+    /// Records that a snapshot is being built, and returns its path; `peer` is nil for a backup.
     package mutating func begin(for peer: NodeID?, floor: LogIndex, in directory: String) -> String
     {
         precondition(inProgress == nil, "one copy at a time is made")
@@ -83,7 +84,7 @@ package struct SnapshotCache {
         return path
     }
 
-    /// The copy in the making is there, or there is none (nil): who waits for it.
+    /// Records the finished snapshot (nil if building it failed), and returns the peers that were waiting for it.
     package mutating func end(_ snapshot: Snapshot?) -> [NodeID] {
         let peers = inProgress?.peers ?? []
         inProgress = nil
@@ -91,20 +92,20 @@ package struct SnapshotCache {
         return peers
     }
 
-    /// The copy in the making failed; the next one is made after a while.
+    /// Records that building the snapshot failed, which delays the next attempt, and returns the waiting peers.
     package mutating func fail(now: NodeInstant) -> [NodeID] {
         failedAt = now
         return end(nil)
     }
 
-    /// Whether a copy may be made: none is, and the last failure is a while ago.
+    /// Returns whether a new snapshot may be built: none is in progress, and none has failed recently.
     package func mayBegin(now: NodeInstant, _ limits: SnapshotLimits) -> Bool {
         guard inProgress == nil else { return false }
         guard let failedAt else { return true }
         return now.nanoseconds(since: failedAt) >= limits.snapshotRetryMilliseconds * 1_000_000
     }
 
-    /// The copy at a position, for somebody who reads it now.
+    /// Returns the snapshot at `position`, and marks it as used.
     package mutating func use(at position: LogPosition, now: NodeInstant) -> Snapshot? {
         guard let index = copies.lastIndex(where: { $0.description.last == position }) else {
             return nil
@@ -113,7 +114,7 @@ package struct SnapshotCache {
         return copies[index]
     }
 
-    /// Strikes off what nobody uses any more, and what is too many; gives the files to be removed.
+    /// Forgets idle snapshots and the oldest ones over the limit, and returns the paths of the files to delete.
     package mutating func expire(now: NodeInstant, _ limits: SnapshotLimits) -> [String] {
         var removed = copies.filter {
             now.nanoseconds(since: $0.usedAt) >= limits.snapshotIdleMilliseconds * 1_000_000
@@ -125,7 +126,7 @@ package struct SnapshotCache {
         return removed.map(\.path)
     }
 
-    /// Strikes off everything: the state that they were copies of is history.
+    /// Forgets all snapshots because the database is being replaced, and returns the paths of the files to delete.
     package mutating func removeAll() -> [String] {
         defer { copies = [] }
         return copies.map(\.path)

@@ -2,14 +2,7 @@ package import RaftLog
 package import Replica
 
 extension SnapshotChunk {
-    /// A piece of a copy out of its file.
-    ///
-    /// - Parameters:
-    ///   - file: The copy.
-    ///   - description: What it is as a whole.
-    ///   - offset: Where the piece begins.
-    ///   - bytesMax: How long it may be.
-    /// - Returns: Nil for what can't be read, or is beyond the copy's end.
+    /// Reads up to `bytesMax` bytes of a snapshot file, or returns nil if the read fails or `offset` is past the end.
     package static func read(
         _ file: any LogFile,
         of description: SnapshotDescription,

@@ -2,17 +2,17 @@ import Bytes
 package import Raft
 package import RaftLog
 
-/// What a copy of the state is, as far as a receiver must know to tell it from others.
+/// Identifies a snapshot file by its position, size and checksum.
 ///
-/// Copies at one position are the same ledger on every node, but not the same file.
+/// Snapshots of the same position have the same contents on every node, but not the same bytes.
 package struct SnapshotDescription: Hashable, Sendable {
-    /// The last position that the state includes.
+    /// The position of the last entry that the snapshot includes.
     package var last: LogPosition
     package var byteCount: UInt64
-    /// Of the whole file: see ``checksum(of:byteCount:)``.
+    /// The checksum of the whole file, from ``checksum(of:byteCount:)``.
     package var checksum: UInt64
 
-    /// A whole file's checksum: CRC-32C, as its pieces have one.
+    /// Returns the CRC-32C of a whole file, the same algorithm that protects each chunk.
     package static func checksum(
         of file: any LogFile,
         byteCount: UInt64
@@ -46,7 +46,7 @@ package struct SnapshotDescription: Hashable, Sendable {
         self.checksum = checksum
     }
 
-    /// Reads what ``append(to:)`` wrote; nil for anything else.
+    /// Decodes the output of ``append(to:)``, and fails on invalid bytes.
     init?(_ reader: inout ByteReader) {
         guard let index: UInt64 = reader.integer(), let term: UInt64 = reader.integer(),
             let byteCount: UInt64 = reader.integer(), let checksum: UInt64 = reader.integer(),

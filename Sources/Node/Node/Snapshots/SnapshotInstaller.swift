@@ -22,8 +22,10 @@ package final class SnapshotInstaller: SnapshotInstallHook {
     private let close: @Sendable () -> Void
     private let reopen: @Sendable (SnapshotInstall) -> Void
 
-    /// `close` closes everything that has the present database open, which is then checked;
-    /// `reopen` opens the new one, and need not be done when it returns.
+    /// Creates an installer with callbacks that close the old database and open the new one.
+    ///
+    /// `close` must close every connection to the database, which the installer verifies. `reopen` may finish
+    /// asynchronously.
     package init(
         fileSystem: any FileSystem,
         directory: DataDirectory,
@@ -38,7 +40,7 @@ package final class SnapshotInstaller: SnapshotInstallHook {
 
     package func replaceFiles(_ install: SnapshotInstall) throws(LogError) {
         do {
-            // Else it has been renamed before the disk was found full.
+            // The incoming file is gone if an earlier attempt renamed it and then hit a full disk.
             if try fileSystem.exists(directory.incoming) {
                 let progress = try IncomingProgress.read(fileSystem, directory.progress)
                 guard let state = progress?.description, state.last == install.last else {
@@ -86,7 +88,7 @@ package final class SnapshotInstaller: SnapshotInstallHook {
         }
     }
 
-    /// Gives the incoming state the database's name, and removes what belongs to the old one.
+    /// Renames the incoming snapshot to the database's name, and deletes the old database's companion files.
     fileprivate static func moveFiles(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem
@@ -106,16 +108,16 @@ package final class SnapshotInstaller: SnapshotInstallHook {
 // MARK: - After a crash
 
 extension SnapshotInstaller {
-    /// What a start found to be done.
+    /// The outcome of checking for an interrupted install at startup.
     package enum Completion: Equatable {
         case nothing
-        /// The install was completed: the log was changed, and must be opened again.
+        /// The install was completed, which changed the log, so the log must be reopened.
         case completed(LogPosition)
-        /// The incoming state was damaged before it took any place: everything is as before.
+        /// The snapshot was found damaged before it replaced the database, so the install was cancelled.
         case undone(LogPosition)
     }
 
-    /// Does what is left of an install that a crash interrupted; nobody has the database open.
+    /// Finishes or cancels an install that a crash interrupted; the database must not be open.
     package static func complete(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem,
@@ -149,7 +151,7 @@ extension SnapshotInstaller {
         return .completed(marker.state.last)
     }
 
-    /// Whether the incoming state, if it has not been renamed yet, is what had been verified.
+    /// Returns whether the incoming snapshot still matches the marker's checksum, or has already been renamed.
     private static func isUsable(
         _ marker: InstallMarker,
         _ directory: DataDirectory,
@@ -163,13 +165,13 @@ extension SnapshotInstaller {
         return checksum == state.checksum
     }
 
-    /// Lets the log begin after the snapshot, unless it does so already.
+    /// Makes the log start after the snapshot, unless it already does.
     private static func install(_ marker: InstallMarker, _ log: LogStorage) throws {
         let last = marker.state.last
         guard marker.keepsSuffix ? log.base.index <= last.index : log.base.index < last.index
         else { return }
-        // The batch that was interrupted may have carried the term of the snapshot's last entry.
-        // A higher term without a vote promises nothing.
+        // The interrupted write may have been the one that raised the term to the snapshot's term. Raising the term
+        // here is safe, because no vote is recorded.
         let isBehind = log.hardState.term < last.term
         let batch = PersistBatch(
             ticket: 1,

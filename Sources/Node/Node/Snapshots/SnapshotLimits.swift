@@ -1,28 +1,28 @@
-/// Bounds on copies of the state, made here or brought here.
+/// The limits for building, sending and receiving snapshots.
 package struct SnapshotLimits: Sendable {
-    /// The usual piece of a state.
+    /// The size of the chunks in which a snapshot is sent.
     package var chunkBytes: UInt64 = 256 << 10
-    /// A state is sent no faster than this, to all peers together.
+    /// The maximum rate at which snapshots are sent, to all peers together.
     package var bytesPerSecond: UInt64 = 64 << 20
 
-    /// Copies for other nodes that are kept at once.
+    /// The maximum number of finished snapshots that are cached for other nodes.
     package var cachedSnapshotsMax = 2
-    /// So long after it was last read a copy is deleted.
+    /// A cached snapshot is deleted when it hasn't been read for this long.
     package var snapshotIdleMilliseconds: UInt64 = 60_000
-    /// A copy is offered to further nodes so long after it was taken.
+    /// The maximum age at which a cached snapshot is still offered to another node.
     package var snapshotReuseMilliseconds: UInt64 = 60_000
-    /// After a copy failed, the next one is made no sooner.
+    /// The delay before another snapshot is built after a failure.
     package var snapshotRetryMilliseconds: UInt64 = 5_000
 
-    /// The largest state that is brought here.
+    /// The maximum size of a snapshot that this node accepts.
     package var incomingBytesMax: UInt64 = 1 << 40
-    /// So much of it may be lost by a power cut, and be asked for again.
+    /// An incoming snapshot is synced after this many bytes, which limits how much a power cut can lose.
     package var incomingSyncBytes: UInt64 = 1 << 20
-    /// Room that an incoming state must leave on the disk, for the log above all.
+    /// The disk space that must stay free after a snapshot is received, mainly for the log.
     package var incomingReserveBytes: UInt64 = 64 << 20
-    /// So long after its last piece came an unfinished state is kept, in case it is offered again.
+    /// The time for which a partly received snapshot is retained after its last chunk, in case the transfer resumes.
     package var incomingIdleMilliseconds: UInt64 = 600_000
-    /// Pieces that fail their check in a row, before the state is given up.
+    /// A transfer is abandoned after this many invalid chunks in a row.
     package var badChunksMax = 10
 
     package init() {}

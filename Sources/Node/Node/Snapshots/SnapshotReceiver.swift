@@ -8,23 +8,23 @@ import Replica
 import SQLiteSupport
 import Threads
 
-/// Receives a snapshot from the leader, and puts it in the place of this node's state.
+/// Receives a snapshot from the leader, and installs it in place of this node's state.
 final class SnapshotReceiver {
     private unowned let node: NodeLoop
-    /// When something of an incoming state was last seen here; nil once nothing of one is left.
+    /// The time of the last activity on an incoming snapshot; nil once any partial file has been deleted.
     private var incomingSeenAt: NodeInstant? = SystemClock.monotonic()
-    /// The exchange of the state that is under way, and what waits for its end.
+    /// The snapshot install that is in progress, if any.
     var pendingInstall: PendingInstall?
 
     init(_ node: NodeLoop) { self.node = node }
 
-    /// Does what the core has requested in this turn.
+    /// Starts the snapshot fetch and writes the chunks that the core requested in this turn.
     func performEffects() {
         if let fetch = node.effects.beginFetch { begin(fetch) }
         for (position, chunk) in node.effects.writeChunks { take(chunk, of: position) }
     }
 
-    /// Deletes a partial snapshot that nobody has continued for a while.
+    /// Deletes a partly received snapshot whose transfer has been idle for too long.
     func tick() {
         let now = SystemClock.monotonic()
         if node.core.isFetching || pendingInstall != nil {
@@ -69,7 +69,7 @@ final class SnapshotReceiver {
         }
     }
 
-    /// The log's writer is about to exchange the files: the old state is let go before.
+    /// Releases the old state if this turn's log write installs a snapshot, before the log writer swaps the files.
     func beginInstallIfDue() {
         for batch in node.effects.persist {
             guard let install = batch.install else { continue }
@@ -80,7 +80,7 @@ final class SnapshotReceiver {
         }
     }
 
-    /// Lets go of the state, and of all that shows it.
+    /// Drops the ledger state and everything derived from it: the view, cached snapshots and digests.
     func releaseState() {
         do throws(DatabaseError) {
             node.core.machine = LedgerMachine(try SQLiteLedgerState.placeholder())
@@ -95,14 +95,14 @@ final class SnapshotReceiver {
         node.reporter.publishStatus()
     }
 
-    /// The files are exchanged, and this is the state in them.
+    /// Resumes work with the state from a newly installed snapshot, once the files have been swapped.
     func snapshotInstalled(_ installed: Handoff<SQLiteLedgerState>, _ last: LogPosition) {
         guard !node.isStopped, let pendingInstall, pendingInstall.last == last,
             let state = installed.take()
         else { return }
         self.pendingInstall = nil
         node.core.finishInstall(LedgerMachine(state))
-        // The file that was renamed had been made durable before.
+        // The snapshot file was synced before it was renamed, so its position counts as stored and checkpointed.
         node.health.databaseMonitor.committed(at: SystemClock.monotonic())
         node.writeBack.storedPosition = Position(last.index.rawValue)
         node.writeBack.checkpointedPosition = node.writeBack.storedPosition
@@ -122,12 +122,12 @@ final class SnapshotReceiver {
     }
 }
 
-/// The exchange of the state that is under way.
+/// A snapshot install that is in progress.
 struct PendingInstall {
-    /// The write that it is part of.
+    /// The ticket of the log write that performs the install.
     var ticket: Ticket
-    /// The position of the new state.
+    /// The position of the snapshot.
     var last: LogPosition
-    /// The newest write that is durable, told to the core only once the new state is there.
+    /// The newest durable log write, which is reported to the core only after the new state has been opened.
     var durableTicket: Ticket?
 }

@@ -9,15 +9,15 @@ import Replica
 final class SnapshotSource {
     private unowned let node: NodeLoop
     var cache = SnapshotCache()
-    /// What has been sent of copies, to peers that lately asked for a piece.
+    /// The progress of the snapshot transfer to each peer that recently requested a chunk.
     var transfers: [NodeID: SnapshotTransferProgress] = [:]
-    /// A backup that waits for its copy of the state, and the last one as long as it lasts.
+    /// The backup that is waiting for its snapshot to be built.
     private var backup: PendingBackup?
     private weak var lastBackup: BackupSender?
 
     init(_ node: NodeLoop) { self.node = node }
 
-    /// Does what the core has requested in this turn.
+    /// Takes the snapshots and reads the chunks that the core requested in this turn.
     func performEffects() {
         for peer in node.effects.takeSnapshots { takeSnapshot(for: peer) }
         for chunk in node.effects.readChunks { read(chunk) }
@@ -37,12 +37,12 @@ final class SnapshotSource {
             offer(snapshot, to: [peer])
             return
         }
-        // The core asks again; meanwhile the disk has a rest.
+        // After a recent failure, do nothing and spare the disk; the core will request the snapshot again.
         guard !cache.join(peer), cache.mayBegin(now: now, node.limits.snapshots) else { return }
         _ = beginSnapshot(for: peer)
     }
 
-    /// Begins a copy for a peer, or for a backup; false when there is nothing to be copied now.
+    /// Starts building a snapshot for a peer (nil for a backup), or returns false if the database is unavailable.
     private func beginSnapshot(for peer: NodeID?) -> Bool {
         guard !node.health.isDamaged else { return false }
         let path = cache.begin(
@@ -126,7 +126,7 @@ final class SnapshotSource {
         )
     }
 
-    /// Gives a backup a copy that has what such a read would see; one backup at a time.
+    /// Starts a backup from a snapshot that satisfies `consistency`; only one backup may run at a time.
     func backUp(_ run: BackupSender, _ consistency: Consistency, deadline: NIODeadline) {
         guard lastBackup == nil else { return run.fail(.read(.overloaded)) }
         lastBackup = run
@@ -141,7 +141,7 @@ final class SnapshotSource {
         }
     }
 
-    /// Begins the copy that a backup waits for, unless another is still being made.
+    /// Starts building the waiting backup's snapshot, unless another snapshot is still being built.
     private func snapshotForBackup() {
         guard let run = backup?.run, cache.inProgress == nil else { return }
         backup?.isBegun = true
@@ -150,7 +150,7 @@ final class SnapshotSource {
         run.fail(.read(.notReady))
     }
 
-    /// A copy has been made, or not: the backup that it was for can begin.
+    /// Handles the end of a snapshot build: starts or fails its backup, or starts the build for a waiting backup.
     private func backupSnapshotEnded(_ result: Result<SnapshotCache.Snapshot, any Error>) {
         guard let backup, backup.isBegun else { return snapshotForBackup() }
         self.backup = nil
@@ -161,9 +161,9 @@ final class SnapshotSource {
     }
 }
 
-/// A backup that waits for its copy of the state.
+/// A backup that is waiting for its snapshot to be built.
 struct PendingBackup {
     var run: BackupSender
-    /// The copy in the making is this one's; one that was begun before may lack what it has to have.
+    /// Whether the snapshot being built is this backup's own; one that started earlier could lack required entries.
     var isBegun = false
 }

@@ -2,7 +2,7 @@ package import Raft
 import RaftLog
 package import RaftTransport
 
-/// The 16 bytes that tell one cluster from every other, as 32 hexadecimal digits.
+/// A cluster's 16-byte identity, written as 32 hexadecimal digits.
 package struct ClusterID: Hashable, Sendable, CustomStringConvertible {
     let high: UInt64
     let low: UInt64
@@ -12,11 +12,10 @@ package struct ClusterID: Hashable, Sendable, CustomStringConvertible {
         self.low = low
     }
 
-    /// The identity of a cluster that begins with these members at these addresses.
+    /// Derives a new cluster's identity from its name and its initial members.
     ///
-    /// Every node computes the same one from what it is told, so that a cluster starts without
-    /// anyone handing out a number; from then on the data directories carry it. The addresses are
-    /// part of it, since two clusters may well name their nodes alike.
+    /// Every node computes the same value from its settings, so nobody has to assign an id. Afterwards the data
+    /// directories store it. The addresses are included, because two clusters may use the same node names.
     package init(founding name: String, members: [(id: NodeID, address: PeerAddress)]) {
         var text = "\(name)\n"
         for member in members.sorted(by: { $0.id < $1.id }) {
@@ -26,12 +25,12 @@ package struct ClusterID: Hashable, Sendable, CustomStringConvertible {
         low = Self.hash("low\n\(text)")
     }
 
-    /// FNV-1a, 64 bits: the same on every node, and nobody gains from a collision.
+    /// Returns the 64-bit FNV-1a hash, which suffices because it only has to be deterministic, not secure.
     private static func hash(_ text: String) -> UInt64 {
         text.utf8.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
     }
 
-    /// Reads 32 hexadecimal digits; nil for anything else.
+    /// Parses exactly 32 lowercase hexadecimal digits.
     package init?(_ text: String) {
         guard text.utf8.count == 32,
             text.utf8.allSatisfy({ ("0123456789abcdef").utf8.contains($0) }),

@@ -5,13 +5,13 @@ import NIOCore
 package import RaftLog
 import Replica
 
-/// What a data directory remembers of a halt, so that no start undoes it before a person has looked.
+/// A file that records a halt, and prevents the node from restarting until an operator has cleared it.
 ///
-/// That the file is there is what counts; its text is for people, and may be cut off.
+/// Only the file's existence matters. Its text is for the operator, and may be truncated.
 package struct HaltNote: Sendable, CustomStringConvertible {
-    /// Of the node.
+    /// The node's data directory.
     package let directory: String
-    /// When it halted, and why.
+    /// The time and cause of the halt.
     package let reason: String
 
     package var description: String {
@@ -20,7 +20,7 @@ package struct HaltNote: Sendable, CustomStringConvertible {
             + "the cause is known and mended, let it start again: estoque node clear-halt --data \(directory)"
     }
 
-    /// The note in a directory; nil when there is none.
+    /// Reads the halt note in a data directory, and returns nil if there is none.
     package init?(in directory: String) throws(FileSystemError) {
         let path = DataDirectory(path: directory).halted
         let fileSystem = PosixFileSystem()
@@ -33,9 +33,9 @@ package struct HaltNote: Sendable, CustomStringConvertible {
 
     private static let bytesMax = 4_096
 
-    /// Leaves a note of a halt that a person must look at, and calls `done` on the loop.
+    /// Writes a note if the halt needs an operator, and then calls `done` on the event loop.
     ///
-    /// A disk that failed may not take it, or not answer at all: that is waited for a few seconds.
+    /// A failed disk may reject the write or hang, so the wait is limited to five seconds.
     static func leave(
         _ halt: ReplicaHalt,
         in directory: DataDirectory,
@@ -59,14 +59,14 @@ package struct HaltNote: Sendable, CustomStringConvertible {
     ) throws(FileSystemError) {
         let fileSystem = PosixFileSystem()
         let file = try fileSystem.open(directory.halted, create: true)
-        // Its name alone says enough, if the disk takes no more.
+        // Sync the directory first: the empty file already blocks a restart if the text can't be written.
         try fileSystem.syncDirectory(directory.path)
         let time = Date().formatted(Date.ISO8601FormatStyle())
         try file.write(Array("\(time) \(halt.explanation)\n".utf8).span.bytes, at: 0)
         try file.sync()
     }
 
-    /// Takes the note away; the next start reads what the disk has, and nothing that the system remembers of it.
+    /// Removes the note, and evicts the node's files from the page cache so that the next start reads the actual disk.
     package func clear() throws(FileSystemError) {
         let fileSystem = PosixFileSystem()
         let data = DataDirectory(path: directory)
@@ -77,7 +77,7 @@ package struct HaltNote: Sendable, CustomStringConvertible {
         try fileSystem.syncDirectory(directory)
     }
 
-    /// After a failed write the system may go on showing what never came to the disk.
+    /// Evicts a file from the page cache, which after a failed write may hold data that never reached the disk.
     private static func forget(_ path: String) {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return }

@@ -4,7 +4,7 @@ import RaftLog
 import SQLiteSupport
 import Threads
 
-/// A node's data directory, opened: what was found there, and the threads that write it.
+/// A node's opened data directory: the state recovered from it, and the threads that write to it.
 struct NodeFiles: Sendable {
     let found: RecoveredFiles
     let log: NodeLog
@@ -12,8 +12,7 @@ struct NodeFiles: Sendable {
     let snapshots: NodeSnapshots
     let reports: DiskReports
 
-    /// Opens log and database, checks that they belong together and to this node, and starts their
-    /// threads.
+    /// Opens the log and the database, checks that they match each other and this node, and starts their threads.
     static func open(
         _ settings: NodeSettings,
         logger: Logger

@@ -12,11 +12,10 @@ package import Replica
 import SQLiteSupport
 
 extension ReplicaNode {
-    /// Opens a node's data directory, brings it to where it was, and joins its cluster.
+    /// Opens a node's data directory, creating it if necessary, recovers its state, and joins the cluster.
     ///
-    /// The data directory is made when it isn't there. Everything of the node runs on `eventLoop`
-    /// but its disks. `onHalt` is called once, on the loop, when the node must end its process
-    /// because going on could break a promise.
+    /// Everything except disk I/O runs on `eventLoop`. `onHalt` is called once, on that loop, if the process must end
+    /// because continuing could break a guarantee.
     package static func start(
         _ settings: NodeSettings,
         on eventLoop: any EventLoop,
@@ -171,7 +170,7 @@ extension ReplicaNode {
         return try .placeholder()
     }
 
-    /// Opening files blocks; it gets a thread of its own.
+    /// Runs blocking work, such as opening files, on a thread of its own.
     private static func onThread<Value: Sendable>(
         _ work: @escaping @Sendable () throws(NodeStartError) -> Value
     ) async throws(NodeStartError) -> Value {

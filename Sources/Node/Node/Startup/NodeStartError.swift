@@ -2,7 +2,7 @@ package import Raft
 import RaftLog
 import SQLiteSupport
 
-/// Why a node could not start; its description is for the operator.
+/// The reason why a node could not start, with a description for the operator.
 package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     case notAMember(NodeID)
     case badMembers(String)
@@ -16,7 +16,7 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     case restore(String)
     case listen(address: String, reason: String)
 
-    /// The database can't be opened; what to do about it is added where there is something to do.
+    /// Wraps an error from opening the database, and adds advice where there is any.
     static func store(_ error: DatabaseError) -> Self {
         switch error.code {
         case .full, .fullAtSync, .busy, .tooManyFiles, .cancelled, .foreignCluster, .volumeMissing,
@@ -27,7 +27,7 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
                 "\(error): start the version that wrote it, or, if the file is damaged, "
                     + LogDamage.remedy
             )
-        // SQLite has many words for a file that is not what it should be.
+        // A damaged file can cause any of these SQLite errors.
         case .io, .corrupt, .unrecognizedFile, .sqlite:
             .store("\(error); if the file is damaged, \(LogDamage.remedy)")
         }

@@ -7,30 +7,30 @@ import RaftLog
 import RaftTransport
 import SQLiteSupport
 
-/// What a data directory holds, after whatever a crash interrupted was completed or undone.
+/// The contents of a data directory, after any operation that a crash interrupted was completed or undone.
 ///
-/// See ``DataDirectory`` for the files. The log is the truth and the database its shadow: each has a
-/// position, and they must join.
+/// See ``DataDirectory`` for the files. The log is the source of truth and the database is derived from it, so the
+/// database's position must lie within the log.
 struct RecoveredFiles: Sendable {
     let directory: DataDirectory
     let clusterID: ClusterID
     let incarnation: UInt64
     let restored: RestoredState
-    /// Where the database stands.
+    /// The database's header, which holds its position.
     let header: DatabaseHeader
     let databaseFile: DatabaseFile
-    /// Damage to the database is no reason to stay down: there are nodes that may have a sound one.
+    /// Whether the node may start with a damaged database, because it has peers that could send it a snapshot.
     let mayHeal: Bool
-    /// Why the database can't be opened.
+    /// The damage that prevents the database from being opened, if any.
     var damage: DatabaseError?
 
-    /// Takes note of damage that may heal, and throws all else.
+    /// Records the error if it is damage that a peer's snapshot could repair, and throws it otherwise.
     mutating func tolerate(_ error: DatabaseError) throws(NodeStartError) {
         guard mayHeal, error.isDamage else { throw .store(databaseFile.damage ?? error) }
         damage = error
     }
 
-    /// Brings a directory to order and checks it; makes it if there is none.
+    /// Opens a data directory, creating it if necessary, performs crash recovery, and validates the files.
     static func recover(
         _ settings: NodeSettings,
         fileSystem: any FileSystem = PosixFileSystem(),
@@ -95,7 +95,7 @@ struct RecoveredFiles: Sendable {
                     log: log,
                     applied: LogIndex(header.ledger.position.rawValue),
                     membership: header.membership,
-                    // Who the members were at the log's beginning only the database knew.
+                    // Once the log is compacted, only the damaged database knew the members at the log's start.
                     founding: damage != nil && log.base.index > 0
                         ? .empty : try bootstrapConfiguration(settings)
                 ),
@@ -130,7 +130,7 @@ struct RecoveredFiles: Sendable {
         return try file.prepare()
     }
 
-    /// Makes the directory where there is none, and its entry durable, like those above that come with it.
+    /// Creates the directory and any missing parents, and makes the new directory entries durable.
     private static func make(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem
@@ -178,8 +178,7 @@ struct RecoveredFiles: Sendable {
         }
     }
 
-    /// Who the members are before the log says so: those that the cluster begins with, or nobody
-    /// as long as the node waits to be added.
+    /// Returns the configuration that applies until the log has one: the initial members, or none for a joining node.
     private static func bootstrapConfiguration(
         _ settings: NodeSettings
     ) throws(NodeStartError) -> Configuration {

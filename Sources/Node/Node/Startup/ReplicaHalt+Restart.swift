@@ -4,13 +4,13 @@ package import Replica
 import SQLiteSupport
 
 extension ReplicaHalt {
-    /// What has to happen before the node may run again.
+    /// The action that is needed before a halted node may run again.
     package enum Remedy: Sendable {
-        /// Nothing: its files are as good as they were.
+        /// A restart is enough, because the node's files are intact.
         case restart
-        /// A version that understands what the log holds.
+        /// The node must be upgraded to a version that can read its log.
         case upgrade
-        /// A person looks: what is on the disks may not be what the node has said.
+        /// An operator must intervene, because the disk may lack data that the node has acknowledged.
         case admin
     }
 
@@ -22,7 +22,7 @@ extension ReplicaHalt {
         }
     }
 
-    /// For the admin.
+    /// The cause of the halt, worded for the operator.
     package var explanation: String {
         switch self {
         case .damage(let reason):
@@ -48,7 +48,7 @@ extension ReplicaHalt {
         "this version can't read entry \(index) of the log (\(what)): start the version that the other nodes run"
     }
 
-    /// Why the ledger's state, or the log, could not be read or written.
+    /// Classifies a failure to read or write the database or the log.
     init(_ error: any Error) {
         if let error = error as? DatabaseError, error.isDamage {
             self = .damage(error.message)
@@ -63,13 +63,13 @@ extension ReplicaHalt {
         case let error as DatabaseError:
             [.full, .fullAtSync, .busy, .tooManyFiles, .cancelled].contains(error.code)
                 || shortages.contains(error.sqliteCode & 0xFF)
-        // A start rewrites or rereads whatever a sync without space may have lost.
+        // Restarting is safe, because startup rewrites or rereads whatever a sync on a full disk may have lost.
         case let error as FileSystemError, LogError.disk(let error), LogError.noSpace(let error):
             [.tooManyFiles, .noSpace].contains(error.reason)
         default: false
         }
     }
 
-    /// SQLite's codes for no memory, and for a file that can't be opened.
+    /// The codes `SQLITE_NOMEM` and `SQLITE_CANTOPEN`.
     private static let shortages: Set<Int32> = [7, 14]
 }

@@ -4,14 +4,13 @@ package import RaftLog
 import Replica
 
 extension RestoredState {
-    /// Joins what the log has to where the state machine stands.
-    ///
+    /// Builds Raft's initial state from the log and the state machine's stored position.
     /// - Parameters:
-    ///   - log: The log as it was opened.
-    ///   - applied: The position that the state machine holds durably.
-    ///   - membership: The configuration beside that position, encoded; empty before the first entry.
-    ///   - founding: The configuration that the cluster begins with.
-    /// - Throws: `NodeStartError` if log and state machine don't belong together.
+    ///   - log: The newly opened log.
+    ///   - applied: The position that the state machine has stored durably.
+    ///   - membership: The encoded configuration at that position; empty before the first entry.
+    ///   - founding: The cluster's initial configuration.
+    /// - Throws: `NodeStartError` if the log and the state machine don't match.
     package init(
         log: LogStorage,
         applied: LogIndex,

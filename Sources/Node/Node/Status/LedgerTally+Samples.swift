@@ -1,9 +1,9 @@
 import Ledger
 import NodeInterface
 
-/// What applied entries came to, for `/metrics`: the same on every node that applied the same.
+/// The outcomes of applied entries as metrics, which are equal on all nodes that applied the same entries.
 extension LedgerTally {
-    /// Made once: a label takes reflection, and the samples are made ten times a second.
+    /// The labels are cached because building one uses reflection, and samples are collected ten times a second.
     private static let reasons = Refusal.Reason.allCases.map { ($0, $0.label) }
     private static let kinds = JournalRow.Kind.allCases.filter { $0 != .expire && $0 != .reopen }
         .map { ($0, $0.label) }

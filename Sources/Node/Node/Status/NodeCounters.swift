@@ -1,4 +1,4 @@
-/// What a loop counts for `/metrics`.
+/// The counters that a node's loop maintains for `/metrics`.
 struct NodeCounters {
     var malformedFrames: UInt64 = 0
     var elections: UInt64 = 0
@@ -13,6 +13,6 @@ struct NodeCounters {
     var snapshotBytesCopied: UInt64 = 0
     var snapshotBytesSent: UInt64 = 0
     var snapshotBytesReceived: UInt64 = 0
-    /// How often the status was published.
+    /// The number of times that the status has been published.
     var publications: UInt64 = 0
 }

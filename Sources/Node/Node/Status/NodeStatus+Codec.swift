@@ -4,9 +4,9 @@ import NIOCore
 import NodeInterface
 import Raft
 
-/// A status on its way from the leader to a node that was asked for it.
+/// The binary encoding in which a node sends its status to a peer that requested it.
 ///
-/// Optional numbers and texts have a byte before them that says whether they are there.
+/// Each optional number or string is preceded by a byte that says whether it is present.
 extension NodeStatus {
     private static let version: UInt8 = 1
     private static let membersMax = 1 << 12
@@ -153,7 +153,7 @@ extension [UInt8] {
     }
 }
 
-/// Reads on after something was wrong, and remembers that.
+/// A reader that returns placeholders for invalid input and clears `isSound`, so that callers check only once.
 private struct StatusReader {
     var texts: ByteReader
     var isSound = true

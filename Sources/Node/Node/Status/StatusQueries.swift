@@ -5,9 +5,9 @@ import Raft
 import RaftTransport
 import Replica
 
-/// Fetches what only another node knows: how stale its state is and, if it leads, how far the members are.
+/// Fetches another node's status, which includes its staleness bound and, from a leader, each member's progress.
 ///
-/// A query goes to that node once and no further. The reply is that node's own view, which nobody confirms.
+/// A query is sent once and is never forwarded. The reply is that node's own view, which no quorum confirms.
 final class StatusQueries {
     private unowned let node: NodeLoop
     private struct Waiting {
@@ -17,7 +17,7 @@ final class StatusQueries {
 
     private static let waitingMax = 256
     private var waiting: [UInt64: Waiting] = [:]
-    /// It starts at random, so that a late reply to an earlier run of this node matches nothing.
+    /// The last query id, which starts at random so that a late reply to an earlier run of this node matches no query.
     private var lastID = UInt64.random(in: .min ... .max)
     lazy var leaderQueries = RequestCoalescer<NodeStatus?>(on: node.eventLoop)
 
@@ -49,7 +49,7 @@ final class StatusQueries {
         }
         lastID &+= 1
         let id = lastID
-        // Who isn't connected won't hear the question.
+        // Fail at once if the peer isn't connected, because the query would never arrive.
         guard send(StatusFrame(id: id, status: nil), to: member) == .queued else {
             done(nil)
             return
@@ -72,14 +72,14 @@ final class StatusQueries {
             return
         }
         guard waiting[frame.id]?.node == peer, status.id == peer else { return }
-        // Clocks, versions and the ledger's identity don't travel with it.
+        // The encoded status omits clocks, versions and the ledger id, so fill them in from this node's knowledge.
         status.ledger = node.connections.ledger
         status.versions = node.rollback.versions
         status.clocks = node.reporter.clockStatus
         finishStatusQuery(frame.id, status)
     }
 
-    /// The connection to the peer broke: what it was asked won't be answered.
+    /// Fails the queries to a peer whose connection broke, because they will never be answered.
     func abandonStatusQueries(to peer: NodeID) {
         let lost = waiting.filter { $0.value.node == peer }
         for id in lost.keys.sorted() { finishStatusQuery(id, nil) }
@@ -100,10 +100,10 @@ final class StatusQueries {
     }
 }
 
-/// A question for the status, or the answer: a number that joins them, then the status or nothing.
+/// A status query or its reply, matched by `id`.
 struct StatusFrame {
     var id: UInt64
-    /// Nil in a question.
+    /// The status in a reply; nil in a query.
     var status: NodeStatus?
 
     init(id: UInt64, status: NodeStatus?) {

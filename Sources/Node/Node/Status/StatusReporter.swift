@@ -6,12 +6,12 @@ import Raft
 import RaftTransport
 import Replica
 
-/// Publishes the node's status for other threads, and logs the events of consensus and of the clocks.
+/// Publishes the node's status for other threads, and logs Raft events and clock problems.
 final class StatusReporter {
     private unowned let node: NodeLoop
-    /// The last promotion that was given up here.
+    /// The last promotion of a learner that this node abandoned as leader.
     private var givenUp: AbandonedPromotion?
-    /// Waits to be added, or was removed: there is no leader to wait for.
+    /// Whether this node has no leader to wait for, because it hasn't been added to the cluster or was removed.
     var isOutside = false
 
     init(_ node: NodeLoop) { self.node = node }
@@ -26,7 +26,7 @@ final class StatusReporter {
             )
         case .leaderChanged(let leader, let term):
             node.counters.leaderChanges += 1
-            // Terms without a leader bring no such event, however many there are.
+            // Raft doesn't emit this event for each leaderless term, so repeated elections don't flood the log.
             node.logger.notice(
                 leader == nil ? "leader lost" : "leader found",
                 metadata: [
@@ -135,17 +135,17 @@ final class StatusReporter {
         }
     }
 
-    /// Whether a peer, or the committed configuration, says that this node was a member once.
+    /// Returns whether this node was removed, according to a peer or to the committed configuration.
     private func isRemoved(_ raft: Status) -> Bool {
         node.connections.isTurnedAway
             || raft.configuration.index <= raft.commitIndex
                 && raft.configuration.configuration.retired.contains(raft.id)
     }
 
-    /// Whether there is a state to show.
+    /// Whether this node's state is fit to serve reads.
     ///
-    /// Nobody has let in a node whose state is empty; and until a new one has come to where it joined, it
-    /// has the beginning of a history that others take for the whole.
+    /// An empty state isn't. Neither is the state of a new node that hasn't yet applied its own addition to the
+    /// cluster, because clients would mistake that early part of the history for the whole.
     var hasState: Bool {
         node.core.appliedIndex > 0
             && (node.core.appliedConfiguration.configuration.isMember(node.core.id)
@@ -215,13 +215,13 @@ final class StatusReporter {
         }
     }
 
-    /// What a peer has; of one that is catching up, what it has applied of that too.
+    /// Returns a peer's match index, capped at its applied index while the peer is catching up to be promoted.
     private func reached(by peer: PeerStatus, _ raft: Status) -> LogIndex {
         guard let catchUp = raft.catchUp, catchUp.node == peer.id else { return peer.match }
         return min(catchUp.match, catchUp.applied)
     }
 
-    /// Not by reflection, since it is asked at each tick.
+    /// Returns the mode's name without reflection, because this runs at every tick.
     private func describe(_ mode: ReplicationMode) -> String {
         switch mode {
         case .probe: "probe"
@@ -250,7 +250,7 @@ final class StatusReporter {
         return status
     }
 
-    /// One line for each change, not for each moment.
+    /// Logs each change in the state of the clocks, once.
     private func noteClocks(_ clocks: ClockStatus) {
         let before = node.shared.status().clocks
         for clock in clocks.wrong where !before.wrong.contains(where: { $0.node == clock.node }) {

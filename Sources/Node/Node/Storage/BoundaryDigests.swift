@@ -2,14 +2,14 @@ import Ledger
 import NIOCore
 import NodeInterface
 
-/// The digests of the last boundaries, and who waits for one that may still come.
+/// The state digests of the most recent boundary entries, and the callers waiting for a digest.
 struct BoundaryDigests {
     typealias Completion = @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
 
     private var known: [LedgerDigest] = []
-    /// The boundaries that the database has been given, and has not reported on.
+    /// The boundaries handed to the database whose digests haven't been reported yet.
     private(set) var inFlight: [Position] = []
-    /// Up to here no further boundary comes.
+    /// Every boundary up to this position has either been started or will never get a digest.
     private var passed = Position(0)
     private var waiting: [(position: Position, deadline: NIODeadline, completion: Completion)] = []
     private static let waitingMax = 1_024
@@ -32,7 +32,7 @@ struct BoundaryDigests {
 
     mutating func begin(_ position: Position) { inFlight.append(position) }
 
-    /// Every boundary up to there has begun, or lies in a state that this node found or was sent.
+    /// Records that no new digest will start at or before `position`, and fails callers that wait for one in vain.
     mutating func pass(_ position: Position) {
         passed = position
         refuseWhatWontCome()
@@ -48,7 +48,7 @@ struct BoundaryDigests {
         waiting.removeAll { $0.position == digest.position }
     }
 
-    /// There will be none of that boundary.
+    /// Records that the boundary at `position` will get no digest.
     mutating func giveUp(_ position: Position) {
         inFlight.removeAll { $0 == position }
         refuseWhatWontCome()
@@ -61,7 +61,7 @@ struct BoundaryDigests {
         waiting.removeAll { $0.deadline <= now }
     }
 
-    /// The state is gone, and its digests with it.
+    /// Fails all waiting callers and forgets all digests, because the state was replaced or the node stopped.
     mutating func failAll() {
         for waiter in waiting {
             waiter.completion(.failure(.read(.notReady)))
@@ -83,7 +83,7 @@ struct BoundaryDigests {
         for waiter in refused { waiter.completion(.failure(Self.none(of: waiter.position))) }
     }
 
-    /// Not a failure that passes: whoever asked again for the same would do so for ever.
+    /// Returns a permanent failure, so that the caller doesn't retry the same position forever.
     private static func none(of position: Position) -> QueryFailure {
         .notKept(
             "this node has no digest of position \(position.rawValue): it was busy with another one "

@@ -2,7 +2,7 @@ import Logging
 import SQLiteSupport
 
 extension ChecksumGap {
-    /// Logs the gap, because damage that the database has at this moment will never be detected.
+    /// Logs that page checksums are unavailable, because damage that exists at this moment will never be detected.
     func log(to logger: Logger) {
         switch self {
         case .missing:

@@ -5,21 +5,21 @@ import SQLiteSupport
 struct DatabaseMonitor {
     enum StallReason: String, CaseIterable {
         case full
-        /// Another process holds the file: a lock, or a read transaction that keeps its log from beginning anew.
+        /// Another process holds a lock on the file, or a read transaction that prevents the WAL from being reset.
         case held
-        /// It takes nothing, and nobody knows why.
+        /// The database accepts no writes, for an unknown reason.
         case stalled
     }
 
-    /// A database at work gets so many times the patience: it may be trying the same again and again.
+    /// The timeout is multiplied by this while the database shows activity; it stays finite in case of a retry loop.
     private static let timeoutFactorWhileActive: UInt64 = 10
 
-    /// What keeps the database from taking anything, once that is so.
+    /// The reason why the database accepts no writes, or nil if it is healthy.
     private(set) var trouble: StallReason?
-    /// Who holds the database, in words.
+    /// A description of the processes that have locked the database.
     private(set) var holders: String?
     private var isFull = false
-    /// Since when something waits and nothing was taken.
+    /// The time since which changes have been waiting without any commit.
     private var waitingSince: NodeInstant?
     private var activityCount = 0
     private var workedAt = NodeInstant(nanoseconds: 0)
@@ -37,15 +37,16 @@ struct DatabaseMonitor {
         waitingSince = now
     }
 
-    /// A pulse that has changed shows a database at work, however long its transaction or checkpoint takes.
+    /// Records that the database is active if its activity counter has changed, even in a long transaction.
     ///
-    /// It ends no trouble: what was committed earlier can be copied while another process holds the file.
+    /// Activity doesn't end a stall, because a checkpoint can copy earlier commits while another process locks the
+    /// file.
     mutating func note(activityCount: Int, at now: NodeInstant) {
         if trouble == nil, activityCount != self.activityCount { workedAt = now }
         self.activityCount = activityCount
     }
 
-    /// Judges by how much is applied and not in the database, of how much may be.
+    /// Updates `trouble` from the size of the backlog of unstored entries and the time since the last commit.
     mutating func check(backlog: Int, of backlogMax: Int, at now: NodeInstant) {
         if backlog == 0 {
             waitingSince = nil
@@ -55,16 +56,16 @@ struct DatabaseMonitor {
         let isAtWork = now.nanoseconds(since: workedAt) < timeoutNanoseconds
         let timeout = (isAtWork ? Self.timeoutFactorWhileActive : 1) * timeoutNanoseconds
         let isOverdue = waited(at: now) >= timeout
-        // With room to spare nobody need care how long a transaction takes.
+        // A slow transaction does no harm until the backlog is half full.
         let isStuck = backlog >= backlogMax / 2 && isOverdue
         trouble = isFull ? .full : !isStuck ? nil : holders == nil ? .stalled : .held
         if trouble == nil { holders = nil }
     }
 
-    /// How long what is applied has waited while the database took nothing.
+    /// Returns the nanoseconds for which applied changes have been waiting without any commit.
     func waited(at now: NodeInstant) -> UInt64 { waitingSince.map(now.nanoseconds(since:)) ?? 0 }
 
-    /// Whether to find out who holds the file, which is done now and then while it is stuck.
+    /// Returns whether it is time to look up which processes lock the file, which is done periodically during a stall.
     mutating func shouldFindHolders(at now: NodeInstant) -> Bool {
         guard let trouble, trouble != .full, now >= nextHolderCheck else { return false }
         nextHolderCheck = now.advanced(byNanoseconds: 2 * timeoutNanoseconds)

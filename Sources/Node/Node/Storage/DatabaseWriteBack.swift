@@ -7,12 +7,12 @@ import Raft
 import Replica
 import SQLiteSupport
 
-/// Hands applied changes to the database in transactions, and tracks how far the database has come.
+/// Writes applied changes to the database in batched transactions, and tracks the stored position.
 final class DatabaseWriteBack {
     private unowned let node: NodeLoop
     var storedPosition: Position
     var checkpointedPosition = Position(0)
-    /// Counts the files that were the database; reports of an earlier one count no more.
+    /// A counter that increases when a snapshot replaces the database, so that reports about the old file are ignored.
     var databaseEpoch: UInt64 = 1
     var persistence = PersistenceTracker()
     var digests = BoundaryDigests()
@@ -24,7 +24,7 @@ final class DatabaseWriteBack {
         storedPosition = Position(node.core.appliedIndex.rawValue)
     }
 
-    /// Closes a transaction after a time or after a number of entries, whichever comes first.
+    /// Closes the current transaction after a time or a number of entries, whichever comes first.
     func sealIfDue() {
         guard !node.isStateAway else { return }
         let entries = node.core.unsealedEntries
@@ -48,7 +48,7 @@ final class DatabaseWriteBack {
     func writeSealed() {
         for sealed in node.core.takeSealed() {
             let position = Position(sealed.index.rawValue)
-            // A transaction is as fresh as the state only if it ends where the state does.
+            // A transaction inherits the state's staleness proof only if it ends at the applied position.
             var completeAsOf = [persistence.lastSealed, sealed.completeAsOf].compactMap { $0 }.max()
             if sealed.index == node.core.appliedIndex {
                 completeAsOf =
@@ -61,7 +61,7 @@ final class DatabaseWriteBack {
         digests.pass(Position(node.withCore { $0.takenThrough }.rawValue))
     }
 
-    /// Gives the core its one signal of backpressure.
+    /// Reports the size of the database's backlog to the core, as its only backpressure signal.
     func reportBacklog() {
         let backlog = backlog
         guard backlog != reportedBacklog else { return }
@@ -70,7 +70,7 @@ final class DatabaseWriteBack {
         node.scheduleNextTurn()
     }
 
-    /// SQLite has everything up to `position`, in one transaction with the position itself.
+    /// Records that SQLite has committed everything through `position`, atomically with the position itself.
     func stored(_ generation: UInt64, through position: Position, epoch: UInt64) {
         guard !node.isStopped, !node.health.isDamaged, epoch == databaseEpoch else { return }
         node.health.databaseMonitor.committed(at: SystemClock.monotonic())
@@ -94,7 +94,7 @@ final class DatabaseWriteBack {
         node.logger.error("database can't be written now", metadata: ["store.error": "\(error)"])
     }
 
-    /// Everything up to `position` survives a loss of power without the log.
+    /// Records that everything through `position` is checkpointed, and so survives a power loss without the log.
     func checkpointed(through position: Position, epoch: UInt64) {
         guard !node.isStopped, epoch == databaseEpoch else { return }
         checkpointedPosition = max(checkpointedPosition, position)
@@ -110,10 +110,10 @@ final class DatabaseWriteBack {
         digests.add(digest, keeping: node.limits.digestsRetained)
     }
 
-    /// Too many want one at once, or it kept the write-ahead log for too long.
+    /// Records that a digest was abandoned, because another was still running or it blocked the WAL for too long.
     func digestGivenUp(_ position: Position) { digests.giveUp(position) }
 
-    /// Calls with true once the database has a position, with false when it takes too long.
+    /// Calls `done` with true once the database has stored `position`, or with false on a timeout.
     func whenStored(
         _ position: Position,
         deadline: NIODeadline,
@@ -125,7 +125,7 @@ final class DatabaseWriteBack {
         persistence.wait(for: position, deadline: min(deadline, latest), done)
     }
 
-    /// Applied, and not in the database yet.
+    /// The number of entries that are applied but not yet stored in the database.
     var backlogEntries: Int {
         guard !node.health.isDamaged else { return 0 }
         let applied = node.core.appliedIndex.rawValue

@@ -5,15 +5,15 @@ import Raft
 import Replica
 import SQLiteSupport
 
-/// Watches for disks that take no writes and for a damaged database, so that a leader hands over and callers learn why.
+/// Detects blocked disks and a damaged database, so that a leader can hand over and callers can be told the cause.
 final class DiskHealth {
     private unowned let node: NodeLoop
-    /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
+    /// Whether the log's disk is full, in which case writes in flight wait while reads continue.
     var isLogFull = false
-    /// From when damage was found until a copy takes the database's place.
+    /// Whether the database is damaged, which stays true until a snapshot replaces it.
     var isDamaged = false
     var databaseMonitor: DatabaseMonitor
-    /// What the core was told of both disks.
+    /// The last value reported to the core of whether either disk is blocked.
     private var isDiskBlocked = false
 
     init(_ node: NodeLoop) {
@@ -23,12 +23,12 @@ final class DiskHealth {
         )
     }
 
-    /// Why this node can't write for itself, for people; a leader elsewhere may still take what comes here.
+    /// A readable reason why this node can't write to its own disks; it may still forward writes to a leader.
     var writeRefusal: String? {
         if isLogFull { return "the log's disk is full (\(node.peers.directory.log))" }
         let database = node.peers.directory.database
         if isDamaged { return "the database is damaged, and waits for a copy (\(database))" }
-        // A leader with nobody to hand over to goes on for as long as there is room.
+        // A leader that hasn't been able to hand over keeps accepting writes until the backlog is full.
         guard let trouble = databaseMonitor.trouble,
             trouble == .full || node.core.isApplyPaused || node.core.raftStatus.role != .leader
         else { return nil }
@@ -40,19 +40,19 @@ final class DiskHealth {
         }
     }
 
-    /// Whether a write that comes here now could go nowhere.
+    /// Whether new writes must be refused, because this node can't write and has no other leader to forward them to.
     var mustRefuseWrites: Bool {
         guard writeRefusal != nil else { return false }
         let status = node.core.raftStatus
         return status.leader == nil || status.role == .leader
     }
 
-    /// Looks how the database does, once a tick.
+    /// Checks at each tick whether the database has stalled, and reports blocked disks to the core.
     func checkDatabase() {
         let now = SystemClock.monotonic()
         let before = databaseMonitor.trouble
         databaseMonitor.note(activityCount: node.database.activityCount, at: now)
-        // What waits for the log says nothing against the database.
+        // Entries that are waiting for the log to sync don't count against the database.
         let logged = max(0, node.writeBack.backlogEntries - node.withCore { $0.entriesAheadOfLog })
         let backlog =
             node.writeBack.backlog * logged / max(node.writeBack.backlogEntries, 1)
@@ -80,7 +80,7 @@ final class DiskHealth {
         )
     }
 
-    /// The file may be on the very disk that doesn't answer, so this is not for the loop.
+    /// Finds the processes that lock the database, off the event loop because the disk may be hanging.
     private func findHolders() {
         let report = node.callback { $0.health.databaseMonitor.heldBy($1) }
         let database = node.peers.directory.database
@@ -90,17 +90,17 @@ final class DiskHealth {
         }
     }
 
-    /// Reading or writing the database has failed.
+    /// Handles a database error: requests a snapshot if the database is damaged, and halts otherwise.
     func stateFailed(_ error: DatabaseError) {
         guard !node.isStopped, !isDamaged else { return }
         guard error.isDamage else { return node.stopAfter(ReplicaHalt(error)) }
         node.step(.stateDamaged((node.database.damage ?? error).message))
-        // With nobody to ask it halts, and before anything more is read.
+        // The core halts if no peer could send a snapshot; stop here, before any more damaged data is read.
         if let halt = node.core.halted { return node.stopAfter(halt) }
         noteDamage()
     }
 
-    /// Follows the core, which finds damage by itself, too.
+    /// Drops the state once the core reports damage, which the core may also have found by itself.
     func noteDamage() {
         guard let damage = node.core.damage, !isDamaged else { return }
         isDamaged = true

@@ -4,7 +4,7 @@ import RaftLog
 import Replica
 import Synchronization
 
-/// What the disks' threads report, brought to the loop; kept until there is one.
+/// Delivers reports from the disk threads to the node's loop, and buffers them until the loop exists.
 final class DiskReports: Sendable {
     private enum Target {
         case waiting([@Sendable (NodeLoop) -> Void])
@@ -45,7 +45,7 @@ final class DiskReports: Sendable {
             send { $0.logDriver.logWaitsForSpace(error.description) }
         case .compacted(let position):
             send { loop in
-                // The compaction may have waited for space, and no batch need follow it.
+                // Clear the flag here too: the compaction may have been waiting for space, and no write may follow it.
                 loop.health.isLogFull = false
                 loop.step(.compacted(through: position.index))
             }

@@ -1,14 +1,14 @@
 import Foundation
 
-/// The other processes that have a database open in a transaction, from the system's list of locks.
+/// Finds the other processes that have a transaction open on a database, by reading `/proc/locks`.
 ///
-/// SQLite's locks on a database with a write-ahead log are on bytes of the file `-shm`. What a node's own
-/// threads hold is not told: the system counts them as one process.
+/// In WAL mode, SQLite locks byte ranges of the `-shm` file. This process is left out, because the kernel doesn't
+/// distinguish its threads.
 enum FileHolders {
-    /// Who writes, checkpoints or recovers, then those who read.
+    /// The bytes of the `-shm` file that SQLite locks: for writing, checkpointing and recovery, and then for readers.
     private static let transactionBytes = 120...127
 
-    /// Such as `process 4711 (sqlite3)`; nil when there are none, or when the system doesn't say.
+    /// Returns text such as `process 4711 (sqlite3)`, or nil if no other process is known to hold a lock.
     static func describe(database path: String) -> String? {
         let attributes = try? FileManager.default.attributesOfItem(atPath: path + "-shm")
         guard let inode = attributes?[.systemFileNumber] as? NSNumber,
@@ -19,7 +19,8 @@ enum FileHolders {
         return found.isEmpty ? nil : found.map(name).joined(separator: ", ")
     }
 
-    /// From lines such as `7: POSIX  ADVISORY  READ 4711 fe:01:262157 123 123`.
+    /// Returns the ids of the locking processes, from lines such as `7: POSIX  ADVISORY  READ 4711 fe:01:262157 123
+    /// 123`.
     static func processes(in locks: String, inode: UInt64) -> [Int32] {
         var found: Set<Int32> = []
         for line in locks.split(separator: "\n") {

@@ -4,11 +4,11 @@ import Raft
 import RaftLog
 import Replica
 
-/// Passes the log's reports to the core, reads entries for it, and compacts the log.
+/// Passes the log's reports to the core, reads entries for the core, and compacts the log.
 final class LogDriver {
     private unowned let node: NodeLoop
     var logFailure: LogError?
-    /// The log is kept behind this for the archive, as it is for a peer; nil without one.
+    /// The last archived index, after which the log is retained as it is for a peer; nil if there is no archive.
     var archivedThrough: LogIndex?
     var compaction = CompactionProgress()
 
@@ -17,7 +17,7 @@ final class LogDriver {
     func logBecameDurable(_ ticket: Ticket) {
         guard !node.isStopped else { return }
         node.health.isLogFull = false
-        // The core wants the new state before it hears that its installation is durable.
+        // The core must receive the new state before it learns that the snapshot install is durable.
         if let pendingInstall = node.snapshotReceiver.pendingInstall,
             ticket >= pendingInstall.ticket
         {
@@ -67,7 +67,7 @@ final class LogDriver {
         if elapsed >= node.limits.compactionMilliseconds * 1_000_000 { compactLog() }
     }
 
-    /// Lets go of log that neither this node nor a live peer needs, and of more at the bound of bytes.
+    /// Compacts the entries that neither this node nor a live peer needs, and more if the log exceeds its size limit.
     func compactLog() {
         compaction.triedAt = SystemClock.monotonic()
         let allowed = LogIndex(node.writeBack.checkpointedPosition.rawValue)
@@ -95,11 +95,11 @@ final class LogDriver {
     }
 }
 
-/// The last look at what may go of the log.
+/// The state of the most recent log compaction check.
 struct CompactionProgress {
     var last: LogCompaction?
     var isRunning = false
     var triedAt = NodeInstant(nanoseconds: 0)
-    /// What the log's segments took on the disk then.
+    /// The size of the log's segment files at that check.
     var logBytes = 0
 }

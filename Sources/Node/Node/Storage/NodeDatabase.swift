@@ -19,19 +19,19 @@ final class NodeDatabase: Sendable {
     private let file: DatabaseFile
     private let reports: DiskReports
     let readers: NIOThreadPool
-    /// The writer waits so long at most for a digest to begin.
+    /// The timeout for the database writer to wait until a digest has started.
     private let timeout: DispatchTimeInterval
     private let state: Mutex<State>
-    /// Threads with a reader each, for pages of the books.
+    /// The reader threads for history and list queries.
     let queryReaders: ReaderPool
-    /// One more for those who follow the changes, whom nobody's long question may hold up.
+    /// A separate reader for change subscribers, so that a long query can't delay them.
     let followers: ReaderPool
-    /// And one for the searches of a shop's visitors: they may be many, and its reader keeps an index of all items.
+    /// A separate reader for shoppers' item searches, which can be numerous and need an index of all items.
     let visitors: ReaderPool
     private var pools: [ReaderPool] { [queryReaders, followers, visitors] }
 
     private struct State {
-        /// Nil while the file is exchanged, and after the end.
+        /// The database's threads; nil during a snapshot install and after closing.
         var threads: Threads?
         var epoch: DatabaseEpoch
         var copy: SnapshotBuilder?
@@ -49,12 +49,12 @@ final class NodeDatabase: Sendable {
 
     var damage: DatabaseError? { file.damage }
     var volumeArchive: VolumeArchive { file.archive }
-    /// Changes all the time while a transaction or a checkpoint gets on.
+    /// A counter that keeps increasing while a transaction or a checkpoint makes progress.
     var activityCount: Int {
         file.writes + state.withLock { $0.threads?.progress.writerWork.steps ?? 0 }
     }
 
-    /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
+    /// Opens the database; a nil `header` means that it is damaged, and it stays closed until a snapshot is installed.
     init(
         _ file: DatabaseFile,
         header: DatabaseHeader?,
@@ -158,7 +158,7 @@ final class NodeDatabase: Sendable {
         }
     }
 
-    /// Queues a transaction; behind one that a boundary closed, a digest is computed.
+    /// Queues a transaction for the writer; if it ends at a `boundary`, a digest is computed after it commits.
     func write(_ batch: WriteBatch, boundary: Position?) {
         state.withLock { state in
             if boundary != nil { state.epoch.addBoundary(batch.number) }
@@ -166,11 +166,11 @@ final class NodeDatabase: Sendable {
         }
     }
 
-    // MARK: - Copies
+    // MARK: - Snapshots
 
-    /// Begins a copy of the database into a new file; false when there is none to be copied now.
+    /// Starts copying the database into a snapshot file, or returns false if the database is closed.
     ///
-    /// `report` is called on the copy's own thread, which it may keep busy.
+    /// `report` is called on the builder's own thread, and may block.
     func buildSnapshot(
         to path: String,
         report: @escaping @Sendable (Result<DatabaseHeader, DatabaseError>) -> Void
@@ -187,7 +187,7 @@ final class NodeDatabase: Sendable {
         }
     }
 
-    /// Begins a verification on a thread of its own; nil when one is under way.
+    /// Starts a verification on its own thread, or returns nil if one is running or the database is closed.
     func verify(
         told: @escaping @Sendable (VerifyProgress) -> Void,
         report: @escaping @Sendable (Result<VerifyReport, DatabaseError>) -> Void
@@ -206,12 +206,12 @@ final class NodeDatabase: Sendable {
         }
     }
 
-    // MARK: - Exchange and end
+    // MARK: - Snapshot install and shutdown
 
-    /// Closes everything that has the file open; what was not written of it is not.
+    /// Closes every connection to the database for a snapshot install, discarding unwritten changes.
     ///
-    /// Digests and copies under way are given up. Blocks until it is done; does nothing if it is done
-    /// already.
+    /// Running digests and snapshot builds are cancelled. The call blocks until everything is closed, and does nothing
+    /// if the database is closed already.
     func closeForInstall() {
         let (threads, copy, verification) = state.withLock {
             state -> (Threads?, SnapshotBuilder?, BackgroundVerification?) in
@@ -232,7 +232,7 @@ final class NodeDatabase: Sendable {
         waitForReaders()
     }
 
-    /// Opens the file that is there now, on another thread, and gives the loop its state.
+    /// Opens the newly installed database on another thread, and hands its state to the node's loop.
     func reopen(after install: SnapshotInstall) {
         readers.submit { [self] poolState in
             guard case .active = poolState else { return }
@@ -269,9 +269,9 @@ final class NodeDatabase: Sendable {
         }
     }
 
-    /// Writes what is queued, as far as a few seconds allow, and closes; calls back on another thread.
+    /// Writes the queued transactions for up to two seconds, closes the database, and calls `done` on another thread.
     func close(_ done: @escaping @Sendable () -> Void) {
-        // Not the readers' thread: the writer may be waiting for that one.
+        // Use a new thread, because the writer may be waiting for the reader thread.
         PlatformThread(name: "store-close") { [self] in
             let (threads, copy, verification) = state.withLock { state in
                 state.isClosed = true
@@ -288,13 +288,13 @@ final class NodeDatabase: Sendable {
             let isWritten = threads?.writer.stop(within: .seconds(2)) ?? false
             threads?.checkpointer.stop(abandoning: true)
             try? readers.syncShutdownGracefully()
-            // Whatever keeps the writer waiting would keep this waiting, too.
+            // Skip the final checkpoint if the writer timed out, because the same cause would block the checkpoint too.
             if isWritten { try? file.settle() }
             done()
         }
     }
 
-    /// The readers are one thread, so behind this nothing that was begun before is left.
+    /// Blocks until all earlier jobs on `readers` have finished, which works because that pool has one thread.
     private func waitForReaders() {
         let isDone = DispatchSemaphore(value: 0)
         readers.submit { _ in isDone.signal() }
@@ -303,11 +303,11 @@ final class NodeDatabase: Sendable {
 
     // MARK: - Digests
 
-    /// Called by the writer between two transactions; it waits until the reader has begun its own,
-    /// so that the digest is of the state exactly here, however long it then takes.
+    /// Starts a digest of the database as of the last commit, and must be called by the writer between transactions.
     ///
-    /// False when the reader is busy with an earlier digest for longer than the writer may wait.
-    /// `isTooLong` ends one that keeps the write-ahead log from beginning anew.
+    /// The call blocks until the reader has opened its read transaction, so the digest covers exactly this state
+    /// however long it takes. It returns false if an earlier digest keeps the reader busy beyond `timeout`. `isTooLong`
+    /// cancels a digest that keeps the WAL from being reset for too long.
     private static func digest(
         _ file: DatabaseFile,
         _ epoch: DatabaseEpoch,
@@ -326,7 +326,7 @@ final class NodeDatabase: Sendable {
             do throws(DatabaseError) {
                 let reader = try file.openReader()
                 let digest = try reader.snapshot { (reader) throws(DatabaseError) in
-                    // The first read is what begins SQLite's read transaction.
+                    // SQLite starts the read transaction only at the first read.
                     _ = try reader.header()
                     hasBegun.signal()
                     return try reader.digest { epoch.hasEnded || isTooLong() }
@@ -343,7 +343,7 @@ final class NodeDatabase: Sendable {
     }
 }
 
-/// The period during which one file is the database, with its write batches that end at a digest boundary.
+/// The lifetime of one database file between snapshot installs, with the write batches that end at a digest boundary.
 private final class DatabaseEpoch: Sendable {
     let number: UInt64
     private let ended = Atomic(false)

@@ -2,7 +2,7 @@ import NIOPosix
 import Raft
 import RaftLog
 
-/// The log as the loop uses it: writes go to the writer's thread, reads to a thread of their own.
+/// The event loop's handle on the Raft log, which writes on one thread and reads on another.
 final class NodeLog: Sendable {
     private let writer: LogWriter
     private let readers: NIOThreadPool
@@ -19,10 +19,9 @@ final class NodeLog: Sendable {
 
     func append(_ batches: [PersistBatch]) { writer.submit(batches) }
 
-    /// Reads as many entries as fit; calls back on another thread.
+    /// Reads entries up to `bytesMax`, and calls back on another thread.
     ///
-    /// Entries that the log no longer
-    /// has are no failure: there are none then.
+    /// If the entries have been compacted, the result is empty rather than an error.
     func read(
         from first: LogIndex,
         through last: LogIndex,
@@ -44,7 +43,7 @@ final class NodeLog: Sendable {
         }
     }
 
-    /// Deletes what may go of the log, behind what is queued already; gives what it takes on the disk.
+    /// Queues a compaction after the pending writes, and passes the log's size before compaction to `done`.
     func compact(
         _ compaction: LogCompaction,
         then done: @escaping @Sendable (_ byteCount: Int) -> Void,
@@ -62,7 +61,7 @@ final class NodeLog: Sendable {
         }
     }
 
-    /// Does some small work with files on the readers' thread, before the log gives up its directory.
+    /// Runs a short file operation on the reader thread, which completes it before the log releases its directory lock.
     func runOnReader(_ work: @escaping @Sendable () -> Void) {
         readers.submit { if case .active = $0 { work() } }
     }
@@ -71,7 +70,7 @@ final class NodeLog: Sendable {
 
     var metrics: LogMetrics { writer.metrics }
 
-    /// Writes what is queued and closes; calls back on another thread.
+    /// Writes the queued batches, closes the log, and calls `done` on another thread.
     func close(_ done: @escaping @Sendable () -> Void) {
         readers.submit { [writer, readers] _ in
             writer.close()

@@ -21,13 +21,13 @@ struct PersistenceTracker {
     private var seals: [Seal] = []
     private var waiters: [Waiter] = []
     private static let waitersMax = 1_024
-    /// Everything applied by then is in the database.
+    /// The instant as of which the database's contents are known to be complete.
     private(set) var completeAsOf: NodeInstant?
 
-    /// The last one that a transaction was closed with.
+    /// The staleness proof of the most recently sealed write batch.
     var lastSealed: NodeInstant? { seals.last?.completeAsOf ?? completeAsOf }
 
-    /// A transaction was closed at a position; the state was complete as of then.
+    /// Records that a write batch was sealed at `position`, with the staleness proof that the state had then.
     mutating func sealed(at position: Position, completeAsOf: NodeInstant?) {
         seals.append(Seal(position: position, completeAsOf: completeAsOf))
     }
@@ -43,13 +43,13 @@ struct PersistenceTracker {
         for waiter in done { waiter.done(true) }
     }
 
-    /// Begins anew with another file.
+    /// Forgets all write batches, because the database file is being replaced.
     mutating func reset() {
         seals = []
         completeAsOf = nil
     }
 
-    /// Calls with true when the position is stored, with false at the deadline or when too many wait.
+    /// Calls `done` with true once `position` is stored, or with false at the deadline or if too many are waiting.
     mutating func wait(
         for position: Position,
         deadline: NIODeadline,

@@ -1,13 +1,14 @@
 import Ledger
 import NIOCore
 
-/// The requests on this node that wait for stores to return allotments, found by the levels that they need.
+/// The requests on this node that wait for stores to return allotments, indexed by the stock levels that they need.
 struct RecallWaiters {
     struct Waiter {
-        /// The levels that have not changed since the request was tried.
+        /// The stock levels that haven't changed since the request was last tried.
         var levels: Set<LevelKey>
         let expiry: NIODeadline
-        /// Gets the levels that are still unchanged, which are none unless the wait has timed out.
+        /// Resumes the request with the levels that are still unchanged, which is an empty set unless the wait timed
+        /// out.
         let resume: (Set<LevelKey>) -> Void
     }
 
@@ -18,9 +19,7 @@ struct RecallWaiters {
 
     var isEmpty: Bool { waiters.isEmpty }
 
-    /// Adds a waiter, and returns the levels that nobody was waiting for yet.
-    ///
-    /// Only those need a recall.
+    /// Adds a waiter, and returns the levels that no other waiter needs yet, which are the only ones to recall.
     mutating func add(_ waiter: Waiter) -> Set<LevelKey> {
         guard !waiter.levels.isEmpty else {
             ready.append(waiter)
@@ -33,9 +32,7 @@ struct RecallWaiters {
         return new
     }
 
-    /// Notes changed levels.
-    ///
-    /// A waiter is ready when all of its levels have changed.
+    /// Records that stock levels have changed; a waiter becomes ready once all of its levels have changed.
     mutating func note(changed levels: some Sequence<LevelKey>) {
         guard !isEmpty else { return }
         for level in levels {
@@ -46,12 +43,12 @@ struct RecallWaiters {
         }
     }
 
-    /// Makes the waiters ready whose time is up.
+    /// Marks the waiters that have timed out as ready.
     mutating func expire(at now: NIODeadline) {
         for id in waiters.filter({ $0.value.expiry <= now }).keys.sorted() { end(id) }
     }
 
-    /// Removes the waiters that are ready, and returns them in the order in which they became so.
+    /// Removes and returns the ready waiters, in the order in which they became ready.
     mutating func takeReady() -> [Waiter] {
         defer { ready = [] }
         return ready

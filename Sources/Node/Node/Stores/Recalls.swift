@@ -6,18 +6,18 @@ import NodeInterface
 import Replica
 import SQLiteSupport
 
-/// The node's part of a recall on demand; `LedgerRules+Recall.swift` describes the whole exchange.
+/// Recalls allotments from stores when a request lacks stock; `LedgerRules+Recall.swift` describes the protocol.
 ///
-/// A waiting request is in no queue, so other requests overtake it.
+/// A request that waits for a recall isn't in any queue, so later requests can overtake it.
 final class Recalls {
     private unowned let node: NodeLoop
     var waiters = RecallWaiters()
 
     init(_ node: NodeLoop) { self.node = node }
 
-    /// Recalls the allotments that a provisional answer names, and submits the request again until it has a real answer.
+    /// Recalls the allotments named in a provisional answer, and resubmits the request until it gets a final answer.
     ///
-    /// After `expiry` the request is submitted for the last time, and decided by the units that are free then.
+    /// After `expiry`, the request is submitted one last time, and decided with the units that are available then.
     func recall(
         for request: Request,
         after answer: Answer,
@@ -27,10 +27,10 @@ final class Recalls {
     ) {
         let begun = NIODeadline.now()
         let timeout = TimeAmount.milliseconds(node.limits.recallMilliseconds)
-        // A caller with a short deadline still gets its refusal in time.
+        // Wait for at most 3/4 of the remaining time, so that a caller with a short deadline still gets its refusal.
         let expiry =
             expiry ?? begun + min(timeout, .nanoseconds((deadline - begun).nanoseconds / 4 * 3))
-        // A follower may get the answer before or after it has applied the entry itself.
+        // A follower may receive the answer before it has applied the entry, so wait for that position first.
         node.reads.whenReadable(.session(minPosition: answer.position), deadline: expiry) {
             [self] failure in
             let found = node.reads.stamped { () throws(DatabaseError) in
@@ -68,7 +68,7 @@ final class Recalls {
         }
     }
 
-    /// Submits the requests again that have nothing more to wait for.
+    /// Resubmits the requests whose recalls have finished or timed out.
     func resumeRecalls() {
         for waiter in waiters.takeReady() { waiter.resume(waiter.levels) }
     }
@@ -79,9 +79,9 @@ final class Recalls {
         resumeRecalls()
     }
 
-    /// The levels that are no newer here than in the answer.
+    /// Returns the stock levels that haven't changed on this node since the provisional answer.
     ///
-    /// A node that is behind may not know their names yet.
+    /// A level is skipped if this node is so far behind that it doesn't know the item or the location yet.
     private func unchanged(_ views: [LevelView]) throws(DatabaseError) -> [LevelKey: LevelView] {
         var levels: [LevelKey: LevelView] = [:]
         for view in views {
@@ -110,7 +110,7 @@ final class Recalls {
                 node.writes.submit(.ofCluster(.recallAllotment(recall)), deadline: deadline) {
                     [self] result in
                     if case .answered = result { return }
-                    // The store may never see this recall, so its requests start over.
+                    // The store may never see this recall, so wake the waiting requests to try again.
                     waiters.note(changed: chunk.map(\.key))
                     resumeRecalls()
                 }
@@ -120,7 +120,7 @@ final class Recalls {
 }
 
 extension Request {
-    /// A request that a node makes by itself.
+    /// Returns a request that the node itself issues, with a random id and the actor `cluster`.
     static func ofCluster(_ command: Command) -> Request {
         let id = (0..<2).map { _ in String(UInt64.random(in: 0...UInt64.max), radix: 36) }.joined(
             separator: "-"

@@ -19,7 +19,7 @@ final class RequestCoalescer<Answer> {
         self.pause = pause
     }
 
-    /// `roundTrip` is the same for all; it gets the latest of their deadlines.
+    /// Joins the next shared round trip; all callers must pass the same `roundTrip`, which gets their latest deadline.
     func request(
         until deadline: NIODeadline,
         by roundTrip: @escaping RoundTrip,

@@ -2,22 +2,22 @@ import Ledger
 import LedgerQueries
 import Synchronization
 
-/// When the stores' agents were heard of, beyond what the log says.
+/// The latest heartbeats of the store agents, which are kept in memory rather than in the log.
 ///
-/// An agent with nothing to tell says so every few seconds. That changes nothing in the ledger, and a chain's
-/// agents would fill the log with it. So it is written only now and then; in between, the node that hears it
-/// keeps it here, and tells the others. It is gone with the process, and there again some seconds later.
+/// An idle agent sends a heartbeat every few seconds. Heartbeats change nothing in the ledger, and a large chain's
+/// would flood the log, so they are logged only occasionally. In between, the node that receives one records it here
+/// and shares it with the other nodes. A restart loses this data, and new heartbeats restore it within seconds.
 final class StoreContacts: Sendable {
     struct Contact: Equatable, Sendable {
         var epoch: UInt32
-        /// What was applied where it was heard: who has less of the log may lack what the agent has told.
+        /// The receiving node's applied position; an earlier state may lack facts that the agent had already sent.
         var position: Position
         var seen: LogTime
-        /// Everything that happened at the store until then is in the ledger; 0: not known.
+        /// The time up to which all of the store's facts are in the ledger; 0 if unknown.
         var knownThrough: LogTime
     }
 
-    /// A reader of the database is a moment behind the last contact, and not behind the one before.
+    /// A store's last two heartbeats, because a database read may lag behind the position of the latest one.
     private struct Store {
         var last: Contact
         var before: Contact?
@@ -25,15 +25,15 @@ final class StoreContacts: Sendable {
 
     private struct State {
         var stores: [LocationID: Store] = [:]
-        /// Heard here, and not told to the other nodes yet.
+        /// The stores whose heartbeats this node has received but not yet shared with the other nodes.
         var unsent: Set<LocationID> = []
     }
 
-    /// Stores that are remembered.
+    /// The maximum number of stores that are tracked.
     private static let storesMax = StoreSummary.countMax
     private let state = Mutex(State())
 
-    /// An agent was heard at this node.
+    /// Records a heartbeat that this node received, and queues it for the other nodes.
     func record(_ contact: Contact, from location: LocationID) {
         state.withLock { state in
             Self.note(contact, of: location, &state)
@@ -41,14 +41,14 @@ final class StoreContacts: Sendable {
         }
     }
 
-    /// Another node has heard some.
+    /// Records heartbeats that another node received.
     func learn(_ contacts: [(location: LocationID, contact: Contact)]) {
         state.withLock { state in
             for (location, contact) in contacts { Self.note(contact, of: location, &state) }
         }
     }
 
-    /// What was heard here since the last call.
+    /// Returns the heartbeats that this node has received since the previous call.
     func takeUnsent() -> [(location: LocationID, contact: Contact)] {
         state.withLock { state in
             defer { state.unsent.removeAll(keepingCapacity: true) }
@@ -58,7 +58,7 @@ final class StoreContacts: Sendable {
         }
     }
 
-    /// What is known of an agent, where the ledger's row is as of a position.
+    /// Returns an agent's ledger row, read at `position`, updated with the heartbeats that aren't in the log.
     func refreshed(_ agent: StoreAgent, asOf position: Position) -> StoreAgent {
         guard agent.state == .active,
             let store = state.withLock({ $0.stores[agent.location] }),
@@ -73,7 +73,7 @@ final class StoreContacts: Sendable {
         return agent
     }
 
-    /// When a store's agent was heard of last, whoever it was.
+    /// Returns the time of a store's last heartbeat, from an agent of any epoch.
     func seen(_ location: LocationID) -> LogTime? {
         state.withLock { $0.stores[location]?.last.seen }
     }

@@ -1,9 +1,9 @@
 import Bytes
 import Ledger
 
-/// Contacts on their way to another node: their number, then each as its texts and numbers.
+/// A frame that shares store heartbeats with another node, encoded as a count followed by each heartbeat's fields.
 struct StoreContactsFrame {
-    /// So many fit into one frame, whatever the stores are called.
+    /// The maximum number of heartbeats in one frame, which fit even with the longest store ids.
     static let countMax = 2_048
 
     var contacts: [(location: LocationID, contact: StoreContacts.Contact)]

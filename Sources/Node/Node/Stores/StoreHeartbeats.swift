@@ -17,10 +17,10 @@ final class StoreHeartbeats {
 
     init(_ node: NodeLoop) { self.node = node }
 
-    /// Answers an agent that has nothing to tell, as the log would; the state must have just been confirmed.
+    /// Answers an idle agent's heartbeat without a log entry; a quorum must have just confirmed the state.
     ///
-    /// Nil when the log has to say it: it hasn't for a while, the heartbeat reconnects the store or follows a count,
-    /// or the answer is a refusal, which may have an effect.
+    /// Returns nil if the heartbeat must go through the log: because none has been logged for a while, because it
+    /// reconnects the store or follows a stock count, or because it would be refused, which may have side effects.
     func answer(_ request: Request) -> Answer? {
         let read: ReadResult<Answer?> = node.reads.stamped { () throws(SQLiteLedgerState.Failure) in
             guard case .submitFacts(let command) = request.command,
@@ -52,7 +52,7 @@ final class StoreHeartbeats {
         return answer.value
     }
 
-    /// Tells the other nodes once a second which agents were heard of here, and for how many more there is room.
+    /// Once a second, sends the other nodes the heartbeats received here and the number of free connection slots.
     func sendContacts() {
         let now = SystemClock.monotonic()
         guard now.nanoseconds(since: contactsSentAt) >= 1_000_000_000 else { return }
@@ -102,7 +102,7 @@ final class StoreHeartbeats {
 }
 
 extension SharedNodeState {
-    /// The list with what is known beyond the log.
+    /// Returns the list of stores, updated with the heartbeats that aren't in the log.
     func refreshed(_ list: StoreList, asOf position: Position) -> StoreList {
         guard case .stores(let reports) = list.rows else { return list }
         var list = list
@@ -117,7 +117,7 @@ extension SharedNodeState {
         return list
     }
 
-    /// The list with what is known beyond the log.
+    /// Returns the page with its stores' last-seen times updated from the heartbeats that aren't in the log.
     func refreshed(_ list: LedgerTablePage) -> LedgerTablePage {
         guard !list.seen.isEmpty else { return list }
         var list = list
@@ -128,7 +128,7 @@ extension SharedNodeState {
         return list
     }
 
-    /// The ledger's time now: while nothing is written, the log doesn't say how long an agent has been silent.
+    /// Returns the current ledger time, because the last entry's time is too old to measure silence on an idle ledger.
     func now(atLeast logTime: LogTime) -> LogTime {
         max(logTime, status().clocks.ledgerTime ?? logTime)
     }

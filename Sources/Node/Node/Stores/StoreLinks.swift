@@ -6,21 +6,21 @@ import NodeInterface
 import Replica
 import SQLiteSupport
 
-/// Tracks which stores are connected, and up to when their sales are known.
+/// Tracks which stores are connected, and the time up to which their sales are known.
 final class StoreLinks {
     private unowned let node: NodeLoop
-    /// Cached, so that the state need not be searched for all agents.
+    /// Each store agent's epoch, cached to avoid scanning the state for all agents.
     private var epochs: [LocationKey: UInt32] = [:]
     private var connected: Set<LocationKey> = []
     /// Stores for which this node's `DisconnectStore` is in flight.
     private var disconnecting: Set<LocationKey> = []
     private var nextCheck = NIODeadline.distantPast
-    /// Nil on a node that doesn't lead.
+    /// The time at which this node was first seen to lead; nil if it isn't the leader.
     private var leadingSince: NIODeadline?
 
     init(_ node: NodeLoop) { self.node = node }
 
-    /// Reads all agents: at the start, and after a snapshot has replaced the state.
+    /// Loads all store agents from the state, at startup and after a snapshot install.
     func loadStoreLinks() {
         guard !node.isStateAway else { return }
         (epochs, connected) = ([:], [])
@@ -37,9 +37,7 @@ final class StoreLinks {
         }
     }
 
-    /// Takes up a store's agent as it is now.
-    ///
-    /// Returns true if its allotments were frozen by a new epoch.
+    /// Refreshes the cached state of a store's agent, and returns true if a new epoch has frozen its allotments.
     func noteLink(of store: LocationKey) throws(DatabaseError) -> Bool {
         guard let agent = try agent(of: store) else { return false }
         if agent.link.isConnected {
@@ -60,16 +58,16 @@ final class StoreLinks {
         return agent
     }
 
-    /// Publishes the watermark of the connected stores and, on the leader, disconnects the silent ones.
+    /// Publishes the sales watermark of the connected stores and, on the leader, disconnects the silent stores.
     ///
-    /// It runs once a second, which is how often nodes share the heartbeats that they have received.
+    /// This runs once a second, which is how often nodes share the heartbeats that they have received.
     func watchStoreLinks() {
         let now = NIODeadline.now()
         guard now >= nextCheck, !node.isStateAway, !node.isStopped else { return }
         nextCheck = now + .seconds(1)
         leadingSince = node.withCore { $0.isLeader } ? leadingSince ?? now : nil
         let silence = node.limits.storeSilenceMilliseconds
-        // A new leader may have just started, and knows no heartbeats from before.
+        // A new leader waits one full timeout, because it may have just restarted and lost earlier heartbeats.
         let mayDisconnect =
             leadingSince.map { now - $0 >= .milliseconds(Int64(silence)) } ?? false
         let silentBefore = node.ledgerTime.earlier(by: Milliseconds(silence))
@@ -85,7 +83,7 @@ final class StoreLinks {
         )
     }
 
-    /// Has the log record that a store can't be reached.
+    /// Submits a `DisconnectStore` command to record that a store can't be reached.
     func disconnect(_ store: LocationKey) {
         guard !node.isStopped, let agent = lastKnownAgent(of: store), agent.link.isConnected,
             disconnecting.insert(store).inserted
@@ -102,9 +100,7 @@ final class StoreLinks {
         }
     }
 
-    /// The agent, brought up to date by the heartbeats that aren't in the log.
-    ///
-    /// Nil if the state can't be read.
+    /// Returns the store's agent, updated with the heartbeats that aren't in the log, or nil if it can't be read.
     private func lastKnownAgent(of store: LocationKey) -> StoreAgent? {
         guard !node.isStateAway else { return nil }
         do throws(DatabaseError) {

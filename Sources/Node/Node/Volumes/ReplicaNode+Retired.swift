@@ -7,11 +7,11 @@ import NodeInterface
 import Replica
 import SQLiteSupport
 
-/// What has retired, for returns and for those who ask for it by its name.
+/// Access to retired documents, which returns and lookups by id may still need.
 extension ReplicaNode {
-    /// Goes on, on the loop, with the requests and the copies that their returns need.
+    /// Attaches to each return a copy of the document that it refers to, and then calls `then` on the node's loop.
     ///
-    /// Requests that need none keep their place among all others; only a search in old rows takes time.
+    /// If no old journal rows must be searched, the requests keep their order relative to other calls.
     func attachDocuments(
         to requests: [Request],
         deadline: NIODeadline,
@@ -46,7 +46,8 @@ extension ReplicaNode {
             do {
                 if let copy = try reader.retired(name, by: horizon) { requests[index].add(copy) }
             } catch {
-                // A fact is booked without its sale, as a correction, rather than hold up its store's others.
+                // If the search fails, book the fact as a correction without its sale, rather than block the store's
+                // later facts.
                 if case .submitFacts = requests[index].command { continue }
                 return .failure(QueryFailure(.database(error)).ofRead)
             }
@@ -54,7 +55,7 @@ extension ReplicaNode {
         return .success(requests)
     }
 
-    /// Goes on with a lookup that has found nothing in the state.
+    /// Searches the old journal rows for a document that a lookup didn't find in the state.
     func findRetired<Row>(
         _ name: Document.Name,
         by horizon: LogTime,
@@ -85,7 +86,7 @@ extension ReplicaNode {
 }
 
 extension NodeLoop {
-    /// Gives what has to be searched for.
+    /// Attaches the documents that are still in the state, and returns those that must be searched for in old rows.
     fileprivate func attachCachedDocuments(
         to requests: inout [Request]
     ) throws(DatabaseError) -> [(request: Int, name: Document.Name)] {
@@ -105,7 +106,8 @@ extension NodeLoop {
 }
 
 extension Request {
-    /// Lines of all its copies: with the longest request they must fit into a frame between nodes.
+    /// The maximum total lines in a request's attached documents, so that the longest request still fits in a peer
+    /// frame.
     private static let copiedLinesMax = 20_000
 
     fileprivate mutating func add(_ copy: DocumentSnapshot) {

@@ -1,11 +1,11 @@
 import Bytes
 import LedgerDatabase
 
-/// A question for a piece of a volume, or the answer: a byte for which, the volume, the offset, and the piece.
+/// A request for a chunk of a volume, or its reply, encoded as the kind, the volume, the offset and the chunk.
 struct VolumeFrame: Equatable, Sendable {
     enum Kind: UInt8 {
         case request = 1
-        /// Without bytes at the file's end.
+        /// A reply with data; the chunk is empty at the end of the file.
         case chunk = 2
         case lacking = 3
     }

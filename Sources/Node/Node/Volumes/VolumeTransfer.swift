@@ -7,7 +7,7 @@ import RaftTransport
 import Replica
 import SQLiteSupport
 
-/// Moves volumes between nodes: a snapshot has none, so a new node serves at once and fetches them afterwards.
+/// Transfers volumes between nodes; snapshots don't include volumes, so a new node fetches them while it serves.
 final class VolumeTransfer {
     private unowned let node: NodeLoop
     var volumes = VolumeWatch()
@@ -29,7 +29,7 @@ final class VolumeTransfer {
         volumes.report = report
     }
 
-    /// The leader is asked last: it has the most to do.
+    /// Requests a chunk of a volume from the peer chosen by `attempt`; the leader is tried last, because it is busiest.
     func requestChunk(
         of volume: Volume,
         at offset: Int,
@@ -59,7 +59,7 @@ final class VolumeTransfer {
         requested.answer(frame.kind == .chunk ? .bytes(frame.chunk) : .lacking)
     }
 
-    /// Who gets no answer, since the readers have their hands full, asks another.
+    /// Replies with the requested chunk; if the reader queue is full, nothing is sent, and the peer tries another node.
     private func answer(_ request: VolumeFrame, of peer: NodeID) {
         let reply = node.callback { _ = $0.volumeTransfer.send($1, to: peer) }
         _ = node.database.queryReaders.run { [archive = node.database.volumeArchive] _ in
@@ -88,11 +88,11 @@ final class VolumeTransfer {
     }
 }
 
-/// What the loop knows of the keeper of volumes.
+/// The node loop's view of the `VolumeManager`: its last report, its failure and its pending request.
 struct VolumeWatch {
     var report = RetentionReport()
     var failure: DatabaseError?
-    /// The keeper asks for one piece at a time.
+    /// The chunk request in flight; the `VolumeManager` requests one chunk at a time.
     var requested:
         (request: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Chunk) -> Void)?
 

@@ -2,23 +2,25 @@ import Ledger
 import NIOCore
 import NodeInterface
 
-/// The requests of one call as log entries, with what the write scheduler must know about them.
+/// The requests of one call, encoded as log entries, with the details that the write scheduler needs.
 ///
-/// It is made on the caller's thread, so that a long batch isn't encoded on the node's loop.
+/// Encoding happens on the caller's thread, so that a long batch doesn't occupy the node's loop.
 struct EncodedCall: Sendable {
-    /// A command works on all lines of a document that it names, and counts as if it carried 16 of them.
+    /// The extra cost, equal to 16 lines, for each document that a command names, because it processes all of its
+    /// lines.
     private static let documentCost = 256
 
     var entries: [[UInt8]]
     var options = SubmitOptions()
     var streams: [Int] = []
     var extraCost = 0
-    /// Whether it is a store's submission of facts, which has metrics of its own.
+    /// Whether the call is a store's submission of facts, which has its own metrics.
     var isFacts = false
 
     init(entry: [UInt8]) { entries = [entry] }
 
-    /// A stream is one store's facts, or the requests of one actor on one connection.
+    /// Encodes the requests and assigns their ordered streams: one per store for facts, else one per actor and
+    /// connection.
     init(_ requests: [Request], _ options: SubmitOptions) {
         entries = requests.map { $0.entry }
         self.options = options
@@ -40,7 +42,7 @@ struct EncodedCall: Sendable {
 }
 
 extension Request {
-    /// The bytes of its log entry, which the leader stamps later.
+    /// The request encoded as a log entry, without the timestamp that the leader adds later.
     var entry: [UInt8] {
         var entry: [UInt8] = []
         entry.reserveCapacity(192)

@@ -23,7 +23,7 @@ final class PendingAdminRequests {
 
     func performEffects() {
         guard !node.effects.admin.isEmpty else { return }
-        // An admin who learns that a change has begun must find it in the status.
+        // Publish the status before replying, so that an accepted change is already visible in it.
         node.reporter.publishStatus()
         for (token, result) in node.effects.admin {
             completions.removeValue(forKey: token)?(result)

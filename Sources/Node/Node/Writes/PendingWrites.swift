@@ -5,7 +5,7 @@ import NodeInterface
 import Raft
 import Replica
 
-/// Hands calls to the core, and its verdicts back to the callers.
+/// Submits write calls to the core, and delivers the results to the callers.
 ///
 /// A call's completion runs exactly once for each of its commands.
 final class PendingWrites {
@@ -14,7 +14,7 @@ final class PendingWrites {
     private final class Call {
         let begunAt = SystemClock.monotonic()
         let completion: Completion
-        /// The length of a store's submission; nil for any other call.
+        /// The encoded size of a store's submission of facts; nil for any other call.
         let factBytes: Int?
         var hasStarted = false
         var isAnswered: [Bool]
@@ -28,11 +28,12 @@ final class PendingWrites {
         }
     }
 
-    /// Enough to make reading the clock cheap, and few enough for answers of a thousand lines.
+    /// The number of replies between checks of the time budget: enough to amortize the check, few enough for huge
+    /// answers.
     private static let repliesPerStep = 16
 
     private unowned let node: NodeLoop
-    /// An answer can cost more to encode than its entry costs to apply, so replies have a budget too.
+    /// Replies have their own time budget, because encoding an answer can cost more than applying its entry.
     private lazy var replies = node.makeGroup()
     private var calls: [SubmitToken: Call] = [:]
     private var lastToken: UInt64 = 0
@@ -66,7 +67,7 @@ final class PendingWrites {
         node.step(.submit(write))
     }
 
-    /// Submits a request that the node makes by itself.
+    /// Submits a request that the node itself issues.
     func submit(
         _ request: Request,
         deadline: NIODeadline,
@@ -77,7 +78,7 @@ final class PendingWrites {
         }
     }
 
-    /// Submits an entry at which all nodes compute a digest, and returns its position.
+    /// Submits a boundary entry, at which all nodes compute a digest, and passes its position (or nil) to `done`.
     func submitBoundary(deadline: NIODeadline, _ done: @escaping (Position?) -> Void) {
         var entry: [UInt8] = []
         LedgerEntry(stamp: LogTime(microseconds: 0), content: .boundary(token: lastToken)).encode(
@@ -92,13 +93,14 @@ final class PendingWrites {
         }
     }
 
-    /// What every write gets at once while this node can take none.
+    /// The immediate refusal for every new write, or nil if this node can accept writes.
     private var refusal: WriteRefusal? {
         if node.isStopped || node.reporter.isOutside { return .noLeader }
         return node.health.mustRefuseWrites ? .overloaded : nil
     }
 
-    /// The commands in the window may stay unanswered for as long as the node is blocked, and others must not wait for that.
+    /// Refuses the queued writes while the node is blocked, because the writes in flight ahead of them may never
+    /// finish.
     func refuseWaitingIfBlocked() {
         if let refusal { node.core.step(.refuseWaiting(refusal), now: SystemClock.monotonic()) }
     }
@@ -157,7 +159,7 @@ extension SubmitResult {
         case .answered(let answer): self = .answered(answer)
         case .noLeader: self = .noLeader
         case .overloaded: self = .overloaded
-        // Only a boundary has no answer, and no request is one.
+        // `.applied` occurs only for boundary entries, never for requests.
         case .applied, .unknown: self = .unknown
         }
     }

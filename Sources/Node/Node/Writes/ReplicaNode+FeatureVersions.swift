@@ -5,11 +5,11 @@ import Raft
 import Replica
 import Synchronization
 
-/// Requests that programs before this one couldn't read.
+/// Handling of requests that need a higher feature version, which earlier releases can't read.
 extension ReplicaNode {
-    /// Commits the requests once all members are known to read their level, and says so if they don't.
+    /// Raises the feature version to `level` and then commits the requests, or refuses them if a member is too old.
     ///
-    /// Requests that also work without the level pass `otherwise`, which runs instead of any refusal.
+    /// For requests that also work at the current version, pass `otherwise`, which runs instead of any refusal.
     func raise(
         to level: UInt8,
         for requests: [Request],
@@ -25,7 +25,8 @@ extension ReplicaNode {
         administer(.change(.raise(level: level), expecting: nil), deadline: deadline) { result in
             switch result {
             case .accepted(let index):
-                // Once it is committed, no earlier program is let in.
+                // Wait until the new version is committed, because only then are older programs kept out of the
+                // cluster.
                 self.onLoop { loop in
                     let session = Consistency.session(minPosition: Position(index.rawValue))
                     loop.reads.whenReadable(session, deadline: deadline) { failure in
@@ -36,13 +37,13 @@ extension ReplicaNode {
             case .refused(let refusal) where refusal.reason == .memberBehind:
                 refuse(.answered(self.answer(refusal, level)))
             case .refused, .transferring, .noLeader, .unknown:
-                // Nothing of the requests has been written, and the next try may find a leader in peace.
+                // The requests weren't written, so report a retryable failure; a retry may find a stable leader.
                 refuse(.noLeader)
             }
         }
     }
 
-    /// Marks the requests that replace holds, where the level allows it.
+    /// Marks the requests that replace a hold to carry over its unchanged lines, if the feature version supports that.
     func movingKeptLines(_ requests: [Request], at level: UInt8) -> [Request] {
         guard level >= FeatureVersion.keptLines.rawValue,
             requests.contains(where: \.command.replacesHold)
@@ -54,12 +55,12 @@ extension ReplicaNode {
         }
     }
 
-    /// Asks for a level that these requests work without, but work better with.
+    /// Requests, in the background, a feature version that these requests benefit from but don't need.
     ///
-    /// They don't wait for it.
-    /// Holds never take a ledger off the first level, which would end the way back to the first release. A store's
-    /// agent does, because its allotments can't be reserved below ``FeatureVersion/storeLinks``.
-    /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.
+    /// Holds never raise a ledger from the first version, because that would prevent a downgrade to the first release.
+    /// A store's agent does, because allotments can't be reserved below ``FeatureVersion/storeLinks``.
+    /// The request is made at most once a second, because it is refused while any member is too old, and it occupies a
+    /// slot in the admin queue.
     func requestFeatureVersion(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
         guard level < FeatureVersion.storeLinks.rawValue else { return }
         let wanted: UInt8

@@ -2,7 +2,7 @@ import Ledger
 import NodeInterface
 import Replica
 
-/// What became of the requests that were submitted on this node.
+/// Counts the outcomes of the requests submitted on this node.
 struct RequestCounts {
     var submitted: UInt64 = 0
     private var answered: UInt64 = 0
@@ -52,7 +52,7 @@ struct RequestCounts {
     }
 }
 
-/// How stores' submissions of facts pass through the write scheduler.
+/// Counts the stores' submissions of facts as they pass through the write scheduler.
 struct FactCounts {
     var waiting = 0
     private var bytesInFlight = 0
