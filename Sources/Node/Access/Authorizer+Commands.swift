@@ -4,21 +4,22 @@ package import NodeInterface
 
 /// The reason why an authenticated caller may not run a command.
 package enum CommandAuthorizationError: Error, Sendable {
-    /// The role is for other things.
+    /// The caller's role doesn't permit this command.
     case role(AccessGrant)
-    /// It is about goods of another store.
+    /// The command affects a location outside the caller's grant.
     case scope(AccessGrant)
-    /// What it is about doesn't exist.
+    /// The reservation or transfer that the command names doesn't exist.
     case refused(Refusal)
-    /// Nobody can say now what it is about.
+    /// The node couldn't read which locations the command affects.
     case unreadable(ReadFailure)
 }
 
-/// Who may have which command done, whatever port it came to.
+/// Authorization of commands, shared by gRPC and HTTP.
 extension Authorizer {
-    /// What is left to be looked at by ``check(_:of:_:from:on:deadline:_:)`` before a command may be done.
+    /// Checks that the caller's role permits a command, and returns the locations and documents still to be checked.
     ///
-    /// Whoever may not is counted; the log names what was `operation`.
+    /// Pass the result to ``check(_:of:_:from:on:deadline:_:)``. A denial is counted, and logged under the name
+    /// `operation`.
     package func reach(
         of command: Command,
         by grant: AccessGrant,
@@ -32,7 +33,7 @@ extension Authorizer {
         return unchecked
     }
 
-    /// Whether all that a command reaches is at the caller's own locations; told nil then.
+    /// Checks that everything a command affects is at the caller's own locations, and completes with nil if so.
     package func check(
         _ reach: Set<CommandReach>,
         of grant: AccessGrant,
@@ -59,10 +60,10 @@ extension Authorizer {
                 completion
             )
         }
-        // What somebody took elsewhere a moment ago is there, too.
+        // The lookups are linearizable, so they find a document that was just created through another node.
         switch next {
         case .location(let location): decide([location])
-        // It has but its own location's documents, and those of others are the cluster's to judge.
+        // An agent has only its own location's documents, and the cluster checks the commands that it forwards.
         case _ where node.isStoreAgent: decide([])
         case .reservation(let id):
             node.find(.reservation(id), consistency: .linearizable, deadline: deadline) { read in

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Identifies callers and checks their permissions, on the ports that enforce roles.
 package final class Authorizer: Sendable {
-    /// Why somebody wasn't let in.
+    /// The reason for a denial, as counted in the metrics.
     package enum Denial: Int, CaseIterable, Sendable {
         case unauthenticated
         case role
@@ -23,23 +23,23 @@ package final class Authorizer: Sendable {
 
     /// The reason why a caller was denied.
     package enum AuthorizationError: Error {
-        /// Nobody can be known yet, and why; that ends by itself.
+        /// The node hasn't loaded its grants yet, for the given temporary reason.
         case notReady(String)
-        /// Nobody is known by what it shows.
+        /// The caller's credentials match no grant, or it presented none.
         case unknown(showsToken: Bool)
-        /// It is known, and its role is for other things.
+        /// The caller is known, but its role lacks the permission.
         case role(AccessGrant)
     }
 
-    /// The name in the certificate that the other end of a connection has shown; on the connection's loop.
+    /// Returns the name in a connection's client certificate, and must be called on the connection's event loop.
     package typealias CertificateName = @Sendable (any Channel) -> Ledger.Actor?
 
-    /// Why the book can't be complete yet; nil once it is.
+    /// Returns the reason why the grant table may still be incomplete, or nil once it is complete.
     package typealias NotReadyReason = @Sendable () -> String?
 
     private struct Denied {
         var counts = [UInt64](repeating: 0, count: Denial.allCases.count)
-        /// Nobody's log is filled by those who ask again and again.
+        /// The time of the last logged denial, which limits the log rate so that repeated attempts can't flood it.
         var loggedAt: NIODeadline?
     }
 
@@ -61,9 +61,9 @@ package final class Authorizer: Sendable {
         self.certificateName = certificateName
     }
 
-    /// What the other end of a connection may do, by its token, or else by its certificate, or else as anybody.
+    /// Returns the caller's grant: by its token if it has one, else by its certificate, else the anonymous grant.
     ///
-    /// Nil when nobody is known by what it shows. Only on the connection's loop.
+    /// The result is nil if no grant matches. Call this only on the connection's event loop.
     package func grant(on channel: any Channel, token: TokenDigest?) -> AccessGrant? {
         if let token { return grants.grant(token: token) }
         if let name = certificateName(channel), let grant = grants.grant(named: name) {
@@ -72,9 +72,9 @@ package final class Authorizer: Sendable {
         return grants.grant(named: .anonymous)
     }
 
-    /// Who asks, if they may use what has this need; whoever may not is counted.
+    /// Returns the caller's grant if it has the permission `need`, and otherwise counts the denial and throws.
     ///
-    /// Only on the connection's loop.
+    /// Call this only on the connection's event loop.
     package func authorize(
         on channel: any Channel,
         token: TokenDigest?,
@@ -91,7 +91,7 @@ package final class Authorizer: Sendable {
         )
     }
 
-    /// The same where a token alone says who asks; on any thread.
+    /// Returns the grant for a token if it has the permission `need`, and may be called on any thread.
     package func authorize(
         token: TokenDigest?,
         to need: AccessNeed,
@@ -113,7 +113,7 @@ package final class Authorizer: Sendable {
             throw denyUnknownCaller(showsToken: showsToken, operation, from: origin)
         }
         guard !grant.allows(need) else { return grant }
-        // Somebody without a name may come back with one.
+        // Report an anonymous caller as unauthenticated, because it could retry with credentials.
         guard grant.name != .anonymous else {
             recordDenial(.unauthenticated, of: grant, operation, from: origin)
             throw .unknown(showsToken: false)
@@ -122,7 +122,7 @@ package final class Authorizer: Sendable {
         throw .role(grant)
     }
 
-    /// What somebody is told whom nobody knows here; it is counted.
+    /// Counts the denial of an unknown caller, and returns the error to send.
     package func denyUnknownCaller(
         showsToken: Bool,
         _ operation: String,
@@ -132,7 +132,7 @@ package final class Authorizer: Sendable {
         return notReadyReason().map(AuthorizationError.notReady) ?? .unknown(showsToken: showsToken)
     }
 
-    /// Counts somebody who was turned away, and has the log say so at most once a second.
+    /// Counts a denial, and logs at most one denial per second.
     package func recordDenial(
         _ denial: Denial,
         of grant: AccessGrant?,
@@ -157,7 +157,7 @@ package final class Authorizer: Sendable {
         )
     }
 
-    /// How many were turned away, by reason.
+    /// The number of denials, by reason.
     package var samples: [NodeMetrics.Sample] {
         let counts = denied.withLock { $0.counts }
         return Denial.allCases.map { denial in

@@ -4,18 +4,18 @@ import Synchronization
 /// The access grants that this node has applied, readable from any thread.
 package final class GrantTable: Sendable {
     private struct Grants {
-        /// As the ledger keeps them, so that one row can take another's place.
+        /// The grants, grouped into the same rows as in the ledger, so that a changed row can be replaced whole.
         var rows = [[AccessGrant]](repeating: [], count: StoreRecordKey.accessRows)
         var byName: [Ledger.Actor: AccessGrant] = [:]
         var byToken: [TokenDigest: Ledger.Actor] = [:]
-        /// Who has the token of this machine, which no ledger knows.
+        /// The local admin token of this machine, which isn't stored in the ledger.
         var local: (token: TokenDigest, grant: AccessGrant)?
         var onFirstGrant: (@Sendable () -> Void)?
 
         mutating func put(_ next: [AccessGrant], in row: Int) {
             for grant in rows[row] {
                 byName[grant.name] = nil
-                // The same token may have been given to another name since.
+                // Skip a token that has since been given to another name.
                 for token in grant.tokens where byToken[token] == grant.name {
                     byToken[token] = nil
                 }
@@ -32,13 +32,13 @@ package final class GrantTable: Sendable {
 
     package init() {}
 
-    /// Lets in, as an admin, whoever can read a file on the node's own machine.
+    /// Grants admin access to the local token, which is kept in a file on the node's own machine.
     package func admit(_ token: TokenDigest, as name: Ledger.Actor) {
         let grant = AccessGrant(name: name, role: .admin, locations: [], tokens: [token])
         grants.withLock { $0.local = (token, grant) }
     }
 
-    /// Takes what the ledger has in one of its rows now.
+    /// Replaces the grants of one row with that row's current record from the ledger.
     package func take(_ record: StoreRecord?, of row: Int) {
         var next: [AccessGrant] = []
         if case .access(let stored)? = record { next = stored }
@@ -62,12 +62,12 @@ package final class GrantTable: Sendable {
     /// The number of names that have access.
     package var count: Int { grants.withLock { $0.byName.count } }
 
-    /// Takes all there are in the place of those before: a store's agent has no ledger's rows.
+    /// Replaces all grants at once, for a store's agent, which receives them as a list rather than as ledger rows.
     package func take(all: [AccessGrant]) {
         grants.withLock { $0.put(all, in: 0) }
     }
 
-    /// Who shows a token; nil when nobody is known by it.
+    /// Returns the grant to which a token belongs, or nil if the token is unknown.
     package func grant(token: TokenDigest) -> AccessGrant? {
         grants.withLock { grants in
             if let local = grants.local, local.token == token { return local.grant }
@@ -75,12 +75,11 @@ package final class GrantTable: Sendable {
         }
     }
 
-    /// What somebody may do by name.
     package func grant(named name: Ledger.Actor) -> AccessGrant? {
         grants.withLock { $0.byName[name] }
     }
 
-    /// All of them, by name.
+    /// All grants, sorted by name.
     package var all: [AccessGrant] {
         grants.withLock { $0.byName.values.sorted { $0.name < $1.name } }
     }

@@ -1,22 +1,22 @@
 package import NIOCore
 
-/// An address of IPv4 or IPv6 as 128 bits; IPv4's are the mapped ones (`::ffff:a.b.c.d`), however they came.
+/// An IPv4 or IPv6 address as 128 bits; IPv4 addresses are always stored in mapped form (`::ffff:a.b.c.d`).
 package struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     let bits: UInt128
 
     private static let mapped = UInt128(0xFFFF) << 32
 
     package init?(_ text: some StringProtocol) {
-        // A zone (`fe80::1%eth0`) has a meaning on one machine only, and would be looked up there.
+        // Reject a zone (`fe80::1%eth0`), which is specific to one machine and would trigger an interface lookup.
         guard !text.utf8.contains(UInt8(ascii: "%")),
             let address = try? SocketAddress(ipAddress: String(text), port: 0)
         else { return nil }
         self.init(address)
     }
 
-    /// Nil for a socket that has none.
+    /// Fails for a Unix domain socket, which has no IP address.
     package init?(_ address: SocketAddress) {
-        // By their places: `sockaddr_in` has the address behind the port, `sockaddr_in6` also behind the flow.
+        // Read by byte offset: the address follows the port in `sockaddr_in`, and the flow info in `sockaddr_in6`.
         switch address {
         case .v4(let address):
             bits = withUnsafeBytes(of: address.address) {
@@ -42,7 +42,7 @@ package struct IPAddress: Hashable, Sendable, CustomStringConvertible {
         return (try? SocketAddress(packedIPAddress: packed, port: 0))?.ipAddress ?? client
     }
 
-    /// What limits on clients count by: an IPv4 address, or the /64 of an IPv6 one, which is one customer's.
+    /// The key for per-client limits: the IPv4 address, or the /64 prefix of an IPv6 address, which one customer owns.
     package var client: String {
         guard !isIPv4 else {
             let bytes = [24, 16, 8, 0].map { "\(UInt8(truncatingIfNeeded: bits >> $0))" }

@@ -1,10 +1,10 @@
 package import Logging
 package import NodeInterface
 
-/// Warns if a ledger has grants that its node doesn't enforce.
+/// Warns if a ledger has access grants that this node doesn't enforce.
 ///
-/// Somebody who made grants believes that the ledger is closed. A node that was restored or started by hand easily lacks
-/// `--access roles`, and nothing else would show it, since every request succeeds.
+/// An operator who created grants believes that the ledger is protected. But a node that was restored or started by
+/// hand can easily lack `--access roles`, and nothing else would reveal that, because every request succeeds.
 package struct OpenLedgerWarning: Sendable {
     private let grants: GrantTable
     private let enforcesRoles: Bool
@@ -24,7 +24,7 @@ package struct OpenLedgerWarning: Sendable {
         }
     }
 
-    /// The gauge to alert on.
+    /// A gauge of the number of unenforced grants, meant for alerting.
     package var sample: NodeMetrics.Sample {
         .gauge("estoque_access_grants_unenforced", enforcesRoles ? 0 : Double(grants.count))
             .help("Grants in the ledger while this node runs without --access roles.")

@@ -4,13 +4,12 @@ package import NIOCore
 
 /// Records who did what: administrative actions always, and every request if the access log is on.
 ///
-/// Its lines don't depend on the node's log level. They never contain a query, a body, a token or a cart's secret.
+/// These lines are written at any log level. They never contain a query string, a body, a token or a cart's secret.
 package struct RequestLog: Sendable {
     private static let pathBytesMax = 256
 
-    /// Whether ``finished(_:_:status:since:by:from:)`` is wanted.
-    ///
-    /// Callers check this first, and skip their own work.
+    /// Whether the access log is on; callers check this before they prepare a call to
+    /// ``finished(_:_:status:since:by:from:)``.
     package let isAccessLogOn: Bool
     private let logger: Logger
 
@@ -53,7 +52,8 @@ package struct RequestLog: Sendable {
         logger.info("request", metadata: origin.adding(to: metadata))
     }
 
-    /// The target without its query, cut short and with nothing in it that could forge a field or a line.
+    /// Returns the target without its query, truncated, and with characters that could forge a log field or line
+    /// replaced.
     static func path(of target: String) -> String {
         let bytes = target.utf8.prefix(pathBytesMax).prefix { $0 != UInt8(ascii: "?") }
         return String(

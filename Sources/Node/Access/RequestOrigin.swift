@@ -1,6 +1,6 @@
 import Logging
 
-/// Where a request comes from, for logs and for the limits on visitors.
+/// The origin of a request, used in logs and for the limits on visitors.
 package struct RequestOrigin: Sendable {
     /// The client's address, as the connection or a trusted proxy reports it.
     package var address: IPAddress?

@@ -1,6 +1,6 @@
-/// The ids by which a caller finds its request again, in replies and in logs.
+/// The request id and trace context that a caller sent, which are echoed in the response and written to logs.
 ///
-/// Both are printable ASCII without spaces, so they are safe in a header and in a log line. A value that isn't valid is
+/// Both are printable ASCII without spaces, so they are safe in a header and in a log line. An invalid value is
 /// dropped, and the request is served without it.
 package struct RequestTrace: Equatable, Sendable {
     package static let requestIDHeader = "x-request-id"
@@ -36,7 +36,7 @@ package struct RequestTrace: Equatable, Sendable {
             parts.prefix(4).joined().allSatisfy("0123456789abcdef".contains),
             parts[1...2].allSatisfy({ id in id.contains { $0 != "0" } })
         else { return false }
-        // Later versions may append fields.
+        // Versions after 00 may append fields.
         return parts[0] == "00" ? parts.count == 4 : parts[0] != "ff"
     }
 }

@@ -1,16 +1,16 @@
-/// The proxies that are believed when they say for whom they ask (`X-Forwarded-For`).
+/// The proxies whose `X-Forwarded-For` header is trusted.
 package struct TrustedProxies: Sendable, CustomStringConvertible {
-    /// A part of a list that is neither an address nor a network.
+    /// The error for a list element that is neither an address nor a network.
     package struct Unreadable: Error {
         package let part: String
     }
 
     private struct Network {
         let address: IPAddress
-        /// How many of the 128 bits are the network's.
+        /// The prefix length, out of 128 bits.
         let length: Int
 
-        /// `10.0.0.0/8`, `fd00::/8`, or an address alone.
+        /// Parses `10.0.0.0/8`, `fd00::/8`, or a single address.
         init?(_ text: Substring) {
             let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
             guard let address = parts.first.flatMap({ IPAddress($0) }) else { return nil }
@@ -22,7 +22,7 @@ package struct TrustedProxies: Sendable, CustomStringConvertible {
             guard parts[1].utf8.allSatisfy({ (48...57).contains($0) }),
                 let prefixLength = Int(parts[1])
             else { return nil }
-            // An IPv4 address stands behind 96 bits, which its own notation doesn't count.
+            // A mapped IPv4 address is preceded by 96 bits, which an IPv4 prefix length doesn't count.
             let (bits, overflow) = prefixLength.addingReportingOverflow(text.contains(":") ? 0 : 96)
             guard !overflow, (address.isIPv4 ? 96...128 : 0...128).contains(bits) else {
                 return nil
@@ -31,19 +31,19 @@ package struct TrustedProxies: Sendable, CustomStringConvertible {
         }
 
         func contains(_ other: IPAddress) -> Bool {
-            // A network of IPv6 has no IPv4 address in it, though `::/0` has all bits of one.
+            // An IPv6 network never contains an IPv4 address, even though `::/0` matches the bits of a mapped one.
             other.isIPv4 == address.isIPv4 && (other.bits ^ address.bits) >> (128 - length) == 0
         }
     }
 
     private var networks: [Network] = []
-    /// The list as it was given.
+    /// The list as the operator wrote it.
     package private(set) var description = "none"
 
-    /// Nobody is believed.
+    /// Trusts no proxy.
     package init() {}
 
-    /// Reads addresses and networks with commas between them, such as `127.0.0.1,10.0.0.0/8,::1`.
+    /// Parses a comma-separated list of addresses and networks, such as `127.0.0.1,10.0.0.0/8,::1`.
     package init(_ text: String) throws(Unreadable) {
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
             guard let network = Network(part) else { throw Unreadable(part: String(part)) }
@@ -56,11 +56,11 @@ package struct TrustedProxies: Sendable, CustomStringConvertible {
         networks.contains { $0.contains(address) }
     }
 
-    /// The client behind the other end of a connection, given the entries of `X-Forwarded-For`.
+    /// Returns the client's address, given the connection's peer and the entries of `X-Forwarded-For`.
     ///
-    /// Each proxy adds whom it heard, so the list is true from its end up to the first that isn't a trusted
-    /// proxy itself: that is the client, and what stands before it is what the client says. Behind
-    /// something that is no address nothing can be known, and the nearest address counts.
+    /// Each proxy appends the address that it received the request from. So the list is read backwards, and the first
+    /// address that isn't a trusted proxy is the client; earlier entries could be forged. An entry that isn't an
+    /// address ends the search, and the last valid address is used.
     package func client(
         behind peer: IPAddress,
         forwardedFor: @autoclosure () -> [some StringProtocol]
@@ -75,7 +75,7 @@ package struct TrustedProxies: Sendable, CustomStringConvertible {
         return nearest
     }
 
-    /// Some proxies add the port: `192.0.2.1:5000`, `[2001:db8::1]:5000`.
+    /// Parses an address, ignoring the port that some proxies add: `192.0.2.1:5000`, `[2001:db8::1]:5000`.
     private static func address(_ text: Substring) -> IPAddress? {
         if text.hasPrefix("[") { return IPAddress(text.dropFirst().prefix { $0 != "]" }) }
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)

@@ -1,30 +1,31 @@
 package import Ledger
 package import NodeInterface
 
-/// Why a node doesn't pass a cart's command on to the ledger.
+/// The reason why a node refuses a cart's command without submitting it to the ledger.
 package enum CartRefusal: Error, Equatable, Sendable {
-    /// A field breaks one of the ``CartRules``. It has its name in gRPC's message.
+    /// A field breaks one of the ``CartRules``; `field` is its name in the gRPC message.
     case invalid(field: String, String)
     /// There is no such hold, or it belongs to another owner.
     case holdNotFound(ReservationID)
-    /// A visitor's hold of this id exists, with other lines.
+    /// A visitor's hold with this id already exists, with different lines.
     case holdExists
-    /// One of the ``VisitorLimits`` is reached: what to do about it, and the item if the limit is on one.
+    /// One of the ``VisitorLimits`` is reached; the values are advice for the caller and, for a per-item limit, the
+    /// item.
     case tooManyHolds(String, of: SKU?)
-    /// The node can't read what it needs to decide.
+    /// The node couldn't read the data that it needs to check the command.
     case unreadable(ReadFailure)
 }
 
-/// What a cart may ask for, over any protocol.
+/// The limits on a cart's commands, which apply to both gRPC and HTTP.
 package enum CartRules {
     /// The maximum number of lines in a hold.
     package static let linesMax = 50
     /// The maximum number of units in one line.
     package static let quantityMax: Quantity = 1_000
-    /// The longest time from now that a hold may be asked to last.
+    /// The longest lifetime that a cart may request for a hold.
     package static let ttlMax = Milliseconds(1_800_000)
 
-    /// Returns the request as the cart of `owner` may make it, and the existing hold that it changes.
+    /// Validates a cart's request and binds it to `owner`; also returns the existing hold that it changes, if any.
     static func restrict(
         _ request: Request,
         to owner: Owner
@@ -41,7 +42,7 @@ package enum CartRules {
             try checkTTL(extend.ttl)
             changed = extend.reservation
         case .confirm(let confirm):
-            // Otherwise a visitor could order under a number that somebody else has paid for.
+            // Otherwise a visitor could place an order under an order number that somebody else has paid for.
             guard confirm.recipient == nil || confirm.order == nil else {
                 throw .invalid(
                     field: "order_reference",
@@ -80,12 +81,12 @@ package enum CartRules {
         }
         var reserve = reserve
         reserve.owner = owner
-        // Safety stock is kept for customers in the shop.
+        // Mark the hold as online, so that it can't take the safety stock kept for customers in the store.
         reserve.online = true
         return reserve
     }
 
-    /// Ids that people choose can be guessed, so a cart uses only UUIDs.
+    /// Requires a UUID, because ids that people choose can be guessed.
     package static func checkUUID(_ text: String, field: String) throws(CartRefusal) {
         guard RequestID(text)?.uuid != nil else {
             throw .invalid(field: field, "must be a UUID in lower case")

@@ -7,9 +7,9 @@ import Synchronization
 
 /// A cart that sends a command.
 package struct Cart: Sendable {
-    /// The owner that the cart's secret stands for.
+    /// The owner id derived from the cart's secret.
     let owner: Owner
-    /// Whether the caller has no name, so that the ``VisitorLimits`` apply.
+    /// Whether the caller is anonymous, in which case the ``VisitorLimits`` apply.
     let isVisitor: Bool
     let address: IPAddress?
 
@@ -20,12 +20,12 @@ package struct Cart: Sendable {
     }
 }
 
-/// The only way from a cart to the ledger.
+/// The single path by which carts' commands reach the ledger.
 ///
-/// A node has one, which gRPC and HTTP share, so both apply the same rules and count visitors' holds together.
+/// gRPC and HTTP share one instance per node, so both apply the same rules and count visitors' holds together.
 package final class CartService: Sendable {
     private let node: any LedgerNode
-    /// Nil where visitors have no limits.
+    /// The limiter for visitors' holds; nil if no limits are set.
     private let visitors: VisitorHoldLimiter?
     private let inFlightMax: Int
     private let inFlight = Atomic<Int>(0)
@@ -52,7 +52,7 @@ package final class CartService: Sendable {
         guard count <= inFlightMax else { return .overloaded }
         if let changed { try await checkOwner(of: changed, is: cart.owner, deadline) }
         if validateOnly { return await node.validate(request, deadline) }
-        // A named caller's new hold isn't counted, but a named caller may end a visitor's.
+        // An authenticated caller's new hold isn't counted, but its other commands may end a visitor's hold.
         let visitors = changed == nil && !cart.isVisitor ? nil : visitors
         if case .reserve(let reserve) = request.command {
             try await visitors?.reserveCapacity(
@@ -66,9 +66,9 @@ package final class CartService: Sendable {
         return result
     }
 
-    /// Refuses another owner's hold in the same way as one that doesn't exist.
+    /// Throws `holdNotFound` unless the hold belongs to `owner`, so that another owner's hold looks like a missing one.
     ///
-    /// An owner never changes, so any state that has the hold will do.
+    /// A hold's owner never changes, so a stale read is enough if it finds the hold.
     private func checkOwner(
         of id: ReservationID,
         is owner: Owner,

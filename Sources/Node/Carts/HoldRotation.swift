@@ -6,9 +6,9 @@ import NIOCore
 /// A hold may end through another node without this node noticing. The rotation reaches every hold eventually, and
 /// bounds the work for one request.
 struct HoldRotation: Sendable {
-    /// Holds that are looked at for one request.
+    /// The maximum number of holds that are rechecked for one request.
     static let batchSizeMax = 64
-    /// While nothing has changed, others who ask don't cause another look for so long.
+    /// The minimum interval between rechecks, unless a hold is removed in between.
     static let pause = TimeAmount.seconds(1)
 
     private var holds: [ReservationID] = []
@@ -35,7 +35,7 @@ struct HoldRotation: Sendable {
         pausedUntil = .uptimeNanoseconds(0)
     }
 
-    /// The holds whose turn it is; none while it rests.
+    /// Returns the next holds to recheck, or none during the pause after a recheck.
     mutating func nextBatch(at now: NIODeadline) -> [ReservationID] {
         guard now >= pausedUntil else { return [] }
         pausedUntil = now + Self.pause

@@ -8,7 +8,7 @@ import Synchronization
 final class VisitorHoldLimiter: Sendable {
     private struct State: Sendable {
         var holds: VisitorHolds
-        /// Refusals, by the limit that was reached.
+        /// The number of refusals, by the limit that was reached.
         var refused: [String: UInt64] = ["client": 0, "item": 0, "node": 0]
         var loggedAt: NIODeadline?
     }
@@ -18,7 +18,7 @@ final class VisitorHoldLimiter: Sendable {
     private let readsStock: Bool
     private let state: Mutex<State>
 
-    /// Nil where there is no limit: then nothing needs an account.
+    /// Returns nil if no limit is set, because then no holds need to be tracked.
     init?(node: any LedgerNode, limits: VisitorLimits, logger: Logger) {
         guard limits != VisitorLimits() else { return nil }
         self.node = node
@@ -27,9 +27,9 @@ final class VisitorHoldLimiter: Sendable {
         state = Mutex(State(holds: VisitorHolds(limits)))
     }
 
-    /// Takes room for a hold that the ledger will be asked for by `deadline`, or says why there is none.
+    /// Counts a hold against the limits before it is submitted, or throws if it would exceed one.
     ///
-    /// ``record(_:of:by:)`` must follow.
+    /// The caller must submit the hold by `deadline`, and then call ``record(_:of:by:)``.
     func reserveCapacity(
         for reserve: Reserve,
         of client: String,
@@ -38,11 +38,11 @@ final class VisitorHoldLimiter: Sendable {
         let request = VisitorHolds.HoldRequest(reserve, client)
         let skus = readsStock ? Array(request.units.keys) : []
         let loaded = try await load(skus, deadline)
-        // Its time begins when the ledger takes it.
+        // The hold's lifetime starts when the ledger accepts it, which is at the deadline at the latest.
         let end = deadline + reserve.ttl.timeAmount
         func take() -> VisitorHolds.LimitViolation? {
             state.withLock {
-                // Looked at now, or what has left the stock meanwhile would count twice.
+                // Read the stock again under the lock, or units that were held meanwhile would be counted twice.
                 let views = node.itemsInView(skus)?.value ?? loaded
                 let promisable = Self.promisable(views)
                 return $0.holds.take(request, until: end, promisable: promisable, at: .now())
@@ -61,7 +61,7 @@ final class VisitorHoldLimiter: Sendable {
         throw CartRefusal(violation)
     }
 
-    /// Takes up what became of a command on a hold, whoever has asked for a change.
+    /// Updates the tracked holds with the result of a command, whoever sent it.
     func record(_ result: SubmitResult, of command: Ledger.Command, by deadline: NIODeadline) {
         var taken: ReservationID?
         if case .reserve(let reserve) = command { taken = reserve.reservation }
@@ -69,7 +69,7 @@ final class VisitorHoldLimiter: Sendable {
         else {
             guard let taken else { return }
             return state.withLock {
-                // Where nobody knows, it may be there.
+                // If the outcome is unknown, keep counting the hold, because it may exist.
                 if result == .unknown {
                     $0.holds.taken(taken, until: nil)
                 } else {
@@ -88,14 +88,15 @@ final class VisitorHoldLimiter: Sendable {
             }
         }
         guard case .reserve(let reserve) = command else { return }
-        // What this node shows as available lacks the units once it has come so far itself.
+        // This node's available stock excludes the hold's units only once this node has applied the hold, so wait for
+        // that.
         let consistency = Consistency.session(minPosition: answer.position)
         node.find(.reservation(reserve.reservation), consistency: consistency, deadline: deadline) {
             [self] result in observe(reserve.reservation, result)
         }
     }
 
-    /// Open holds, and how often there was no room for another.
+    /// The metrics of visitors' open holds and of refusals.
     var samples: [NodeMetrics.Sample] {
         let (open, refused) = state.withLock { ($0.holds.count(at: .now()), $0.refused) }
         let held: NodeMetrics.Sample = .gauge("estoque_visitor_holds", open)
@@ -108,9 +109,9 @@ final class VisitorHoldLimiter: Sendable {
             }
     }
 
-    // MARK: What the node's own state says
+    // MARK: Reads of the node's state
 
-    /// The items, for the case that they can't be looked at without waiting later; usually they can from then on.
+    /// Loads the items into the node's view, and returns them as a fallback in case they are evicted before the check.
     private func load(
         _ skus: [SKU],
         _ deadline: NIODeadline
@@ -123,7 +124,7 @@ final class VisitorHoldLimiter: Sendable {
         }
     }
 
-    /// What the ledger would promise of each item; those that aren't sold are left to its own refusal.
+    /// Returns the units of each active item that the ledger could promise; the ledger itself refuses the other items.
     private static func promisable(_ views: [ItemView?]) -> [SKU: Quantity] {
         var promisable: [SKU: Quantity] = [:]
         for case let view? in views where view.item.state == .active {
@@ -132,7 +133,7 @@ final class VisitorHoldLimiter: Sendable {
         return promisable
     }
 
-    /// Finds out which holds have ended without this node's doing.
+    /// Reads the given holds, to detect those that ended through another node.
     private func recheck(_ holds: [ReservationID], _ deadline: NIODeadline) async {
         await withTaskGroup(of: Void.self) { group in
             for id in holds {
@@ -148,7 +149,7 @@ final class VisitorHoldLimiter: Sendable {
         state.withLock { $0.holds.observe(id, read.value?.state) }
     }
 
-    /// Counts a refusal, and has the log say once a minute whom it met: it may be a proxy that isn't trusted.
+    /// Counts a refusal, and logs the client's address at most once a minute, which can reveal an untrusted proxy.
     private func recordRefusal(_ violation: VisitorHolds.LimitViolation, _ client: String) {
         guard let limit = violation.limit else { return }
         let isLogged = state.withLock { state in
@@ -167,7 +168,7 @@ final class VisitorHoldLimiter: Sendable {
 }
 
 extension VisitorHolds.HoldRequest {
-    /// What a command asks for, wherever the items are.
+    /// Sums a `Reserve` command's units by item, across all locations.
     fileprivate init(_ reserve: Reserve, _ client: String) {
         var units: [SKU: Quantity] = [:]
         for line in reserve.lines { units[line.sku, default: 0] += line.quantity }
@@ -219,7 +220,7 @@ extension CartRefusal {
 }
 
 extension ItemView {
-    /// Units that carts could be promised, over all locations.
+    /// The units that could be promised to carts, across all locations.
     fileprivate var promisable: Quantity {
         levels.reduce(0) {
             $0 + ($1.place.sellsOnline ? $1.reachable.capacity(backorders: true) : 0)
@@ -232,7 +233,7 @@ extension Milliseconds {
 }
 
 extension LogTime {
-    /// How much later it is than another time; nothing if it is earlier.
+    /// Returns the time since `other`, or zero if `other` is later.
     fileprivate func since(_ other: LogTime) -> TimeAmount {
         .microseconds(Int64(max(microseconds, other.microseconds) - other.microseconds))
     }

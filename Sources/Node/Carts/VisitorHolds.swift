@@ -1,47 +1,46 @@
 import Ledger
 import NIOCore
 
-/// An account of the open holds that this node took for callers without a name, which says whether there is
-/// room for another.
+/// Tracks the open holds that anonymous callers took through this node, and checks new ones against the limits.
 ///
-/// Room is taken before the ledger is asked, so that many at once don't find more than there is, and is free
-/// again when the ledger refuses. A hold that ended through another node stays in the account until its time
-/// is over, or until the node's own state shows it: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:)``.
+/// A hold is counted before it is submitted, so that concurrent requests can't exceed a limit together, and is
+/// uncounted if the ledger refuses it. A hold that ended through another node stays counted until it expires, or until
+/// a recheck notices: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:)``.
 struct VisitorHolds: Sendable {
     /// A hold that a visitor requests.
     struct HoldRequest: Equatable, Sendable {
         var id: ReservationID
         var client: String
         var units: [SKU: Quantity]
-        /// The hold that is given back for it.
+        /// The hold that this one replaces, if any.
         var replaces: ReservationID?
     }
 
     /// The reason why a visitor may not take a hold.
     enum LimitViolation: Equatable, Sendable {
-        /// The client has as many as it may.
+        /// The client has reached its limit of open holds.
         case client(open: Int)
-        /// Visitors have so much of an item that so many units are left for them.
+        /// Visitors hold so much of this item that only `left` more units may be held.
         case item(SKU, left: Quantity)
-        /// This node has taken as many as it may.
+        /// This node has reached its limit of visitors' holds.
         case node(open: Int)
-        /// A hold of this name is there, with something else in it.
+        /// A hold with this id is already tracked, with different lines.
         case conflictingLines
     }
 
     private struct Entry {
         var request: HoldRequest
-        /// The hold that it makes room for itself by, until the ledger has swapped them.
+        /// The hold whose capacity this one borrows until the ledger has replaced it.
         var replaced: ReservationID?
-        /// The second in which it has ended.
+        /// The second of uptime by which the hold has expired.
         var end: Int64 = 0
-        /// Requests for it that the ledger hasn't answered yet.
+        /// The number of requests for this hold that the ledger hasn't answered yet.
         var requestsInFlight = 1
-        /// The ledger has taken it, or may have.
+        /// Whether the ledger has accepted the hold, or may have.
         var isTaken = false
-        /// The node's own state has it, so that what is available there lacks its units.
+        /// Whether this node has applied the hold, so that its available stock already excludes the hold's units.
         var isSeen = false
-        /// Another is being taken in its place, and counts instead.
+        /// Whether a replacement is in flight, which is counted instead of this hold.
         var isLeaving = false
     }
 
@@ -54,7 +53,7 @@ struct VisitorHolds: Sendable {
     private let limits: VisitorLimits
     private var entries: [ReservationID: Entry] = [:]
     private var ends: [Int64: Set<ReservationID>] = [:]
-    /// All before this second have been forgotten.
+    /// The next second of uptime to process; all holds that expired earlier have been forgotten.
     private var second: Int64 = 0
     private var clients: [String: HoldRotation] = [:]
     private var items: [SKU: Item] = [:]
@@ -62,16 +61,16 @@ struct VisitorHolds: Sendable {
 
     init(_ limits: VisitorLimits) { self.limits = limits }
 
-    /// Open holds.
+    /// Returns the number of open holds.
     mutating func count(at now: NIODeadline) -> Int {
         forgetEnded(at: now)
         return all.count
     }
 
-    /// Takes room for a hold until `end`, or says why there is none.
+    /// Counts a hold until `end`, or returns the limit that it would exceed.
     ///
-    /// `promisable` is what the ledger would promise of each item, by the node's own state; what isn't in it
-    /// has no limit. Who asks again for the same hold has its room already.
+    /// `promisable` is the number of units of each item that the ledger could promise, according to this node. An item
+    /// that is missing from it has no share limit. A retry of a tracked hold isn't counted twice.
     mutating func take(
         _ request: HoldRequest,
         until end: NIODeadline,
@@ -80,12 +79,12 @@ struct VisitorHolds: Sendable {
     ) -> LimitViolation? {
         forgetEnded(at: now)
         if let known = entries[request.id] {
-            // Two under one name, of which the ledger takes the greater, would count as the lesser.
+            // Otherwise a small hold could be counted while the ledger accepts a large one with the same id.
             guard known.request.units == request.units else { return .conflictingLines }
             entries[request.id]?.requestsInFlight += 1
             return nil
         }
-        // One hold makes room for one other, however many ask at once.
+        // An old hold lends its capacity to only one replacement, even if several are requested at once.
         var replaced: ReservationID?
         if let old = request.replaces, leave(old) { replaced = old }
         if let violation = violation(of: request, promisable) {
@@ -99,7 +98,7 @@ struct VisitorHolds: Sendable {
         return nil
     }
 
-    /// The ledger didn't take it: its room is free, unless another request for the same hold has it.
+    /// Records that the ledger refused a hold, and uncounts it unless another request for it is in flight or succeeded.
     mutating func refused(_ id: ReservationID) {
         guard let entry = entries[id] else { return }
         entries[id]?.requestsInFlight -= 1
@@ -109,7 +108,7 @@ struct VisitorHolds: Sendable {
         forget(id)
     }
 
-    /// The ledger has taken it until `end`, or nobody knows and it may have (nil).
+    /// Records that the ledger accepted a hold until `end`; nil means that the outcome is unknown.
     mutating func taken(_ id: ReservationID, until end: NIODeadline?) {
         guard let entry = entries[id] else { return }
         entries[id]?.requestsInFlight -= 1
@@ -120,12 +119,12 @@ struct VisitorHolds: Sendable {
         setEnd(of: id, end)
     }
 
-    /// It ends at another time than before.
+    /// Records a hold's new expiry time.
     mutating func extended(_ id: ReservationID, until end: NIODeadline) {
         if entries[id] != nil { setEnd(of: id, end) }
     }
 
-    /// It is open no longer.
+    /// Stops tracking a hold that has ended.
     mutating func forget(_ id: ReservationID) {
         guard let entry = entries.removeValue(forKey: id) else { return }
         if !entry.isLeaving { uncount(entry.request) }
@@ -136,10 +135,10 @@ struct VisitorHolds: Sendable {
         if let replaced = entry.replaced { forget(replaced) }
     }
 
-    /// What the node's own state has said of it; nil when it had no such hold.
+    /// Updates a hold from its state on this node; `state` is nil if the node didn't find the hold.
     ///
-    /// Nil says nothing: a look from before the hold was there may come after a later one, and a hold that
-    /// has ended is known as such for longer than it could have lasted.
+    /// A nil state is ignored, because that read may predate the hold. This misses nothing, since the ledger remembers
+    /// an ended hold for longer than the hold could have lasted.
     mutating func observe(_ id: ReservationID, _ state: Reservation.State?) {
         guard let entry = entries[id] else { return }
         switch state {
@@ -152,7 +151,7 @@ struct VisitorHolds: Sendable {
         }
     }
 
-    /// Some of the holds that leave no room, for the case that they have ended elsewhere.
+    /// Returns some of the holds that fill the violated limit, to check whether they ended through another node.
     mutating func candidatesToRecheck(
         of violation: LimitViolation,
         from client: String,
@@ -180,14 +179,14 @@ struct VisitorHolds: Sendable {
             guard let promisable = promisable[sku] else { continue }
             let held = items[sku]?.units ?? 0
             let whole = promisable + (items[sku]?.seenUnits ?? 0)
-            // The last unit can be bought too. The product could be too large for its type.
+            // Allow at least one unit, so that the last one can be bought. Divide first, to avoid an overflow.
             let most = max(1, whole / 100 * share + whole % 100 * share / 100)
             if held + units > most { return .item(sku, left: max(0, most - held)) }
         }
         return nil
     }
 
-    /// Lets another count instead of a hold, once; false when there is none to leave.
+    /// Uncounts a hold while its replacement is in flight; returns false if it is unknown or already being replaced.
     private mutating func leave(_ id: ReservationID) -> Bool {
         guard let entry = entries[id], !entry.isLeaving else { return false }
         entries[id]?.isLeaving = true
@@ -226,7 +225,7 @@ struct VisitorHolds: Sendable {
         }
     }
 
-    /// Items of which nothing is held aren't kept.
+    /// Updates an item's counts, and removes its entry once nothing of the item is held.
     private mutating func change(_ sku: SKU, _ body: (inout Item) -> Void) {
         body(&items[sku, default: Item()])
         if let item = items[sku], item.holds.isEmpty, item.seenUnits == 0 { items[sku] = nil }
@@ -237,7 +236,7 @@ struct VisitorHolds: Sendable {
     private mutating func setEnd(of id: ReservationID, _ end: NIODeadline) {
         guard let entry = entries[id] else { return }
         remove(id, from: entry.end)
-        // A second that has been gone through isn't looked at again.
+        // Never use a second that `forgetEnded` has already passed, or the hold would never expire.
         let end = max(second, Int64(end.uptimeNanoseconds / 1_000_000_000) + 1)
         entries[id]?.end = end
         ends[end, default: []].insert(id)
@@ -251,7 +250,7 @@ struct VisitorHolds: Sendable {
     private mutating func forgetEnded(at now: NIODeadline) {
         let now = Int64(now.uptimeNanoseconds / 1_000_000_000)
         while second <= now {
-            // The seconds in which nothing was held are passed over at once.
+            // With no holds left, skip straight to the present.
             guard !ends.isEmpty else {
                 second = now + 1
                 break

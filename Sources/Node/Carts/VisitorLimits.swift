@@ -1,10 +1,10 @@
-/// How much may be in the carts of callers without a name; nil is no limit.
+/// The limits on the holds of anonymous callers; nil means no limit.
 package struct VisitorLimits: Equatable, Sendable {
-    /// Open holds of one client's address.
+    /// The maximum number of open holds for one client address.
     package var holdsPerClientMax: Int?
-    /// Percent of what there is of an item.
+    /// The maximum percentage of an item's stock that visitors may hold together.
     package var sharePercentMax: Int?
-    /// Open holds that one node takes for all of them.
+    /// The maximum number of visitors' open holds taken through one node.
     package var holdsMax: Int?
 
     package init(
@@ -17,13 +17,13 @@ package struct VisitorLimits: Equatable, Sendable {
         self.holdsMax = holdsMax
     }
 
-    /// For nodes that ask who calls.
+    /// The default limits for a node with access control.
     package static let standard = VisitorLimits(
         holdsPerClientMax: 20,
         sharePercentMax: 50,
         holdsMax: 10_000
     )
 
-    /// Holds that a node keeps account of, whatever the limits are: memory has an end.
+    /// The maximum number of holds that a node tracks, whatever the limits are, to bound its memory.
     package static let countedMax = 100_000
 }

@@ -6,38 +6,38 @@ import NIOCore
 import NodeInterface
 import SQLiteSupport
 
-/// The newest journal rows and the queries that wait for more, as ``ChangePublisher`` keeps them.
+/// The newest journal rows and the long polls that wait for more, which is the state behind ``ChangePublisher``.
 ///
-/// A change is read at most once and sent only to the followers that it concerns, so its cost does not depend on
-/// the number of other followers or of retained rows.
+/// A change is decoded at most once, and sent only to the subscribers that it concerns. So its cost doesn't depend on
+/// the number of other subscribers or of retained rows.
 struct ChangeBuffer: Sendable {
-    /// What has come since the last pass.
+    /// The input that has accumulated since the last pass.
     struct Updates: Sendable {
-        /// A state that SQLite has, and everything begins anew with.
+        /// If set, the buffer starts again from this state, which SQLite has stored.
         var resetHeader: LedgerHeader?
         var batches: [AppliedBatch] = []
         var queries: [ChangeQuery] = []
-        /// Up to where the rows tell everything.
+        /// The position through which all journal rows have been published.
         var applied = Position(0)
-        /// What SQLite has.
+        /// The position that SQLite has stored.
         var stored = Position(0)
     }
 
-    /// What a turn of the loop has brought.
+    /// The journal rows and new names from one turn of the node's loop.
     struct AppliedBatch: Sendable {
         var rows: [AppendedRows]
         var names: ChangedNames
         var position: Position
     }
 
-    /// How things stand after a pass.
+    /// The buffer's state after a pass.
     struct Summary: Sendable {
         var waiting: Int
-        /// There is more to be done at once.
+        /// Whether another pass is needed at once.
         var isBusy: Bool
-        /// Nobody has to be answered before.
+        /// The earliest deadline of any waiting query.
         var nextDeadline: NIODeadline
-        /// Rows read and questions considered: what all followers together have cost.
+        /// The total number of rows read and queries examined, as a measure of the cost of all subscribers.
         var steps: Int
     }
 
@@ -49,12 +49,12 @@ struct ChangeBuffer: Sendable {
     private var tail: ChangeTail
     private var names = UnstoredNames()
     private var applied = Position(0)
-    /// Whom the rows through `routed` concern.
+    /// An index of which locations each row concerns, complete through the sequence number `routed`.
     private var rows = LocationRows()
     private var routed: UInt64
     private var recent = RecentChanges()
     private var waiters = ChangeWaiters()
-    /// Those whose next rows only SQLite has, in turns.
+    /// The queries whose next rows are only in SQLite, which are served round-robin, one per pass.
     private var lagging = Deque<ChangeQuery>()
     private var answers: [Answer] = []
     private let bytesRetained: Int
@@ -75,7 +75,7 @@ struct ChangeBuffer: Sendable {
         )
     }
 
-    /// Takes in what is new; gives the answers that are due.
+    /// Applies the updates, and returns the answers that are ready to be delivered.
     mutating func take(_ updates: Updates, now: NIODeadline, _ reader: DatabaseReader) -> [Answer] {
         var pending = updates.queries
         if let header = updates.resetHeader {
@@ -107,14 +107,14 @@ struct ChangeBuffer: Sendable {
         return answers
     }
 
-    /// Answers everybody alike.
+    /// Removes all waiting queries, and returns the same failure as the answer to each.
     mutating func failAll(_ failure: QueryFailure) -> [Answer] {
         let all = waiters.takeAll() + lagging
         lagging = []
         return all.map { Answer(completion: $0.completion, result: .failure(failure)) }
     }
 
-    // MARK: - Whom it concerns
+    // MARK: - Routing by location
 
     private mutating func woken(_ reader: DatabaseReader) -> [ChangeQuery] {
         var woken = waiters.take(nil)
@@ -124,17 +124,17 @@ struct ChangeBuffer: Sendable {
             if concerned.contains(nil) { return woken + waiters.takeAll() }
             for location in concerned { woken += waiters.take(location) }
         } catch {
-            // They are told, since they are asked for the same rows again.
+            // Wake all queries: each will read the same rows again, and so receive the error.
             woken += waiters.takeAll()
         }
         return woken
     }
 
-    /// Learns whom the newest rows concern; nobody asks as long as nobody follows a location.
+    /// Indexes the new rows by location and returns those locations; it runs only if a subscriber follows a location.
     @discardableResult
     private mutating func route(_ reader: DatabaseReader) throws(DatabaseError) -> Set<LocationID?>
     {
-        // Nil is everybody.
+        // A nil element means all locations.
         var concerned = Set<LocationID?>()
         while routed < tail.last {
             let batch = tail.batch(of: routed + 1)
@@ -156,7 +156,7 @@ struct ChangeBuffer: Sendable {
             rows.add(sequence, at: location)
             concerned.insert(location)
         }
-        // Most rows are such, and concern nobody who follows here: they are never read whole.
+        // Most rows concern a single location, often without a subscriber here, so avoid decoding the whole row.
         if let key = batch.soleLocation(sequence),
             let location = try reader.locationID(key, fresh: names.locations)
         {
@@ -183,9 +183,9 @@ struct ChangeBuffer: Sendable {
         return change
     }
 
-    // MARK: - Questions
+    // MARK: - Queries
 
-    /// Answers a question, or keeps it until there is something.
+    /// Answers a query if it has changes, and otherwise queues it to wait or to read from SQLite.
     private mutating func consider(
         _ query: ChangeQuery,
         _ now: NIODeadline,
@@ -220,7 +220,7 @@ struct ChangeBuffer: Sendable {
         }
     }
 
-    /// About as many as are wanted, all of each entry's, and whether there are no more.
+    /// Returns about `query.limit` changes without splitting an entry, and whether they reach the end of the journal.
     private mutating func changes(
         after sequence: UInt64,
         _ query: ChangeQuery,
@@ -248,8 +248,8 @@ struct ChangeBuffer: Sendable {
         return (found, true)
     }
 
-    /// One part of what only SQLite has; where nothing in it concerns the location, others have their turn
-    /// before the next.
+    /// Serves a lagging query one page from SQLite; if no row in it is relevant, the query is queued again behind
+    /// others.
     private mutating func readStored(
         _ query: ChangeQuery,
         _ now: NIODeadline,
@@ -264,7 +264,7 @@ struct ChangeBuffer: Sendable {
             let entries = try ChangeReader(reader).changes(after: sequence, limit: query.limit)
             steps += entries.count
             guard let last = entries.last?.row else {
-                // Memory lets go only of what is committed, so there is something to read.
+                // Rows are dropped from memory only after they are committed, so SQLite must have them.
                 throw DatabaseError(.corrupt, "the journal ends before row \(sequence + 1)")
             }
             let relevant = entries.filter { entry in
@@ -284,7 +284,7 @@ struct ChangeBuffer: Sendable {
 
     // MARK: - Answers
 
-    /// With everything that there is.
+    /// Answers a query with a cursor at the current end of the journal.
     private mutating func answer(_ query: ChangeQuery, _ changes: [SharedChange]) {
         answer(query, changes, next: tail.last, applied)
     }

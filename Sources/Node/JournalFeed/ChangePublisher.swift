@@ -5,43 +5,43 @@ package import NodeInterface
 import SQLiteSupport
 import Synchronization
 
-/// Delivers journal changes to store agents, `watch` and the HTTP feeds.
+/// Delivers journal changes to subscribers: store agents, `watch` and the HTTP feeds.
 ///
 /// ```
 ///  event loop ──rows──▶ inbox ──pass──▶ ChangeBuffer ──▶ answers
-///  followers ──queries──╯               (one reader thread)
+///  subscribers ─queries─╯               (one reader thread)
 /// ```
-/// Producers only append to the inbox, so its lock is held briefly. A pass on a reader thread takes the whole inbox
-/// at once. A follower is a query with a cursor, and holds no state here between two queries.
-///
-/// The first change after a quiet tick is delivered at once, and later ones with the next tick, because a pass for
-/// each write would cost a tenth of the write.
+/// Producers only append to the inbox, so its lock is held briefly. A *pass* on a reader thread processes the whole
+/// inbox at once. A subscriber sends queries with a cursor, and has no state here between two queries.
+/// The first change after a quiet tick is delivered at once, and later ones with the next tick, because a pass for each
+/// write would add a tenth to the cost of the write.
 package final class ChangePublisher: Sendable {
     private struct Inbox: Sendable {
         var updates = ChangeBuffer.Updates()
-        /// Of the rows that wait.
+        /// The total size of the rows in the inbox.
         var byteCount = 0
-        /// The last row that was published.
+        /// The sequence number of the last published row.
         var last: UInt64 = 0
-        /// Those whom the book keeps waiting.
+        /// The number of queries waiting in the `ChangeBuffer`.
         var waiting = 0
-        /// Somebody has to be answered then.
+        /// The earliest deadline of any waiting query.
         var nextDeadline = NIODeadline.distantFuture
-        /// Something can't wait for the next change.
+        /// Whether a pass is needed even if no further change arrives.
         var isUrgent = false
-        /// Whoever sets it sees to the pass, and nobody else touches the book until it is over.
+        /// Whether a pass is scheduled or running; the thread that sets this owns the `ChangeBuffer` until it is
+        /// cleared.
         var isPassing = false
         var hasEnded = false
-        /// Changes have had their pass in this tick.
+        /// Whether a pass has already delivered changes in this tick.
         var hasDeliveredThisTick = false
 
-        /// Steps of the book.
+        /// The `ChangeBuffer`'s count of work done, for the metrics.
         var steps = 0
 
         var followers: Int { waiting + updates.queries.count }
         var hasUpdates: Bool { updates.resetHeader != nil || !updates.batches.isEmpty }
 
-        /// Whether changes are to be told now.
+        /// Returns true, at most once per tick, if there are changes and subscribers to deliver them to.
         mutating func claimDelivery() -> Bool {
             guard followers > 0, hasUpdates, !hasDeliveredThisTick else { return false }
             hasDeliveredThisTick = true
@@ -55,7 +55,7 @@ package final class ChangePublisher: Sendable {
     private let waitersMax: Int
     private let inboxBytesMax: Int
 
-    /// `bytesRetained` bounds what stays although SQLite has it.
+    /// Creates a publisher that caches up to `bytesRetained` of rows even after SQLite has stored them.
     package init(_ readers: ReaderPool, bytesRetained: Int, waitersMax: Int) {
         self.readers = readers
         self.waitersMax = waitersMax
@@ -63,14 +63,14 @@ package final class ChangePublisher: Sendable {
         buffer = Mutex(ChangeBuffer(bytesRetained: bytesRetained))
     }
 
-    /// The last row that was published.
+    /// The sequence number of the last published row.
     package var last: UInt64 { inbox.withLock { $0.last } }
-    /// Up to where the rows tell everything.
+    /// The position through which all journal rows have been published.
     package var applied: Position { inbox.withLock { $0.updates.applied } }
-    /// Those who wait for a change, and what all who ever did have cost.
+    /// The number of waiting subscribers, and the total work done for all subscribers so far.
     var counts: (followers: Int, steps: Int) { inbox.withLock { ($0.followers, $0.steps) } }
 
-    /// The same for `/metrics`.
+    /// The subscriber counts as samples for `/metrics`.
     package var samples: [NodeMetrics.Sample] {
         let (followers, steps) = counts
         return [
@@ -83,7 +83,7 @@ package final class ChangePublisher: Sendable {
 
     // MARK: - The loop's side
 
-    /// Begins anew, at a state that SQLite has: at start, and after its file was exchanged.
+    /// Restarts from a state that SQLite has stored, at startup and after a snapshot install.
     package func reset(to header: LedgerHeader) {
         pass { inbox in
             inbox.updates.resetHeader = header
@@ -96,7 +96,7 @@ package final class ChangePublisher: Sendable {
         }
     }
 
-    /// Tells what a turn has brought; as long as nobody follows it only gathers.
+    /// Publishes the rows from one turn of the node's loop; without subscribers, they only accumulate in the inbox.
     package func publish(
         _ rows: [AppendedRows],
         _ names: ChangedNames,
@@ -116,7 +116,7 @@ package final class ChangePublisher: Sendable {
         }
     }
 
-    /// Has the changes told that wait, and those answered whose time is over.
+    /// Starts a pass if changes are waiting to be delivered or a query's deadline has passed.
     package func tick(now: NIODeadline) {
         pass { inbox in
             inbox.hasDeliveredThisTick = false
@@ -124,7 +124,7 @@ package final class ChangePublisher: Sendable {
         }
     }
 
-    /// Nobody is told any more.
+    /// Fails all current and future queries, because the node is stopping.
     package func end() {
         pass { inbox in
             inbox.hasEnded = true
@@ -132,7 +132,7 @@ package final class ChangePublisher: Sendable {
         }
     }
 
-    // MARK: - The followers' side
+    // MARK: - The subscribers' side
 
     package func ask(_ query: ChangeQuery) {
         var refusal: QueryFailure?
@@ -144,7 +144,7 @@ package final class ChangePublisher: Sendable {
             }
             guard refusal == nil else { return false }
             inbox.updates.queries.append(query)
-            // There is nothing behind it yet: the next change takes it along, or its deadline.
+            // A query at the end of the journal needs no pass until the next change or its deadline.
             let isAtEnd = query.cursor == .sequence(inbox.last)
             if isAtEnd { inbox.nextDeadline = min(inbox.nextDeadline, query.deadline) }
             return !isAtEnd || query.deadline <= .now()
@@ -154,7 +154,7 @@ package final class ChangePublisher: Sendable {
 
     // MARK: - Passes
 
-    /// Changes the inbox; if that says that it can't wait, and no pass is under way, there is one soon.
+    /// Applies `change` to the inbox and, if it returns true, ensures that a pass runs soon.
     private func pass(_ change: (inout Inbox) -> Bool) {
         let isDue = inbox.withLock { inbox in
             guard change(&inbox) else { return false }
@@ -174,7 +174,7 @@ package final class ChangePublisher: Sendable {
                 failAll(error.code == .cancelled ? .read(.notReady) : .store(error.description))
             }
         }
-        // The file is being exchanged, or closed for good.
+        // The pool refuses jobs during a snapshot install and after it has closed.
         if !isQueued { failAll(.read(.notReady)) }
     }
 
@@ -197,14 +197,14 @@ package final class ChangePublisher: Sendable {
             inbox.waiting = summary.waiting
             inbox.steps = summary.steps
             inbox.nextDeadline = min(inbox.nextDeadline, summary.nextDeadline)
-            // What came meanwhile may have found the book without followers.
+            // Check again, because changes published during this pass may have seen an outdated count of subscribers.
             inbox.isPassing = summary.isBusy || inbox.isUrgent || inbox.claimDelivery()
             return inbox.isPassing
         }
         if needsAnotherPass { begin() }
     }
 
-    /// Nothing can be read now: they ask elsewhere, or again.
+    /// Fails all queries because the database can't be read; subscribers then retry or use another node.
     private func failAll(_ failure: QueryFailure) {
         for answer in buffer.withLock({ $0.failAll(failure) }) { answer.completion(answer.result) }
         while true {
@@ -213,7 +213,7 @@ package final class ChangePublisher: Sendable {
                 inbox.updates.queries = []
                 inbox.waiting = 0
                 inbox.nextDeadline = .distantFuture
-                // Those who come now see to it themselves.
+                // Once this is false, new queries start their own pass.
                 inbox.isPassing = !queries.isEmpty
                 return queries
             }

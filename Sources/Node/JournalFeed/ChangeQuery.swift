@@ -2,19 +2,19 @@ package import Ledger
 package import NIOCore
 package import NodeInterface
 
-/// A follower's long poll for the changes after a cursor.
+/// A subscriber's long poll for the changes after a cursor.
 package struct ChangeQuery: Sendable {
     package typealias Result = Swift.Result<ChangeBatch, QueryFailure>
 
-    /// Nothing up to here is wanted, or none of it concerns `location`.
+    /// The point after which changes are wanted, which is advanced past rows that don't concern `location`.
     var cursor: ChangeCursor
-    /// Nil: everything is told.
+    /// The location whose changes are wanted; nil means all changes.
     var location: LocationID?
-    /// Rows that the answer may have, but for the rest of the last entry.
+    /// The maximum number of rows in the answer, which is exceeded only to complete the last entry.
     var limit: Int
-    /// Then it is answered, whether anything has changed or not.
+    /// The time at which the query is answered even if nothing has changed.
     var deadline: NIODeadline
-    /// Called once, on any thread.
+    /// The callback for the result, which is called once, on any thread.
     var completion: @Sendable (Result) -> Void
 
     package init(

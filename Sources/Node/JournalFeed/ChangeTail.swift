@@ -2,27 +2,26 @@ import DequeModule
 import Ledger
 import LedgerDatabase
 
-/// The newest rows of the journal, as bytes: what SQLite may not have yet, and some more for whoever follows
-/// closely.
+/// The newest journal rows in encoded form: those that SQLite may lack, and some older ones for recent subscribers.
 ///
-/// Invariant: every row behind `floor` is here.
+/// Every row after `floor` is present.
 struct ChangeTail: Sendable {
-    /// Neighbours, a turn of the loop each.
+    /// Consecutive batches of rows, one for each turn of the node's loop.
     private var batches = Deque<AppendedRows>()
     private var byteCount = 0
-    /// The last row that may be missing here, and its position.
+    /// The sequence number of the last row that may have been dropped from memory.
     private(set) var floor: UInt64
     private var floorPosition: Position
     private let bytesRetained: Int
 
-    /// Begins at a state that SQLite has; `bytesRetained` bounds what stays although it has it.
+    /// Starts empty at a state that SQLite has stored; up to `bytesRetained` of stored rows will stay cached.
     init(at header: LedgerHeader, bytesRetained: Int) {
         floor = header.journalSequence
         floorPosition = header.position
         self.bytesRetained = bytesRetained
     }
 
-    /// The last row.
+    /// The sequence number of the last row.
     var last: UInt64 { batches.last?.sequences.upperBound ?? floor }
 
     mutating func append(_ rows: AppendedRows) {
@@ -30,7 +29,7 @@ struct ChangeTail: Sendable {
         byteCount += rows.byteCount
     }
 
-    /// Lets go of what is stored and no longer wanted.
+    /// Drops the oldest batches that SQLite has stored, while the size exceeds `bytesRetained`.
     mutating func drop(stored: Position) {
         while byteCount > bytesRetained, let first = batches.first,
             let position = first.positions.last,
@@ -43,12 +42,12 @@ struct ChangeTail: Sendable {
         }
     }
 
-    /// The neighbours of a row behind the floor.
+    /// Returns the batch that contains a row, which must be after `floor`.
     func batch(of sequence: UInt64) -> AppendedRows {
         batches[batches.partitionPoint { $0.sequences.upperBound >= sequence }]
     }
 
-    /// The cursor behind everything up to a position; nil when SQLite has to be asked.
+    /// Returns the sequence number of the last row at or before `position`, or nil if only SQLite knows it.
     func sequence(at position: Position) -> UInt64? {
         guard position >= floorPosition else { return nil }
         let index = batches.partitionPoint { $0.positions[$0.positions.count - 1] > position }
@@ -59,7 +58,8 @@ struct ChangeTail: Sendable {
 }
 
 extension RandomAccessCollection where Index == Int {
-    /// Where that begins which holds for everything behind it too, found by halves; the end if nowhere.
+    /// Binary-searches for the first element that satisfies `holds`, which all later ones must too; `endIndex` if none
+    /// does.
     package func partitionPoint(where holds: (Element) -> Bool) -> Int {
         var low = startIndex
         var high = endIndex

@@ -2,8 +2,7 @@ import HeapModule
 import Ledger
 import NIOCore
 
-/// Those for whom there is nothing yet, by what they wait for: a change wakes those whom it concerns, and the
-/// others aren't looked at.
+/// The long polls that have no changes yet, indexed by location so that a change wakes only those that it concerns.
 struct ChangeWaiters: Sendable {
     private struct Due: Comparable {
         var deadline: NIODeadline
@@ -15,16 +14,16 @@ struct ChangeWaiters: Sendable {
         }
     }
 
-    /// By location, nil being everything, and by number.
+    /// The queries by location (nil means all changes), and then by id.
     private var queries: [LocationID?: [UInt64: ChangeQuery]] = [:]
-    /// Of those who were woken too, until then.
+    /// The queries' deadlines; the entry of a query that was woken stays in the heap until its deadline passes.
     private var deadlines = Heap<Due>()
     private var lastID: UInt64 = 0
     private(set) var count = 0
 
-    /// No later than the first has to be answered.
+    /// A time no later than the earliest deadline of a waiting query.
     var nextDeadline: NIODeadline { deadlines.min?.deadline ?? .distantFuture }
-    /// Whether anybody waits for one location.
+    /// Whether any query waits for the changes of a specific location.
     var hasLocationFollowers: Bool { queries.count > (queries[nil] == nil ? 0 : 1) }
 
     mutating func add(_ query: ChangeQuery) {
@@ -34,7 +33,7 @@ struct ChangeWaiters: Sendable {
         deadlines.insert(Due(deadline: query.deadline, id: lastID, location: query.location))
     }
 
-    /// Takes out those who wait for a location; nil: for everything.
+    /// Removes and returns the queries for a location; nil selects the queries for all changes.
     mutating func take(_ location: LocationID?) -> [ChangeQuery] {
         let woken = queries.removeValue(forKey: location) ?? [:]
         count -= woken.count

@@ -1,9 +1,9 @@
 package import Ledger
 import LedgerQueries
 
-/// The locations whose followers must receive a change.
+/// The locations whose subscribers must receive a change.
 package enum ChangeAudience: Equatable, Sendable {
-    /// Items are everywhere.
+    /// The change concerns all locations, as an edit of an item does.
     case everybody
     case locations(Set<LocationID>)
 
@@ -16,8 +16,10 @@ package enum ChangeAudience: Equatable, Sendable {
 }
 
 extension HistoryEntry {
-    /// Whose agents have to know of the row: it is about goods or promises at these locations, about a
-    /// location itself, its offers or its agent, or about an item.
+    /// The locations whose agents need this row.
+    ///
+    /// A row concerns a location if it changes the location itself, or its stock, reservations, offers or agent. An
+    /// edit of an item concerns all locations.
     package var audience: ChangeAudience {
         var locations = Set(movements.map(\.location))
         switch row.cause {
@@ -41,10 +43,10 @@ extension JournalRow {
         if case .version? = outcome { kind == .upsertItem } else { false }
     }
 
-    /// Where something changed that nothing moved for; refusals have changed nothing.
+    /// The locations that this row changed without a stock movement; for most refusals there are none.
     fileprivate var edited: [LocationID] {
         switch outcome {
-        // The row has the location's name as its document.
+        // These rows store the location's id in `document`.
         case .version?, .allotments?: document.map { [LocationID(unchecked: $0.text)] } ?? []
         case .offer(let offer)?: [offer.location]
         case .levels(let views)?: views.map(\.location)

@@ -1,24 +1,24 @@
 import DequeModule
 package import Ledger
 
-/// Which of the newest rows concern which location, so that whoever follows one looks at no others.
+/// An index of the newest journal rows by location, so that a location's subscriber never scans other rows.
 ///
-/// Rows are known by their numbers, which rise.
+/// Rows are identified by their increasing sequence numbers.
 package struct LocationRows: Sendable {
-    /// By location, nil being everybody: rising, and never empty.
+    /// The ascending, non-empty sequence numbers for each location; the nil key holds rows that concern all locations.
     private var rows: [LocationID?: Deque<UInt64>] = [:]
-    /// The same in order, to forget them by.
+    /// All entries of `rows` in sequence order, so that the oldest can be dropped.
     private var order = Deque<(sequence: UInt64, location: LocationID?)>()
 
     package init() {}
 
-    /// Notes a row behind all others, for a location; nil: for everybody.
+    /// Records that the newest row concerns a location, or all locations if `location` is nil.
     package mutating func add(_ sequence: UInt64, at location: LocationID?) {
         rows[location, default: []].append(sequence)
         order.append((sequence, location))
     }
 
-    /// Forgets rows through a sequence.
+    /// Forgets all rows up to and including `sequence`.
     package mutating func drop(through sequence: UInt64) {
         while let first = order.first, first.sequence <= sequence {
             order.removeFirst()
@@ -27,7 +27,7 @@ package struct LocationRows: Sendable {
         }
     }
 
-    /// The next row behind a sequence that concerns a location.
+    /// Returns the first row after `sequence` that concerns a location.
     package func next(after sequence: UInt64, of location: LocationID) -> UInt64? {
         func next(_ rows: Deque<UInt64>?) -> UInt64? {
             guard let rows else { return nil }

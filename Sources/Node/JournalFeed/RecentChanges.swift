@@ -2,16 +2,16 @@ import Ledger
 import LedgerQueries
 import NodeInterface
 
-/// The newest rows that somebody has read, for the next who wants them.
+/// A cache of recently decoded journal rows, shared by all subscribers.
 struct RecentChanges: Sendable {
-    /// A row's place is given by its sequence.
+    /// The cached rows, each at its sequence number modulo the size of this array.
     private var slots = [SharedChange?](repeating: nil, count: 2_048)
 
     subscript(sequence: UInt64) -> SharedChange? {
         slots[slot(sequence)].flatMap { $0.entry.row.sequence == sequence ? $0 : nil }
     }
 
-    /// Whoever reads far older ones does so alone.
+    /// Caches a row unless its slot holds a newer one, so that a lagging subscriber doesn't evict recent rows.
     mutating func insert(_ change: SharedChange) {
         let sequence = change.entry.row.sequence
         guard slots[slot(sequence)]?.entry.row.sequence ?? 0 < sequence else { return }

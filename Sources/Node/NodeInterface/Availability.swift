@@ -1,37 +1,37 @@
 package import Ledger
 
-/// What the digital channel is told of one item, over gRPC and HTTP alike.
+/// An item's availability as shown to the digital channel, over both gRPC and HTTP.
 package struct Availability: Equatable, Sendable {
     package enum Status: String, Sendable {
         case inStock = "IN_STOCK"
         case lowStock = "LOW_STOCK"
         case outOfStock = "OUT_OF_STOCK"
-        /// Nothing is there, but promises are taken all the same.
+        /// The item is out of stock, but backorders are accepted.
         case backorder = "BACKORDER"
-        /// There is no such item, or it is archived.
+        /// The item doesn't exist, or is archived.
         case unknownItem = "UNKNOWN_ITEM"
     }
 
     package var status: Status
-    /// The units on the shelf as the ledger last knew it, allotted ones included; from 0 to ``shownMax``.
+    /// The last known units on the shelf, including allotted units, limited to the range from 0 to ``shownMax``.
     package var available: Quantity
-    /// The part of ``available`` that the cluster can promise without asking any store.
+    /// The part of ``available`` that the cluster can promise without contacting any store.
     package var guaranteed: Quantity = 0
-    /// False if the location's agent is offline or, without a location, if any store with some of the units is.
+    /// False if the location's agent is offline or, for the total of all locations, if any store with units is offline.
     package var isConnected = true
-    /// The time up to which those stores' sales are included.
+    /// The time up to which the sales of the contributing stores are included.
     ///
-    /// Nil without agents, or if one has never reported.
+    /// It is nil if none of the locations has an agent, or if one of the agents has never reported.
     package var knownThrough: LogTime?
-    /// What it costs there; nil for what has no price, or isn't known.
+    /// The price at the location; nil if the item has no price or is unknown.
     package var price: Money?
 
-    /// More than this is said to nobody outside.
+    /// The largest quantity that is revealed to the digital channel.
     package static let shownMax: Quantity = 100
-    /// Up to this many units are LOW_STOCK.
+    /// The largest quantity that is reported as `LOW_STOCK`.
     package static let lowMax: Quantity = 5
 
-    /// The availability at one location, or over all that sell online when it is nil.
+    /// Computes the availability at one location or, if `location` is nil, across all locations that sell online.
     ///
     /// The view must not be older than the watermark's position.
     package init(
@@ -71,14 +71,14 @@ package struct Availability: Equatable, Sendable {
     }
 }
 
-/// What an item's levels come to; kept with them, so that a read costs the same however many shops there are.
+/// Running totals over an item's stock levels, so that the cost of a read doesn't grow with the number of stores.
 struct LevelTotals: Equatable {
-    /// For the digital channel; of each location no more than is ever shown.
+    /// The units available to the digital channel, with each location capped at `Availability.shownMax`.
     private(set) var units: Quantity = 0
     private(set) var guaranteed: Quantity = 0
     private(set) var takingBackorders: Int64 = 0
     private(set) var versions: UInt64 = 0
-    /// The stores with an agent that have some of the units, by whether they are connected.
+    /// The number of connected stores that have an agent and contribute units.
     private(set) var connectedStores: Int64 = 0
     private(set) var offlineStores: Int64 = 0
 
@@ -110,10 +110,10 @@ extension LocationInfo.Agent {
 }
 
 extension StockLevel {
-    /// A location that owes stock takes nothing away from one that has it.
+    /// The units available online, clamped so that one location's deficit doesn't reduce another location's stock.
     fileprivate var shownOnline: Quantity { min(max(availableOnline, 0), Availability.shownMax) }
 
-    /// Promises are taken beyond what is there.
+    /// Whether a backorder would still be accepted at this level.
     fileprivate var takesBackorders: Bool {
         backorderLimit > 0 && available + backorderLimit > 0
     }

@@ -1,13 +1,13 @@
 package import Ledger
 
-/// What a backup is of.
+/// The position, digest, size and checksum of a backup.
 package struct BackupDescription: Sendable {
-    /// Everything up to it is in there.
+    /// The position of the last entry that the backup includes.
     package var position: Position
-    /// Of the ledger, as nodes tell it of that position.
+    /// The ledger's digest, equal to the one that any node computes at that position.
     package var digest: LedgerDigest
     package var byteCount: UInt64
-    /// CRC-32C of all bytes.
+    /// The CRC-32C of the whole file.
     package var checksum: UInt32
 
     package init(position: Position, digest: LedgerDigest, byteCount: UInt64, checksum: UInt32) {
@@ -18,16 +18,16 @@ package struct BackupDescription: Sendable {
     }
 }
 
-/// What a node tells whoever takes a backup out of it.
+/// An event that a node sends to the receiver of a backup.
 package enum BackupEvent: Sendable {
     case begun(BackupDescription)
-    /// The next bytes of the database.
+    /// The next chunk of the database file.
     case chunk([UInt8], isLast: Bool)
-    /// There is no backup, or no more of it; the last event.
+    /// The backup couldn't start or was aborted; no further events follow.
     case failed(QueryFailure)
 }
 
-/// A backup in progress, which its receiver paces.
+/// A backup in progress, whose receiver controls the pace by requesting each chunk.
 package protocol BackupRun: AnyObject, Sendable {
     /// Requests one more chunk.
     func next()

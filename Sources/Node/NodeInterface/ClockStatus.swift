@@ -1,15 +1,15 @@
 package import Ledger
 package import Replica
 
-/// What a node makes of the members' clocks, for people.
+/// A node's assessment of the members' clocks, for display to operators.
 package struct ClockStatus: Equatable, Sendable {
-    /// By name.
+    /// The members whose clocks are wrong, sorted by name.
     package var wrong: [WrongClock] = []
-    /// No majority of clocks agrees: the ledger's time runs on without them.
+    /// Whether no majority of clocks agrees, in which case the ledger's time advances without them.
     package var isDisputed = false
-    /// So far the ledger's time is ahead, since clocks were wrong once; 0 within the tolerance.
+    /// How far the ledger's time is ahead of the clocks, after they were once wrong; 0 if within the tolerance.
     package var ledgerMicrosecondsAhead: UInt64 = 0
-    /// What an entry would be stamped with, a moment ago: remaining times of holds count from it.
+    /// The timestamp that a new entry would have got a moment ago, from which the remaining time of holds is computed.
     package var ledgerTime: LogTime?
 
     package init() {}

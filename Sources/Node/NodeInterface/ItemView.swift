@@ -1,16 +1,16 @@
 package import Ledger
 
-/// One item with its levels and offers everywhere, as of one position.
+/// One item with its stock levels and offers at all locations, as of one position.
 package struct ItemView: Equatable, Sendable {
     package var item: Item
-    /// Sorted by location id; locations where the item never had stock are absent.
+    /// The stock levels, sorted by location id, omitting locations where the item never had stock.
     package private(set) var levels: [LocatedLevel]
     private(set) var totals = LevelTotals()
-    /// The latest entry that connected or disconnected one of the levels' stores.
+    /// The position of the latest entry that connected or disconnected any store in `levels`.
     private(set) var lastLinkChange = Position(0)
-    /// Sorted by location id.
+    /// The item's location-specific offers, sorted by location id.
     ///
-    /// Where nothing is different, there is none; where there is one, there need be no level.
+    /// A location that overrides nothing has no offer. A location can have an offer without having a stock level.
     package var offers: [LocatedOffer]
 
     package init(item: Item, levels: [LocatedLevel], offers: [LocatedOffer] = []) {
@@ -25,36 +25,37 @@ package struct ItemView: Equatable, Sendable {
         if let agent = level.place.agent { lastLinkChange = max(lastLinkChange, agent.since) }
     }
 
-    /// Rises with every change of the item, of a level, an offer or a location here; the same on
-    /// every node that shows the same state.
+    /// A number that increases with each change to the item or its levels, offers or locations, identically on all
+    /// nodes.
     package var version: UInt64 {
         offers.reduce(item.version &+ totals.versions) { $0 &+ $1.version }
     }
 
-    /// The level at a location, nil where the item never had stock.
+    /// Returns the stock level at a location, or nil if the item never had stock there.
     package func level(at location: LocationID) -> LocatedLevel? {
         let index = levels.insertionIndex(of: location) { $0.place.location }
         guard index < levels.count, levels[index].place.location == location else { return nil }
         return levels[index]
     }
 
-    /// What is different at a location.
+    /// Returns the location's own offer for this item, if it has one.
     package func offer(at location: LocationID) -> LocatedOffer? {
         let index = offers.insertionIndex(of: location) { $0.location }
         guard index < offers.count, offers[index].location == location else { return nil }
         return offers[index]
     }
 
-    /// The price that holds at a location, or everywhere else when it is nil; nil without any.
+    /// Returns the location's own price if it has one, otherwise the item's base price, or nil if there is no price.
     package func price(at location: LocationID?) -> Money? {
         if let location, let price = offer(at: location)?.price { return price }
         return item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency)
     }
 
-    /// About what it takes in memory.
+    /// The approximate memory used by this value.
     package var memoryBytes: Int {
         let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
-        // Places are shared by all items. Not by the array's capacity, which a copy changes unasked.
+        // `LocationInfo` is shared, so it isn't counted. Use the arrays' counts, because copying changes their
+        // capacity.
         let rows = MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count
         return item.attributes.reduce(
             192 + item.title.utf8.count + details + rows
@@ -63,7 +64,7 @@ package struct ItemView: Equatable, Sendable {
 }
 
 extension ItemView {
-    /// Replaces the level at its location, or adds it in order.
+    /// Replaces the stock level at the same location, or inserts it in sorted order.
     package mutating func set(_ level: LocatedLevel) {
         count(level)
         let index = levels.insertionIndex(of: level.place.location) { $0.place.location }
@@ -71,13 +72,13 @@ extension ItemView {
             totals.count(levels[index], times: -1)
             levels[index] = level
         } else {
-            // Or a new shop would double what each item takes.
+            // Grow by one slot; the default doubling would double every item's memory when a store opens.
             levels.reserveCapacity(levels.count + 1)
             levels.insert(level, at: index)
         }
     }
 
-    /// Replaces the offer at its location, or adds it in order.
+    /// Replaces the offer at the same location, or inserts it in sorted order.
     package mutating func set(_ offer: LocatedOffer) {
         let index = offers.insertionIndex(of: offer.location) { $0.location }
         if index < offers.count, offers[index].location == offer.location {
@@ -87,7 +88,7 @@ extension ItemView {
         }
     }
 
-    /// Takes up what locations have become, unless it knows something newer.
+    /// Updates the levels' location details from `locations`, wherever those are newer.
     package mutating func refreshLocations(_ locations: [LocationID: LocationInfo]) {
         for index in levels.indices {
             guard let place = locations[levels[index].place.location],
@@ -100,14 +101,12 @@ extension ItemView {
     }
 }
 
-/// A level and where it is.
+/// A stock level together with its location.
 package struct LocatedLevel: Equatable, Sendable {
     package var place: LocationInfo
     package var level: StockLevel
 
-    /// The part of `level.allotted` that the store's agent can return.
-    ///
-    /// The rest is held by tills, or frozen.
+    /// The part of `level.allotted` that the store's agent can return; the rest is held by tills or frozen.
     package var allotment: Quantity
 
     package init(place: LocationInfo, level: StockLevel, allotment: Quantity = 0) {
@@ -119,14 +118,14 @@ package struct LocatedLevel: Equatable, Sendable {
     /// The level with the agent's allotment counted as available, since those units are on the shelf.
     package var shelf: StockLevel { level.returning(allotment) }
 
-    /// The level as a request would find it now, after a recall if the store can be reached.
+    /// The stock level that a request could use now, which includes the allotment only if the store is connected.
     package var reachable: StockLevel { place.agent?.isConnected == true ? shelf : level }
 }
 
-/// An item's price at one location, where it has one of its own.
+/// An item's offer at one location, which may override the item's price.
 package struct LocatedOffer: Equatable, Sendable {
     package var location: LocationID
-    /// Nil: the item's own holds, and something else is different.
+    /// The location's own price; nil if the item's price applies and the offer overrides something else.
     package var price: Money?
     package var version: UInt64
 
@@ -138,7 +137,7 @@ package struct LocatedOffer: Equatable, Sendable {
 }
 
 extension Array {
-    /// The first index whose location isn't before `location`, in an array that is sorted by it.
+    /// Returns the first index whose location isn't less than `location`; the array must be sorted by location.
     fileprivate func insertionIndex(
         of location: LocationID,
         by id: (Element) -> LocationID

@@ -1,7 +1,7 @@
 package import Ledger
 package import NIOCore
 
-/// Reads and writes for those who can wait.
+/// Async wrappers for the callback-based reads and writes.
 extension LedgerNode {
     package func submit(_ request: Ledger.Request, _ deadline: NIODeadline) async -> SubmitResult {
         await withCheckedContinuation { continuation in
@@ -11,7 +11,7 @@ extension LedgerNode {
         }
     }
 
-    /// What the result of a request would be; nothing is done.
+    /// Returns the result that a request would have, without changing anything.
     package func validate(_ request: Ledger.Request, _ deadline: NIODeadline) async -> SubmitResult
     {
         await withCheckedContinuation { continuation in

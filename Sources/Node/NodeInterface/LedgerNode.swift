@@ -3,25 +3,25 @@ package import NIOCore
 package import Raft
 package import Replica
 
-/// What a read promises about its age; see docs/http.md.
+/// A read's consistency level, which limits how stale its result may be; see docs/http.md.
 package enum Consistency: Equatable, Sendable {
-    /// A consistent prefix of the log; its age is stated.
+    /// The read shows some prefix of the log, and reports its staleness bound.
     case stale
-    /// No older than asked, or refused; never sent to the leader silently.
+    /// The read is refused if its staleness bound exceeds `maxStaleness`; it is never forwarded to the leader.
     case bounded(maxStaleness: TimeAmount)
-    /// Includes everything up to a position the caller has seen.
+    /// The read includes everything up to a position that the caller has seen.
     case session(minPosition: Position)
-    /// Includes everything acknowledged before the read began.
+    /// The read includes every write acknowledged before it began.
     case linearizable
 
-    /// Why a state of that age won't do.
+    /// Returns `.tooStale` if this level is `bounded` and the staleness bound is too large or unknown.
     package func failure(atStaleness staleness: @autoclosure () -> TimeAmount?) -> ReadFailure? {
         guard case .bounded(let bound) = self else { return nil }
         let staleness = staleness()
         return staleness.map { $0 <= bound } == true ? nil : .tooStale(staleness: staleness)
     }
 
-    /// A read that was young enough when it began may have waited since.
+    /// Checks a finished read's staleness bound again, because the read may have waited since the first check.
     package func check<Value>(
         _ read: Result<Stamped<Value>, ReadFailure>
     ) -> Result<Stamped<Value>, ReadFailure> {
@@ -29,31 +29,31 @@ package enum Consistency: Equatable, Sendable {
     }
 }
 
-/// Why a read could not be had at the level asked for.
+/// The reason why a read couldn't be served at the requested consistency level.
 package enum ReadFailure: Error, Equatable, Sendable {
-    /// `bounded`: the node's state is older than asked; its age, or nil when unknown.
+    /// A `bounded` read found the node's state too stale; the value is the staleness bound, or nil if unknown.
     case tooStale(staleness: TimeAmount?)
-    /// `session`: the node has not applied the position yet.
+    /// A `session` read needs a position that the node hasn't applied yet.
     case sessionAhead(applied: Position)
-    /// `linearizable`: no quorum confirmed the read in time.
+    /// A `linearizable` read wasn't confirmed by a quorum in time.
     case noQuorum
     /// The node has not loaded its own state yet, or is stopping.
     case notReady
-    /// Too many reads wait already.
+    /// Too many reads are already waiting.
     case overloaded
-    /// It takes a volume that this node lacks: which one, and why.
+    /// The read needs a volume that this node lacks; the text says which volume, and why it is missing.
     case volumeMissing(String)
 }
 
-/// What is said about every read: which prefix of the log it shows, and how old that may be.
+/// The metadata of every read: the log position that it reflects, and its staleness bound.
 package struct ReadStamp: Equatable, Sendable {
-    /// The state shown contains every entry up to here and none after.
+    /// The result reflects every entry up to this position, and none after it.
     package var position: Position
-    /// An upper bound on the age, by the freshness certificate; nil when unknown.
+    /// The staleness bound, the most by which the result can be out of date; nil if unknown.
     package var staleness: TimeAmount?
     package var node: NodeID
     package var role: NodeRole
-    /// Nil if no store is connected, and in reads that show no availability.
+    /// The sales watermark; nil if no store is connected, or if the read doesn't show availability.
     package var watermark: SalesWatermark?
 
     package init(position: Position, staleness: TimeAmount?, node: NodeID, role: NodeRole) {
@@ -63,7 +63,7 @@ package struct ReadStamp: Equatable, Sendable {
         self.role = role
     }
 
-    /// For an answer that has been worked on since the stamp was true.
+    /// Returns the stamp with the time elapsed since `then` added to its staleness bound.
     package func aged(since then: NIODeadline) -> ReadStamp {
         var stamp = self
         stamp.staleness = staleness.map { $0 + (.now() - then) }
@@ -71,7 +71,7 @@ package struct ReadStamp: Equatable, Sendable {
     }
 }
 
-/// A node's part in its cluster, as it is told to readers.
+/// A node's role in its cluster, as reported to clients.
 package enum NodeRole: String, Sendable {
     case leader
     case follower
@@ -79,7 +79,7 @@ package enum NodeRole: String, Sendable {
     case learner
 }
 
-/// The answer to a read: a value and the stamp that goes with it.
+/// The result of a read, together with its `ReadStamp`.
 package struct Stamped<Value: Sendable>: Sendable {
     package var value: Value
     package var stamp: ReadStamp
@@ -90,25 +90,24 @@ package struct Stamped<Value: Sendable>: Sendable {
     }
 }
 
-/// The one view that the edges (gRPC and HTTP) have of a node.
+/// The interface through which the gRPC and HTTP services use a node.
 ///
-/// Every method may be called from any thread. Completions run on the node's own event loop;
-/// they must not block it.
+/// Every method may be called from any thread. Completions run on the node's own event loop, and must not block.
 package protocol LedgerNode: AnyObject, Sendable {
-    /// The loop on which completions run; calls made on it avoid a hop.
+    /// The event loop on which completions run; calls made on it avoid a thread hop.
     var eventLoop: any EventLoop { get }
-    /// What the node knows of itself and its cluster, as of the last turn of its loop.
+    /// The status of the node and its cluster, as last published by the node's loop.
     var status: NodeStatus { get }
-    /// Why no leader does what is asked here, where it isn't the usual reason.
+    /// A message that replaces the default text of "no leader" errors, or nil to use the default.
     var noLeaderReason: String? { get }
-    /// Whether it is a store's agent, and not a node: it acts at its own location alone, and sends on the rest.
+    /// Whether this is a store's agent, which handles requests for its own location and forwards the others.
     var isStoreAgent: Bool { get }
-    /// Counters for `/metrics`, as of now.
+    /// The current samples for `/metrics`.
     var metrics: NodeMetrics { get }
 
-    /// Commits requests, each for itself, through the leader when this node isn't it.
+    /// Commits each request independently, forwarding to the leader if this node is a follower.
     ///
-    /// The completion is called once for each of them, with its index, in any order.
+    /// The completion is called once for each request, with its index, in any order.
     func submit(
         _ requests: [Request],
         options: SubmitOptions,
@@ -116,26 +115,27 @@ package protocol LedgerNode: AnyObject, Sendable {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     )
 
-    /// What the answer to a request would be, at a state that includes everything acknowledged before;
-    /// nothing is done or remembered.
+    /// Dry-runs a request against a state that includes all acknowledged writes, without changing or recording
+    /// anything.
     ///
-    /// This node's own state will do, whoever leads: a quorum has confirmed that it lacks nothing.
+    /// Any node can do this on its own state, after a quorum has confirmed that the state is current.
     func validate(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     )
 
-    /// Answers a store's agent that has nothing to tell, without an entry in the log.
+    /// Answers an idle store agent's heartbeat from memory, without a log entry.
     ///
-    /// Nil when it must be submitted: no quorum has confirmed the state, or the log has to say it.
+    /// The result is nil if the heartbeat must be submitted instead, because no quorum confirmed the state or because
+    /// it has to be recorded in the log.
     func answerHeartbeat(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
     )
 
-    /// The items as of one position, in the order asked for; nil for an unknown SKU.
+    /// Reads items as of one position, in the requested order, with nil for each unknown SKU.
     func items(
         _ skus: [SKU],
         consistency: Consistency,
@@ -143,19 +143,20 @@ package protocol LedgerNode: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, ReadFailure>) -> Void
     )
 
-    /// The same with `stale` or a `bounded` that holds, at once and without the loop, when
-    /// everything asked for is in the in-memory view; nil sends the caller to `items`.
+    /// Returns the items synchronously if all are cached in the view, or nil if the caller must use `items`.
+    ///
+    /// The result serves a `stale` read, or a `bounded` read if its stamp is within the bound.
     func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>?
 
-    /// What `itemsInView` would say of itself now, if it would give the same items as at an earlier position.
+    /// Returns the stamp that `itemsInView` would give now, but only if the items are unchanged since `earlier`.
     func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp?
 
-    /// Whether a location is known to exist, at once and without the loop; false when that isn't known.
+    /// Returns true if a location is known to exist, without using the node's loop; false means unknown.
     ///
-    /// Locations are never deleted, so what was seen once stays true.
+    /// Locations are never deleted, so a positive result can be cached forever.
     func knowsLocation(_ id: LocationID) -> Bool
 
-    /// One row; nil when there is none.
+    /// Looks up one row of the ledger; the value is nil if the row doesn't exist.
     func find<Row>(
         _ lookup: Lookup<Row>,
         consistency: Consistency,
@@ -163,39 +164,39 @@ package protocol LedgerNode: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     )
 
-    /// Runs short work on the loop, and lets writes go between it and the next such: thousands may come at once.
+    /// Runs a short task on the node's loop, yielding to writes between tasks, because thousands may arrive at once.
     ///
-    /// It is always run, also on a node that has stopped.
+    /// The task always runs, even if the node has stopped.
     func runBackgroundTask(_ work: @escaping @Sendable () -> Void)
 
-    /// Changes the members or moves leadership, through the leader when this node isn't it.
+    /// Changes the membership or transfers leadership, forwarding to the leader if this node is a follower.
     func administer(
         _ request: AdminRequest,
         deadline: NIODeadline,
         completion: @escaping @Sendable (AdminResult) -> Void
     )
 
-    /// The leader's own status, asked of it when this node isn't it; nil when none answers in time.
+    /// Fetches the leader's own status, or nil if no leader replies in time.
     ///
-    /// Its age is as that of ``status(of:deadline:completion:)``.
+    /// Its staleness bound needs the same correction as in ``status(of:deadline:completion:)``.
     func leaderStatus(
         deadline: NIODeadline,
         completion: @escaping @Sendable (NodeStatus?) -> Void
     )
 
-    /// A node's own status, asked of it when it isn't this one; nil when it doesn't answer in time.
+    /// Fetches a node's own status, or nil if that node doesn't reply in time.
     ///
-    /// The age in it was true at some moment after this call: see ``NodeStatus/aged(since:at:)``.
+    /// The staleness bound in it was true at some moment after this call; see ``NodeStatus/aged(since:at:)``.
     func status(
         of node: NodeID,
         deadline: NIODeadline,
         completion: @escaping @Sendable (NodeStatus?) -> Void
     )
 
-    /// Has the cluster write a boundary entry, and answers with this node's digest of the whole
-    /// ledger exactly at it. Ask each node for the same position to compare them.
+    /// Returns this node's digest of the whole ledger at a boundary entry, writing a new boundary if `position` is nil.
     ///
-    /// ``QueryFailure/notKept(_:)`` where it has none of that position, and will have none.
+    /// To compare nodes, request the same position from each. The failure ``QueryFailure/notKept(_:)`` means that the
+    /// node has no digest of that position and never will.
     func digest(
         at position: Position?,
         deadline: NIODeadline,
@@ -213,22 +214,20 @@ extension LedgerNode {
         submit(requests, options: SubmitOptions(), deadline: deadline, completion: completion)
     }
 
-    /// Whoever has no view can't tell.
+    /// The default, for nodes without a view, never confirms that items are unchanged.
     package func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? { nil }
 
-    /// A node that keeps no note of them knows none.
+    /// The default, for nodes that don't cache locations, always reports "unknown".
     package func knowsLocation(_ id: LocationID) -> Bool { false }
 
-    /// Whoever has no loop for writes has none to spare.
+    /// The default runs the task at once, for nodes that have no write loop to protect.
     package func runBackgroundTask(_ work: @escaping @Sendable () -> Void) { work() }
 
-    /// The usual one.
     package var noLeaderReason: String? { nil }
 
-    /// Mostly it is a node.
     package var isStoreAgent: Bool { false }
 
-    /// Everything is submitted.
+    /// The default makes the caller submit every heartbeat to the log.
     package func answerHeartbeat(
         _ request: Request,
         deadline: NIODeadline,

@@ -7,38 +7,38 @@ import SQLiteSupport
 
 /// The reason why a ``LedgerQueryService`` could not answer a query.
 package enum QueryFailure: Error, Equatable, Sendable {
-    /// Not now, or not here.
+    /// The node can't serve the read at the moment; a retry or another node may succeed.
     case read(ReadFailure)
-    /// The question can't be understood.
+    /// A field of the query is invalid.
     case malformed(field: String, reason: String)
     case itemNotFound(SKU)
     case locationNotFound(LocationID)
-    /// Asked about a position that this node has not reached.
+    /// The query names a position that this node hasn't reached.
     case ahead(applied: Position)
-    /// Asked about a time whose rows were dropped, or for changes or a digest that the node doesn't have any more.
+    /// The node no longer has the requested history, changes or digest.
     case notKept(String)
-    /// The database could not be read: the node's log says more.
+    /// The database couldn't be read; the node's log output has details.
     case store(String)
-    /// Whoever asked, or the node's end, has put an end to it.
+    /// The caller cancelled the query, or the node is stopping.
     case cancelled
 }
 
-/// From where changes are wanted.
+/// The point in the journal after which a subscriber wants changes.
 package enum ChangeCursor: Equatable, Sendable {
-    /// Behind everything up to a position, the same on every node.
+    /// After all changes up to this log position, which means the same on every node.
     case position(Position)
-    /// Behind a row of the journal, the same on every node too.
+    /// After the journal row with this sequence number, which means the same on every node.
     case sequence(UInt64)
 }
 
 /// Changes in the order in which they were applied.
 package struct ChangeBatch: Sendable {
     package var changes: [SharedChange]
-    /// The cursor to go on with: everything up to it has been told.
+    /// The sequence number from which to continue; every change up to it has been delivered.
     package var next: UInt64
-    /// The same cursor as a position.
+    /// The same point as `next`, expressed as a log position.
     package var position: Position
-    /// What was applied on the node when it was asked.
+    /// The node's applied position at the time of the request.
     package var applied: Position
 
     package init(changes: [SharedChange], next: UInt64, position: Position, applied: Position) {
@@ -49,13 +49,13 @@ package struct ChangeBatch: Sendable {
     }
 }
 
-/// A verification under way.
+/// A handle on a running verification.
 package struct VerifyRun: Sendable {
     private let verification: BackgroundVerification
 
     package init(_ verification: BackgroundVerification) { self.verification = verification }
 
-    /// Ends it soon; it completes with `.cancelled`.
+    /// Stops the verification soon, after which it completes with `.cancelled`.
     package func cancel() { verification.cancel() }
 }
 
@@ -65,7 +65,7 @@ package struct VerifyRun: Sendable {
 /// database transaction, as its stamp says; only changes are current to the last applied entry. Completions run on
 /// any thread and must not block.
 package protocol LedgerQueryService: AnyObject, Sendable {
-    /// A page of history that includes everything up to `minPosition`.
+    /// Reads a page of history that includes everything up to `minPosition`.
     func history(
         _ query: HistoryQuery,
         minPosition: Position?,
@@ -73,7 +73,7 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<HistoryPage>, QueryFailure>) -> Void
     )
 
-    /// An item's level at a location, or all its levels, as they were.
+    /// Reads an item's stock level at a past moment, at one location or at all of them.
     func levels(
         _ sku: SKU,
         at location: LocationID?,
@@ -82,7 +82,7 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, QueryFailure>) -> Void
     )
 
-    /// A page of items by words of their titles and the beginnings of their SKUs.
+    /// Reads a page of the items that match words in their title or a prefix of their SKU.
     func searchItems(
         _ query: ItemSearch,
         minPosition: Position?,
@@ -90,7 +90,7 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<ItemPage>, QueryFailure>) -> Void
     )
 
-    /// A page of a whole table.
+    /// Reads a page of one of the ledger's tables.
     func list(
         _ table: LedgerTable,
         pageSize: Int,
@@ -100,7 +100,7 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, QueryFailure>) -> Void
     )
 
-    /// A page of what is known of stores and their agents.
+    /// Reads a page of one of the tables about stores and their agents.
     func list(
         _ table: StoreTable,
         pageSize: Int,
@@ -110,19 +110,19 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void
     )
 
-    /// What is known of all stores together.
+    /// Reads a summary of all stores.
     func storeSummary(
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<StoreSummary>, QueryFailure>) -> Void
     )
 
-    /// How long rows stay in the database, and how it stands with this node's volumes.
+    /// Reads the retention period and the state of this node's volumes.
     func retention(
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<RetentionReport>, QueryFailure>) -> Void
     )
 
-    /// Reads a volume's file from an offset: empty at its end, and nil if this node lacks the volume.
+    /// Reads a chunk of a volume's file; the result is empty at the end, and nil if this node lacks the volume.
     func readVolume(
         _ volume: Volume,
         at offset: Int,
@@ -130,7 +130,7 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<[UInt8]?, QueryFailure>) -> Void
     )
 
-    /// A fact that is put aside; nil when there is none.
+    /// Reads a quarantined fact; the value is nil if there is no such fact.
     func quarantinedFact(
         _ mark: FactMark,
         minPosition: Position?,
@@ -138,10 +138,10 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, QueryFailure>) -> Void
     )
 
-    /// Applied changes behind a cursor, in order, about `limit` (1 to 5,000) rows of them, or fewer long ones.
+    /// Long-polls for the applied changes after a cursor: about `limit` rows (1 to 5,000), or fewer if they are large.
     ///
-    /// With a location only those that its agent has to know of. All rows of an entry come together. While there
-    /// is none the answer waits for the first, and comes without any when `timeout` is over.
+    /// With a `location`, only the changes that its agent needs are returned. The rows of one entry are never split
+    /// between batches. If nothing changes before `timeout`, the batch is empty.
     func changes(
         after cursor: ChangeCursor,
         of location: LocationID?,
@@ -150,19 +150,20 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     )
 
-    /// Checks every invariant of this node's ledger, as of one position, while the node goes on.
+    /// Checks every invariant of this node's ledger as of one position, while the node keeps serving.
     ///
-    /// It takes minutes on a big ledger. Nil, and no call, when one is under way already, or when the
-    /// node has no database now.
+    /// This takes minutes on a large ledger. If a verification is already running, or the database is unavailable, the
+    /// method returns nil and never calls `completion`.
     func verify(
         progress: @escaping @Sendable (VerifyProgress) -> Void,
         completion: @escaping @Sendable (Result<VerifyReport, QueryFailure>) -> Void
     ) -> VerifyRun?
 
-    /// Takes a backup out of this node: a copy of its database that includes everything acknowledged before.
+    /// Starts streaming a backup, a snapshot of this node's database that satisfies `consistency`.
     ///
-    /// Nothing comes that wasn't asked for by the run's `next`, but the description and a failure, such as
-    /// `.read(.overloaded)` while another backup is under way. It lasts as long as the run is referred to.
+    /// Chunks are sent only on request, through `BackupRun.next`. The description and failures arrive unrequested, such
+    /// as `.read(.overloaded)` while another backup runs. The backup counts as running until the returned object is
+    /// released.
     func backup(
         _ consistency: Consistency,
         deadline: NIODeadline,

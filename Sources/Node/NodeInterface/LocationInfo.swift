@@ -6,20 +6,21 @@ package import Ledger
 package final class LocationInfo: Equatable, Sendable {
     package struct Agent: Equatable, Sendable {
         package let isConnected: Bool
-        /// The entry that last connected or disconnected it.
+        /// The position of the entry that last connected or disconnected the agent.
         package let since: Position
-        /// As the log had it when the place was read; 0 if the agent has never reported.
+        /// The time up to which the store's sales were known when this value was read from the state; 0 if never
+        /// reported.
         package let knownThrough: LogTime
     }
 
     package let location: LocationID
     package let name: String
     package let kind: Location.Kind
-    /// The location's `sells_online` and state ACTIVE: it counts for the digital channel.
+    /// Whether the location is active and has `sells_online` set, so that its stock counts for the digital channel.
     package let sellsOnline: Bool
-    /// Rises with every change of the location, and of its agent's epoch or connection.
+    /// A number that increases with each change to the location, or to its agent's epoch or connection.
     package let version: UInt64
-    /// Nil where the ledger itself keeps the books, so that they are never behind.
+    /// The store's agent; nil if the location has none, so that its stock in the ledger is always current.
     package let agent: Agent?
 
     package init(_ location: Location, agent: StoreAgent? = nil) {

@@ -1,6 +1,6 @@
 package import Ledger
 
-/// Names one row of the ledger, or a few items.
+/// Identifies one row of the ledger, or a list of items.
 package enum RowName: Sendable {
     case reservation(ReservationID)
     case sale(SaleID)
@@ -14,22 +14,23 @@ package enum RowName: Sendable {
 /// The result of looking up an item's stock level at a location.
 package enum LevelLookupResult: Sendable {
     case noLocation
-    /// All zeros where there never was any.
+    /// The stock level, which is all zeros if the item never had stock at the location.
     case level(StockLevel)
 }
 
-/// A name, with the type of what it finds.
+/// A `RowName` together with the type of the row that it finds.
 package struct Lookup<Row: Sendable>: Sendable {
     package let name: RowName
-    /// What to search old rows for, if the state has nothing.
+    /// The document to search for in old journal rows if the state doesn't have it.
     package var retired: Document.Name?
 
     package static func reservation(_ id: ReservationID) -> Self where Row == Reservation {
         Self(name: .reservation(id))
     }
-    /// Also one that has retired.
+    /// Looks up a reservation, even a retired one.
     ///
-    /// Carts ask for names that are new all the time, and each would cost a search.
+    /// This is separate from `reservation(_:)` because carts constantly look up new ids, and each miss would cost a
+    /// search.
     package static func anyReservation(_ id: ReservationID) -> Self where Row == Reservation {
         Self(name: .reservation(id), retired: .reservation(id))
     }
@@ -42,7 +43,7 @@ package struct Lookup<Row: Sendable>: Sendable {
     package static func offer(_ sku: SKU, at location: LocationID) -> Self where Row == Offer {
         Self(name: .offer(sku, location))
     }
-    /// It finds nothing where there is no such item.
+    /// Looks up a stock level; the result is nil if the item doesn't exist.
     package static func level(_ sku: SKU, at location: LocationID) -> Self
     where Row == LevelLookupResult {
         Self(name: .level(sku, location))
@@ -50,7 +51,7 @@ package struct Lookup<Row: Sendable>: Sendable {
     package static func location(_ id: LocationID) -> Self where Row == Location {
         Self(name: .location(id))
     }
-    /// Those that there are, without their stock, which costs a row for each location.
+    /// Looks up the items that exist, without their stock levels, which would cost one row for each location.
     package static func items(_ skus: [SKU]) -> Self where Row == [Item] {
         Self(name: .items(skus))
     }

@@ -1,15 +1,15 @@
-/// Counters and gauges of a node, by Prometheus' kinds.
+/// A node's metrics, in Prometheus's data model.
 package struct NodeMetrics: Sendable {
-    /// One number with its name, as `/metrics` prints it.
+    /// One counter or gauge value, as `/metrics` prints it.
     package struct Sample: Sendable {
         package enum Kind: String, Sendable {
             case counter
-            /// For a released counter whose name, without `_total`, is that of a gauge.
+            /// A counter whose name, without `_total`, collides with a gauge's, but was released and so can't change.
             case untyped
             case gauge
         }
 
-        /// Such as `estoque_log_fsync_seconds_total`: with prefix and base unit.
+        /// The full name, with prefix and base unit, such as `estoque_log_sync_seconds_total`.
         package var name: String
         package var help: String
         package var kind: Kind
@@ -36,9 +36,9 @@ package struct NodeMetrics: Sendable {
         package var name: String
         package var help: String
         package var labels: [(name: String, value: String)]
-        /// Upper bounds of the buckets, rising; a last one without a bound follows.
+        /// The buckets' upper bounds in ascending order; one more, unbounded bucket follows.
         package var bounds: [Double]
-        /// One more than bounds; not cumulative.
+        /// The count in each bucket, including the unbounded one; the counts aren't cumulative.
         package var counts: [UInt64]
         package var sum: Double
 
@@ -62,7 +62,7 @@ package struct NodeMetrics: Sendable {
     package var samples: [Sample]
     package var histograms: [Histogram]
 
-    /// A sample's value by its name, and by the value of its first label where there are several.
+    /// Returns the value of the sample with this name and, if `label` is given, with that value in its first label.
     package func value(of name: String, _ label: String? = nil) -> Double? {
         samples.first {
             $0.name == name && (label == nil || $0.labels.first?.value == label)

@@ -2,53 +2,51 @@ package import Ledger
 package import NIOCore
 package import Raft
 
-/// What a node knows of itself and of its cluster.
+/// A node's view of itself and its cluster.
 package struct NodeStatus: Sendable {
     package var id: NodeID
     package var role: NodeRole
     package var term: UInt64
     package var leader: NodeID?
     package var commit: Position
-    /// Applied in memory; answers and reads show it.
+    /// The position applied in memory, which answers and reads reflect.
     package var applied: Position
-    /// In SQLite; a restart replays the log from here.
+    /// The position stored in SQLite, from which a restart replays the log.
     package var stored: Position
     package var logFirst: Position
     package var logLast: Position
-    /// See ``ReadStamp/staleness``.
+    /// The node's staleness bound; see ``ReadStamp/staleness``.
     package var staleness: TimeAmount?
-    /// Its own state is loaded; reads are served.
+    /// Whether the node has loaded its state and serves reads.
     package var isReady: Bool
-    /// Why the node refuses writes, if it does (disk full, storage failed).
+    /// The reason why the node can't write, such as a full disk; nil if it can.
     package var writeRefusal: String?
     package var members: [MemberStatus]
     /// The cluster's identity, 32 hexadecimal digits.
     package var cluster = ""
-    /// The ledger's identity, as the node that is asked knows it; nil until that node has applied an entry.
+    /// The ledger's identity according to the queried node; nil until that node has applied an entry.
     package var ledger: LedgerID?
-    /// Where the log has the active configuration; an admin's change can be bound to it.
+    /// The log position of the active configuration, which a membership change can name as its precondition.
     package var configurationIndex = Position(0)
-    /// A change of voters is half-way: two sets decide together.
+    /// Whether the cluster is in joint consensus, where both the old and the new voters must agree.
     package var isJoint = false
-    /// The learner that is to become a voter, and how far it has come.
+    /// The learner that is being promoted to voter, and its progress.
     package var joining: JoiningStatus?
-    /// To whom leadership is on its way; known to a leader only.
+    /// The target of a leadership transfer in progress; known only on the leader.
     package var transferTarget: NodeID?
-    /// The last promotion that this node gave up while it led.
+    /// The last promotion of a learner that this node abandoned as leader.
     package var givenUp: AbandonedPromotion?
-    /// The node is no member any more, and never will be again.
+    /// Whether the node has been permanently removed from the cluster.
     package var isRemoved = false
-    /// Whether the node's state has been current at some moment since it started.
-    ///
-    /// Known of the node itself only.
+    /// Whether the node has been up to date at any time since it started; not set in a status fetched from a peer.
     package var hasCaughtUp = false
-    /// What this node makes of the members' clocks; each node compares them by itself.
+    /// This node's assessment of the members' clocks, which each node makes independently.
     package var clocks = ClockStatus()
-    /// Known of the node itself only.
+    /// The security of the node's ports; not set in a status fetched from a peer.
     package var ports = PortStatus()
-    /// The programs that nodes run, as the node that is asked knows them.
+    /// The program version of each node, according to the queried node.
     package var versions: [NodeID: String] = [:]
-    /// Where nodes serve HTTP, as they have told this one.
+    /// The HTTP URL that each node has reported to this node.
     package var urls: [NodeID: String] = [:]
 
     package init(
@@ -83,10 +81,10 @@ package struct NodeStatus: Sendable {
 }
 
 extension NodeStatus {
-    /// The status with the bound that its age has later, where it is told.
+    /// Returns the status with the time since `requestedAt` added to its staleness bound.
     ///
-    /// Another node's clock can't be asked, but it spoke after it was asked: so the bound is what it said and
-    /// all the time since then, by this node's own monotonic clock.
+    /// The other node's clock can't be trusted, but its reply was produced after the request. So the reported bound
+    /// plus the time since the request, measured on this node's monotonic clock, is a valid bound now.
     package func aged(since requestedAt: NIODeadline, at now: NIODeadline = .now()) -> NodeStatus {
         var status = self
         status.staleness = staleness.map { reported in
@@ -98,11 +96,11 @@ extension NodeStatus {
     }
 }
 
-/// A promotion that the leader gave up, so that the node stays a learner.
+/// A promotion that the leader abandoned, which leaves the node a learner.
 package struct AbandonedPromotion: Equatable, Sendable {
     package var node: NodeID
     package var reason: GiveUpReason
-    /// Where the log says so.
+    /// The log position of the configuration when the promotion was abandoned.
     package var configurationIndex: Position
 
     package init(node: NodeID, reason: GiveUpReason, configurationIndex: Position) {
@@ -112,12 +110,12 @@ package struct AbandonedPromotion: Equatable, Sendable {
     }
 }
 
-/// A learner on its way to a vote.
+/// A learner that is being promoted to voter.
 package struct JoiningStatus: Equatable, Sendable {
     package var node: NodeID
-    /// The voter whose place it takes.
+    /// The voter that this learner replaces, if any.
     package var replacing: NodeID?
-    /// The round of catching up, from 1, and where it ends; known to a leader only.
+    /// The current catch-up round, counted from 1, which ends at `target`; known only on the leader.
     package var round: Int?
     package var target: Position?
 
@@ -133,9 +131,9 @@ package struct JoiningStatus: Equatable, Sendable {
 package enum MembershipRole: String, Sendable {
     case voter
     case learner
-    /// While two sets decide: only in the new one.
+    /// In joint consensus, a voter only in the new configuration.
     case incoming
-    /// While two sets decide: only in the old one.
+    /// In joint consensus, a voter only in the old configuration.
     case outgoing
 }
 
@@ -156,15 +154,15 @@ package struct MemberStatus: Sendable {
     package var peerAddress: String
     package var isVoter: Bool
     package var part: MembershipRole
-    /// How entries are sent to it, known to a leader only: `probe`, `replicate`, `snapshot`.
+    /// The member's replication mode (`probe`, `replicate` or `snapshot`); known only on the leader.
     package var mode: String?
-    /// The connection to it, in a word: `self`, `connected`, `connecting`, or the last error.
+    /// The state of the connection to the member: `self`, `connected`, `connecting`, or the last error.
     package var connection: String
-    /// What it has of the log, known to a leader only.
+    /// The last log position that the member is known to have; for peers, known only on the leader.
     package var match: Position?
-    /// So long nothing has been heard of it, known to a leader only.
+    /// The time since the member last replied; known only on the leader.
     package var silence: TimeAmount?
-    /// The copy of the state that it is being brought, known to a leader only.
+    /// The progress of the snapshot being sent to the member; known only on the leader.
     package var state: SnapshotTransferProgress?
 
     package init(

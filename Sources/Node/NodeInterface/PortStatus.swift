@@ -1,10 +1,10 @@
-/// How the ways to a node are secured, for those who look after it.
+/// The security of a node's listening ports, for display to operators.
 package struct PortStatus: Equatable, Sendable {
-    /// When the node has no valid certificate any more, in seconds since 1970; nil without any.
+    /// The time, in Unix seconds, at which the node will have no valid certificate; nil if it has no certificates.
     package var certificatesEnd: Int64?
-    /// Addresses that are open to other machines, and where everything passes in the clear.
+    /// The addresses that other machines can reach without TLS.
     package var plaintext: [String] = []
-    /// Those where whoever comes may do everything.
+    /// The addresses that other machines can reach without access control.
     package var unguarded: [String] = []
 
     package init() {}

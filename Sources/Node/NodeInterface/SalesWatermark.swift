@@ -2,10 +2,10 @@ package import Ledger
 
 /// A time up to which the sales of all connected stores are in the ledger.
 ///
-/// Heartbeats move it on without a log entry, so it travels with the stamp of a read and not with the items.
+/// Heartbeats advance it without a log entry, so it is part of a read's stamp rather than of the cached items.
 package struct SalesWatermark: Equatable, Sendable {
     package var time: LogTime
-    /// It holds for the stores that were connected at this position, in any state from this position on.
+    /// The watermark covers the stores that were connected at this position, and is valid for any later state.
     package var position: Position
 
     package init(time: LogTime, position: Position) {

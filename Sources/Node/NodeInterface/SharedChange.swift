@@ -1,14 +1,14 @@
 package import LedgerQueries
 import Synchronization
 
-/// A row of the journal as all who follow it share it: read, named and encoded once, however many there are.
+/// A journal row that all subscribers share, so that it is decoded and encoded only once.
 package final class SharedChange: Sendable {
     package let entry: HistoryEntry
     private let encoded = Mutex<[UInt8]?>(nil)
 
     package init(_ entry: HistoryEntry) { self.entry = entry }
 
-    /// The bytes that the first who asks makes of it; everybody must make the same.
+    /// Returns the row's encoding, which the first caller computes; all callers must pass an equivalent `encode`.
     package func encoded(_ encode: (HistoryEntry) -> [UInt8]) -> [UInt8] {
         encoded.withLock { encoded in
             if let encoded { return encoded }

@@ -1,12 +1,12 @@
 package import NIOCore
 package import Replica
 
-/// How the node's write scheduler is to treat one call.
+/// The options that tell the node's write scheduler how to treat one call.
 package struct SubmitOptions: Sendable {
-    /// The requests of one actor on one connection enter the log in the order of their arrival.
+    /// The client connection; the requests of one actor on one connection enter the log in arrival order.
     package var connection: ObjectIdentifier?
     package var priority: Write.Priority = .bySize
-    /// The call is refused as overloaded if it still waits for its first turn by then.
+    /// The call is refused as overloaded if the scheduler hasn't started it by this time.
     package var startDeadline: NIODeadline?
 
     package init(connection: ObjectIdentifier? = nil) { self.connection = connection }

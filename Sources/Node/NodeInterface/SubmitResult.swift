@@ -1,15 +1,15 @@
 package import Ledger
 
-/// What became of a request that was handed to a node.
+/// The result of submitting a request to a node.
 package enum SubmitResult: Equatable, Sendable {
-    /// Committed and applied: done or refused by a rule of the ledger.
+    /// The request was committed and applied; the answer may be a success or a refusal by a ledger rule.
     case answered(Answer)
-    /// Nothing was written. No leader is known, or the leader could not be reached.
+    /// Nothing was written, because no leader is known or the leader couldn't be reached.
     case noLeader
-    /// Nothing was written. Too much is in flight; try again after a pause.
+    /// Nothing was written, because too many requests are in flight; retry after a pause.
     case overloaded
-    /// Nothing was written. It is a return, and this node can't look for what it goes back to.
+    /// Nothing was written, because a read that the request needs failed, such as finding the sale for a return.
     case unreadable(ReadFailure)
-    /// It may have been written, or may still be: ask again with the same request id.
+    /// The request may have been written, or may still be; retry with the same request id.
     case unknown
 }

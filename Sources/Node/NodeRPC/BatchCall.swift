@@ -5,7 +5,7 @@ import NodeInterface
 import Replica
 import Synchronization
 
-/// Several commands at once, each for itself, answered together.
+/// The Batch method, which runs several independent commands and answers them in one response.
 extension LedgerServices {
     func registerBatch(in router: inout GRPCRouter) {
         router.unary(ServicePath.batch) { bytes, call in
@@ -58,18 +58,17 @@ extension LedgerServices {
     }
 }
 
-/// One Batch on its way: gathers the answers of its commands, in their order, and responds with the
-/// last of them.
+/// Collects the answers to one Batch in command order, and responds once the last has arrived.
 ///
-/// Each is encoded by the thread that brings it, so that the loop isn't left with thousands at once.
+/// Each answer is encoded on the thread that delivers it, so that the event loop never encodes thousands at once.
 private final class BatchCall: Sendable {
     private struct Answers {
-        /// Those that came before the ones of earlier commands.
+        /// The encoded answers that arrived before the answers to earlier commands.
         var early: [[UInt8]?]
-        /// The response's bytes, up to the command before this one.
+        /// The number of answers already appended to `bytes`.
         var written = 0
         var bytes: [UInt8] = []
-        /// Below zero once an answer has found no room.
+        /// The bytes that may still be spent on answers; negative once an answer hasn't fit.
         var bytesLeft: Int
     }
 
@@ -104,7 +103,7 @@ private final class BatchCall: Sendable {
         if let response { call.respond(ByteBuffer(bytes: response)) }
     }
 
-    /// Short commands about large holds can have answers of gigabytes together.
+    /// Appends an answer, or an error if the size limit is reached; a Batch about large holds could yield gigabytes.
     private static func append(
         _ result: CommandResult,
         at index: Int,

@@ -6,25 +6,23 @@ import LedgerAPI
 package import NIOCore
 package import NodeInterface
 
-/// The services of `estoque.v1` over one node: commands, reads and the cluster's state.
+/// The gRPC services of `estoque.v1` for one node: commands, reads and the cluster's status.
 ///
-/// A request is decoded and checked on its connection's event loop and handed to the node; its
-/// answer is written when the node's batch comes back, many answers in one flush. No task a call.
+/// A request is decoded and validated on its connection's event loop, and handed to the node. Answers are written when
+/// the node finishes a batch, many in one flush. No Swift task is created per call.
 package struct LedgerServices: Sendable {
     let node: any LedgerNode
-    /// The node's past and whole tables; nil for a node without.
+    /// The service for history and table queries; nil if the node has none.
     let queries: (any LedgerQueryService)?
     let limits: LedgerServiceLimits
-    /// Whom the node knows; nil for a store's agent.
+    /// The access grants that the node knows; nil for a store's agent.
     let access: GrantTable?
-    /// Who lets callers in; nil where everybody may do everything.
+    /// The authorizer; nil if access control is off.
     let authorizer: Authorizer?
-    /// The node's cart service, which HTTP shares.
-    ///
-    /// Without one, as at a store's agent, carts are refused.
+    /// The node's cart service, shared with HTTP; if it is nil, as on a store's agent, cart commands are refused.
     let carts: CartService?
     let trustedProxies: TrustedProxies
-    /// Takes the audit trail and the access log.
+    /// The destination of the audit trail and the access log.
     let requestLog: RequestLog?
 
     package init(
@@ -63,17 +61,17 @@ package struct LedgerServices: Sendable {
     }
 }
 
-/// Bounds on what one call may ask for.
+/// The limits for a single gRPC call.
 package struct LedgerServiceLimits: Sendable {
-    /// Commands in flight on one Session; those beyond are answered with OVERLOADED.
+    /// The maximum number of commands in flight on one Session; further commands are answered with `OVERLOADED`.
     package var commandsInFlightMax = 20_000
-    /// A Session's message ends after so many bytes: gRPC's clients take 4 MiB unless they are told otherwise.
+    /// A Session's response message is closed at this size, because gRPC clients accept only 4 MiB by default.
     package var sessionMessageBytesMax = 1 << 20
-    /// A Batch's answers end after so many bytes; the words about the rest fit into 64 MiB with them.
+    /// The maximum size of a Batch's answers, which leaves space within 64 MiB for the errors that replace the rest.
     package var batchAnswerBytesMax = 60 << 20
-    /// How long a call without a deadline of its own may take.
+    /// The timeout for a call that has no deadline of its own.
     package var timeout = TimeAmount.seconds(30)
-    /// What a client is told to wait before it tries again.
+    /// The delay that clients are told to wait before a retry.
     package var retryDelay = Milliseconds(50)
 
     package init() {}
@@ -84,7 +82,7 @@ extension LedgerServices {
         call.deadline ?? .now() + limits.timeout
     }
 
-    /// Why a submitted request has no answer of the ledger.
+    /// Converts the node's result into the ledger's answer or an error for the client.
     func result(_ result: SubmitResult) -> CommandResult {
         switch result {
         case .answered(let answer):
@@ -100,7 +98,7 @@ extension LedgerServices {
         }
     }
 
-    /// Nothing more is taken in; where a disk is the reason, it is named.
+    /// The `OVERLOADED` error, whose message names the disk problem if that is the cause.
     private var overloaded: Problem {
         var problem = Problem.overloaded(retryDelay: limits.retryDelay)
         let status = node.status
@@ -110,7 +108,7 @@ extension LedgerServices {
         return problem
     }
 
-    /// What a connection is told for which there is no place.
+    /// Returns the status for a connection over the limit, naming the nodes that have free slots.
     package func fullStatus(room names: [String]) -> GRPCStatus {
         let advice =
             names.isEmpty
@@ -126,7 +124,7 @@ extension LedgerServices {
         )
     }
 
-    /// No leader did it, and perhaps another node knows one.
+    /// The error for a request that reached no leader, with a hint if this node knows who leads.
     var noLeader: Problem {
         let status = node.status
         var problem = Problem.notLeader(
@@ -164,7 +162,7 @@ extension LedgerServices {
     }
 }
 
-/// How an age is told: in whole milliseconds, rounded up, so that the bound stays true.
+/// Converts a staleness bound to whole milliseconds, rounding up so that it remains an upper bound.
 enum Staleness {
     static func milliseconds(_ staleness: TimeAmount) -> UInt64 {
         (UInt64(max(staleness.nanoseconds, 0)) + 999_999) / 1_000_000
@@ -172,7 +170,7 @@ enum Staleness {
 }
 
 extension GRPCStatus {
-    /// A problem in gRPC's terms; a refusal carries where it was applied.
+    /// Converts a `Problem` to a gRPC status; for a refusal, `answer` supplies the position at which it was applied.
     init(_ problem: Problem, of answer: Answer? = nil) {
         self.init(
             problem.code,

@@ -5,12 +5,13 @@ import NIOCore
 import SwiftProtobuf
 
 extension ByteBuffer {
-    /// Reading it may take milliseconds, which the loop that sends heartbeats can't spare.
+    /// Whether decoding this message could take milliseconds, too long for the event loop that sends heartbeats.
     var isLongMessage: Bool { readableBytes >= 32 << 10 }
 }
 
 extension GRPCServerCall {
-    /// Does work that grows with a message: at once, or for a long one on another thread.
+    /// Runs work whose cost grows with the message's size: inline for a short message, on another thread for a long
+    /// one.
     func work<Value: Sendable>(
         on message: ByteBuffer,
         _ work: @escaping @Sendable (ByteBuffer) -> Value,
@@ -22,7 +23,7 @@ extension GRPCServerCall {
 }
 
 extension GRPCRouter {
-    /// Adds a method with one request, which is read on another thread if it is long.
+    /// Adds a method that takes one request, which is decoded on another thread if it is long.
     mutating func method<Request: Sendable>(
         _ path: String,
         reading read: @escaping @Sendable (ByteBuffer) throws(Problem) -> Request,
@@ -43,7 +44,7 @@ extension GRPCRouter {
         }
     }
 
-    /// The same for a generated message.
+    /// Adds a method that takes one generated protobuf message, which is decoded on another thread if it is long.
     mutating func method<Request: Message & Sendable>(
         _ path: String,
         _ type: Request.Type,

@@ -4,29 +4,28 @@ package import NIOCore
 package import NodeInterface
 import Synchronization
 
-/// Keeps what `grpc.health.v1.Health` says of each service true.
-///
-/// - The services that change something serve while writes can be served from here.
-/// - Those that read serve once the node has a state to show; so does the server as a whole, the empty name.
-/// - The cluster's service, reflection and the health service itself answer for as long as the process does.
+/// Keeps the status of each service in `grpc.health.v1.Health` up to date.
+/// - Services that write are `SERVING` while this node can accept writes.
+/// - Services that read, and the whole server (the empty name), are `SERVING` once the node is ready for reads.
+/// - The cluster, reflection and health services are `SERVING` for as long as the process runs.
 package final class ServiceHealth: Sendable {
     private let node: any LedgerNode
     private let needsLeader: Bool
     let health = GRPCHealthService(.notServing)
-    /// When the node last knew a leader.
+    /// The last time at which the node knew a leader.
     private let ledAt = Mutex(NIODeadline.uptimeNanoseconds(0))
     private let writing: Set<String>
     private let reading: Set<String>
 
-    /// Requests wait so long for a leader, so that an election is no reason to go elsewhere.
+    /// Write services stay `SERVING` for this long without a leader, because requests wait as long for an election.
     private static let electionGracePeriod = TimeAmount.seconds(2)
 
-    /// The health of a node's services; a store's agent sells without a leader.
+    /// Tracks a node's health; `needsLeader` is false for a store's agent, which sells without a leader.
     package init(of node: any LedgerNode, needsLeader: Bool = true) {
         self.node = node
         self.needsLeader = needsLeader
         reading = Self.services(of: [ServicePath.getItem, ServicePath.listHistory])
-        // The books are there to be read, though their retention is set through them.
+        // The query service counts as a read service, even though it has the command that sets retention.
         writing = Self.services(of: CommandMethod.allCases.map(\.path)).subtracting(reading)
     }
 
@@ -34,8 +33,9 @@ package final class ServiceHealth: Sendable {
         Set(paths.compactMap { $0.split(separator: "/").first.map(String.init) })
     }
 
-    /// Adds the health service to a router that has all others but reflection, which lists this one, and begins to
-    /// keep it true.
+    /// Adds the health service to a router, and starts updating it periodically.
+    ///
+    /// Call this after all other services are registered, but before reflection, which lists the health service.
     package func register(in router: inout GRPCRouter, on eventLoop: any EventLoop) {
         health.register(in: &router)
         let names = router.serviceNames + GRPCReflectionService.serviceNames
@@ -65,6 +65,6 @@ package final class ServiceHealth: Sendable {
         for name in writing { health.set(writes, for: name) }
     }
 
-    /// Says of every service that it serves no more, for good: the first step of a stop.
+    /// Marks every service as permanently `NOT_SERVING`, as the first step of a shutdown.
     package func shutDown() { health.shutDown() }
 }

@@ -12,21 +12,22 @@ extension LedgerServices {
     }
 }
 
-/// One Session: commands in, each with its client's tag; answers out in any order.
+/// One streaming Session call, which receives tagged commands and sends their answers in any order.
 ///
-/// All answers that one turn of the node brings leave in one message, unless they are long.
+/// The answers from one turn of the node are sent in one message, unless they exceed its size limit.
 private final class SessionCall {
     private let services: LedgerServices
     private let call: GRPCServerCall
     private let loop: any EventLoop
     private var inFlight = 0
-    /// A message is being read and submitted; its commands are counted afterwards, though they may be answered before.
+    /// Whether a message is being decoded; its commands are added to `inFlight` afterwards, possibly after their
+    /// answers.
     private var isTakingIn = false
-    /// Encoded answers that wait for the end of the turn.
+    /// The encoded answers that will be sent at the end of the turn.
     private var answers: [UInt8] = []
     private var isSendScheduled = false
     private var hasClientEnded = false
-    /// The server is shutting down: the session ends once everything in flight is answered.
+    /// Whether the server is shutting down, in which case the session ends once all commands in flight are answered.
     private var isDraining = false
     private var isOver = false
 
@@ -124,11 +125,11 @@ private final class SessionCall {
     }
 }
 
-/// What a Session does with one message, on any thread, by how things stood when it came.
+/// Decodes and submits one Session message on any thread, using the session's state from when the message arrived.
 private struct SessionIntake {
     struct Taken {
         var submitted: Int
-        /// The encoded answers of the other commands.
+        /// The encoded errors for the commands that weren't submitted.
         var refusals: [UInt8]
     }
 
@@ -138,9 +139,9 @@ private struct SessionIntake {
     let isDraining: Bool
     let inFlight: Int
 
-    /// A session usually carries the sales of many callers, so only a very long message is bulk work.
+    /// Returns a message's scheduling priority; only a very long one is bulk work, because sessions mostly carry sales.
     ///
-    /// A session with a long backlog goes through the window at full width, because it could never catch up at less.
+    /// A session with a long backlog gets the scheduler's full window, because it could never catch up with less.
     private func priority(bytes: Int, commands: Int) -> Write.Priority {
         if bytes >= 256 << 10 { return .bulk }
         return inFlight + commands > 2_048 ? .hurried : .interactive
@@ -183,7 +184,7 @@ private struct SessionIntake {
         behind admitted: Int
     ) -> Result<IncomingRequest, Problem> {
         guard !isDraining else {
-            // Else a client that goes on sending would hold up the shutdown to its bitter end.
+            // Refuse new commands, or a client that keeps sending would delay the shutdown until it times out.
             return .failure(.notReady(retryDelay: services.limits.retryDelay))
         }
         guard inFlight + admitted < services.limits.commandsInFlightMax else {
@@ -194,8 +195,7 @@ private struct SessionIntake {
 }
 
 extension EventLoop {
-    /// Does some work with what is bound to this loop: at once when it is the loop that calls, else as
-    /// its next task.
+    /// Runs `work` with a loop-bound value: at once if called on this event loop, and otherwise as a queued task.
     @inline(__always)
     fileprivate func runNowOrLater<Value>(
         _ bound: NIOLoopBound<Value>,

@@ -3,14 +3,14 @@ import NIOCore
 import NodeInterface
 
 extension LedgerServices {
-    /// Has requests done, or those that only ask tried; the completion is called once for each.
+    /// Commits the requests, or dry-runs those marked `validateOnly`, and calls `completion` once for each.
     func submit(
         _ incoming: [IncomingRequest],
         options: SubmitOptions,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {
-        // Nearly always nothing is only asked, and then nothing is copied but the requests.
+        // The common case has no dry runs, and needs no mapping of indices.
         guard incoming.contains(where: \.validateOnly) else {
             node.submit(incoming.map(\.request), options: options, deadline: deadline) {
                 index,

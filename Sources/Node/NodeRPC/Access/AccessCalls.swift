@@ -4,7 +4,7 @@ import Ledger
 import LedgerAPI
 import NodeInterface
 
-/// Who may do what, over gRPC.
+/// The gRPC methods that list access grants.
 extension LedgerServices {
     func registerAccess(in router: inout GRPCRouter) {
         guard let access else { return }
@@ -21,7 +21,7 @@ extension LedgerServices {
                 call.fail(GRPCStatus(problem))
                 return
             }
-            // The state that says that there is such a location lacks no revocation either.
+            // The linearizable read also guarantees that the grants include every acknowledged revocation.
             node.find(
                 .location(location),
                 consistency: .linearizable,

@@ -5,7 +5,7 @@ import LedgerAPI
 import NIOCore
 import NodeInterface
 
-/// Commands that come with a cart's secret. They take the same way as `POST /v1/holds`.
+/// Commands that carry a cart's secret, which go through the same `CartService` as `POST /v1/holds`.
 extension LedgerServices {
     func submit(
         _ incoming: [IncomingRequest],
@@ -26,10 +26,10 @@ extension LedgerServices {
         }
         let isVisitor = grant?.name ?? .anonymous == .anonymous
         let cart = Cart(owner: token.owner, isVisitor: isVisitor, address: origin.address)
-        // Visitors' limits count a hold until this deadline and its lifetime have passed.
+        // Cap the deadline, because visitors' limits count a hold until this deadline plus its lifetime has passed.
         let deadline = min(deadline, .now() + limits.timeout)
         Task {
-            // One after the other, since a command may change the hold that an earlier one takes.
+            // Submit in sequence, because a command may change a hold that an earlier command creates.
             for (index, one) in incoming.enumerated() {
                 do throws(CartRefusal) {
                     guard NIODeadline.now() < deadline else { throw .unreadable(.overloaded) }

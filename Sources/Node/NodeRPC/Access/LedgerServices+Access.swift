@@ -5,14 +5,14 @@ import LedgerAPI
 import NIOCore
 import NodeInterface
 
-/// Whoever calls is let in, or not, before anything is looked up.
+/// Authorization of gRPC calls, which happens before any data is read.
 extension LedgerServices {
-    /// Looks at each call before its method does.
+    /// Checks a call against its method's permission before the handler runs, and returns the refusal, if any.
     func admit(_ call: GRPCServerCall) -> GRPCStatus? {
         admit(call, to: MethodPermissions.need(of: call.path))
     }
 
-    /// Returns the refusal if the caller may not use what has this need.
+    /// Returns the refusal if the caller lacks the permission `need`.
     func admit(_ call: GRPCServerCall, to need: AccessNeed) -> GRPCStatus? {
         guard let authorizer, need != .nothing else { return nil }
         switch caller(call, authorizer, to: need) {
@@ -23,7 +23,7 @@ extension LedgerServices {
         }
     }
 
-    /// Who calls, if they may use what has this need; only on the call's loop.
+    /// Returns the caller's grant if it has the permission `need`; must run on the call's event loop.
     private func caller(
         _ call: GRPCServerCall,
         _ authorizer: Authorizer,
@@ -53,15 +53,17 @@ extension LedgerServices {
 
     /// The sender of a message with commands.
     struct Requester: Sendable {
-        /// Its grant, or why it may send no commands; nil where everybody may do everything.
+        /// The sender's grant, or the reason why it may not send commands; nil if access control is off.
         let grant: Result<AccessGrant, Problem>?
-        /// The text that it presents as a cart's secret.
+        /// The cart secret that the sender presented, not yet validated.
         let cartSecret: String?
         let origin: RequestOrigin
         var options: SubmitOptions
     }
 
-    /// Looked up for each message, on the call's loop: what was taken from somebody is taken from open sessions, too.
+    /// Identifies a call's sender, and must run on the call's event loop.
+    ///
+    /// It is called for every message, so that a revocation also applies to open sessions.
     func requester(of call: GRPCServerCall) -> Requester {
         let secret = call.header(CartToken.metadataName)
         return Requester(
@@ -72,9 +74,9 @@ extension LedgerServices {
         )
     }
 
-    /// Has done what the caller may ask for; the completion is called once for each, both on any thread.
+    /// Authorizes and submits commands, and calls `completion` once for each, on any thread.
     ///
-    /// Every command passes through here, alone or from a Batch or a Session.
+    /// Every command passes through here, whether it comes alone or in a Batch or Session. Any thread may call this.
     func submit(
         _ incoming: [IncomingRequest],
         by requester: Requester,
@@ -123,7 +125,7 @@ extension LedgerServices {
                 completion(index, .failed(problem(error)))
                 continue
             }
-            // Without a name or a cart's secret, nothing shows that a hold is the caller's own.
+            // An anonymous caller without a cart secret can't prove that a hold is its own.
             guard grant.name != .anonymous else {
                 authorizer.recordDenial(
                     .unauthenticated,
@@ -184,14 +186,14 @@ extension LedgerServices {
         return visible
     }
 
-    /// Whether what is answered without the log may be: otherwise the usual way says why not.
+    /// Returns whether the caller's heartbeat may be answered from memory; if not, the normal write path decides.
     func maySendHeartbeat(_ incoming: IncomingRequest, from call: GRPCServerCall) -> Bool {
         guard let known = requester(of: call).grant else { return true }
         guard case .success(let grant) = known else { return false }
         return grant.reachToCheck(of: incoming.request.command)?.isEmpty ?? false
     }
 
-    /// Why a caller isn't told of a location; an admin is, and a store of its own ones.
+    /// Returns the refusal unless the caller may see this location, as an admin or as the store that it belongs to.
     func denial(to call: GRPCServerCall, at location: LocationID) -> Problem? {
         guard let authorizer else { return nil }
         switch caller(call, authorizer, to: .shop) {
@@ -214,7 +216,7 @@ extension LedgerServices {
 }
 
 extension GRPCServerCall {
-    /// The token that the caller shows.
+    /// The digest of the token in the call's `authorization` header.
     var token: TokenDigest? { header("authorization").map { TokenDigest(authorization: $0) } }
 }
 

@@ -6,7 +6,7 @@ import NIOCore
 
 /// Trace ids, the access log and the audit trail of gRPC calls.
 ///
-/// Whatever takes a call must run on that call's loop.
+/// Every method that takes a `GRPCServerCall` must run on that call's event loop.
 extension LedgerServices {
     func origin(of call: GRPCServerCall) -> RequestOrigin {
         RequestOrigin(
@@ -17,7 +17,7 @@ extension LedgerServices {
         )
     }
 
-    /// Returns a call's trace ids in its reply, and writes its line of the access log when it ends.
+    /// Echoes a call's trace ids in its response, and writes its access log line when the call ends.
     func trace(_ call: GRPCServerCall) {
         for (name, value) in RequestTrace(call.header).headers {
             call.responseMetadata.add(value, for: name)
@@ -37,15 +37,15 @@ extension LedgerServices {
         }
     }
 
-    /// Returns a function that writes lines of the audit trail in the name of a call's sender, from any thread.
+    /// Returns a thread-safe function that writes audit lines attributed to the call's sender.
     func auditor(of call: GRPCServerCall) -> @Sendable (String, [String: String]) -> Void {
         let (caller, origin) = (callerName(of: call), origin(of: call))
         return { [requestLog] in requestLog?.audit($0, $1, by: caller, from: origin) }
     }
 
-    /// Records the start and the end of a call that takes data out of the node, such as a backup.
+    /// Audits the start and the end of a call that exports data from the node, such as a backup.
     ///
-    /// The start has a line of its own, since the data may be gone even if the call never ends well.
+    /// The start has its own line, because data may have left the node even if the call never completes.
     func auditTransfer(_ what: String, in call: GRPCServerCall) {
         let audit = auditor(of: call)
         audit("\(what) started", [:])
@@ -59,7 +59,7 @@ extension LedgerServices {
         from origin: RequestOrigin,
         _ completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) -> @Sendable (Int, CommandResult) -> Void {
-        // Batches and Sessions can't carry this command, so it always comes alone.
+        // Only the first request is checked, because Batches and Sessions can't carry `SetAccess`.
         guard let requestLog, let first = incoming.first, !first.validateOnly,
             case .setAccess(let change) = first.request.command
         else { return completion }

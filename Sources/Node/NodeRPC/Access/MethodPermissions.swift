@@ -16,14 +16,14 @@ enum MethodPermissions {
             ServicePath.getAvailability: .goods,
             ServicePath.getOffer: .goods,
             ServicePath.searchItems: .goods,
-            // A client finds its way by it. A visitor gets only what `/readyz` shows.
+            // Clients need the status to choose a node. A visitor gets only the fields that `/readyz` shows.
             ServicePath.getStatus: .goods,
             ServicePath.getReservation: .holds,
             ServicePath.getSale: .books,
             ServicePath.getTransfer: .books,
             ServicePath.listHistory: .books,
             ServicePath.getStockAsOf: .named,
-            // The locations are public, as over HTTP. The method checks `.books` for the other tables.
+            // The list of locations is public, as over HTTP. The handler requires `.books` for the other tables.
             ServicePath.listTable: .goods,
             ServicePath.watchChanges: .books,
             ServicePath.listStores: .books,
@@ -44,7 +44,7 @@ enum MethodPermissions {
             "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo": .nothing,
         ]
         for method in CommandMethod.allCases { needs[method.path] = .commands }
-        // The fact is looked up before there is a command.
+        // This method reads the quarantined fact before it has a command to authorize, so check for an admin first.
         needs[CommandMethod.replayFact.path] = .administration
         return needs
     }()

@@ -3,7 +3,7 @@ import RaftTransport
 import Replica
 
 extension AdminRequest {
-    /// Whether a text is `HOST:PORT` with a port that can be dialled, and no longer than the log takes.
+    /// Returns whether `text` is `HOST:PORT` with a nonzero port, and short enough to be stored in the log.
     static func isPeerAddress(_ text: String) -> Bool {
         guard text.utf8.count <= MemberAddress.byteCountMax, let address = PeerAddress(text) else {
             return false

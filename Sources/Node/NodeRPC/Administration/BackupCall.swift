@@ -19,7 +19,7 @@ extension LedgerServices {
         }
         register(ServicePath.readVolume, ProtoReadVolumeRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
-            // A range that runs backwards names no volume, and is answered like any other that the node lacks.
+            // A reversed range names no volume, and gets the same reply as any volume that the node lacks.
             let rows = request.firstRow...max(request.firstRow, request.lastRow)
             if request.offset == 0 {
                 auditor(of: call)(
@@ -41,13 +41,14 @@ extension LedgerServices {
     }
 }
 
-/// One backup on its way to a client, confined to its connection's loop: the next piece is asked for when the
-/// client has room for it.
+/// Streams one backup to a gRPC client, requesting each chunk only when the connection is writable.
+///
+/// An instance is confined to its connection's event loop.
 private final class BackupCall {
     private let services: LedgerServices
     private let call: GRPCServerCall
     private var run: (any BackupRun)?
-    /// A piece is to be asked for as soon as the client has taken the last.
+    /// Whether the next chunk should be requested as soon as the connection is writable.
     private var isDue = false
     private var isOver = false
 
@@ -57,7 +58,7 @@ private final class BackupCall {
     }
 
     func start(_ queries: any LedgerQueryService, _ consistency: Consistency) {
-        // The call keeps this alive while it lasts.
+        // This closure keeps the `BackupCall` alive until the call ends.
         call.onEvent = { [self] event in
             switch event {
             case .writable: requestChunkIfDue()
@@ -71,14 +72,14 @@ private final class BackupCall {
         let bound = NIOLoopBound(self, eventLoop: call.handle.eventLoop)
         run = queries.backup(consistency, deadline: services.deadline(of: call)) {
             [handle = call.handle, services] event in
-            // Encoded here, on the backup's thread.
+            // Encode here, on the backup's thread, to spare the event loop.
             let message = Message(event, services)
             handle.run { _ in bound.value.take(message) }
         }
         if isOver { end() }
     }
 
-    /// The node takes no other backup as long as this one is referred to.
+    /// Cancels and releases the backup, because the node starts no other backup while this one is retained.
     private func end() {
         isOver = true
         run?.cancel()

@@ -6,7 +6,7 @@ import NodeInterface
 import Raft
 import Replica
 
-/// What a node knows of itself and of its cluster.
+/// The gRPC methods for the status of the node and its cluster.
 extension LedgerServices {
     func registerCluster(in router: inout GRPCRouter) {
         router.method(ServicePath.getStatus, ProtoGetStatusRequest.self) { request, call in
@@ -50,8 +50,10 @@ extension LedgerServices {
         }
     }
 
-    /// Three quarters of the time that the caller gives, so that it hears "no leader" rather than
-    /// nothing: nothing would mean that its change may have been made.
+    /// Returns a deadline at three quarters of the caller's remaining time.
+    ///
+    /// The caller then gets "no leader" instead of its own timeout, which would leave it unsure whether a change was
+    /// made.
     func earlyDeadline(of call: GRPCServerCall) -> NIODeadline {
         let now = NIODeadline.now()
         let left = min(deadline(of: call) - now, limits.timeout)

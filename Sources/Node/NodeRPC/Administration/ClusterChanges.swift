@@ -6,7 +6,7 @@ import Raft
 import Replica
 import SwiftProtobuf
 
-/// An admin's changes of the cluster: checked here, decided by the leader.
+/// The gRPC methods that change the cluster, which are validated here and decided by the leader.
 extension LedgerServices {
     func registerChanges(in router: inout GRPCRouter) {
         registerChange(ServicePath.addMember, ProtoAddMemberRequest.self, in: &router) {
@@ -30,7 +30,7 @@ extension LedgerServices {
             let old = fields.node(request.nodeID, "node_id")
             let new = fields.node(request.newNodeID, "new_node_id")
             if old == new { fields.refuse("new_node_id", "must be another node than node_id") }
-            // A learner's address is in the log already.
+            // The address may be omitted for a learner, because the log already has it.
             let address =
                 request.newPeerAddress.isEmpty && isLearner(new)
                 ? "" : fields.address(request.newPeerAddress, "new_peer_address")
@@ -117,7 +117,7 @@ extension LedgerServices {
         }
     }
 
-    /// Why there is no answer of the kind that was asked for.
+    /// Converts an admin result other than the expected success into an error for the client.
     func problem(_ result: AdminResult) -> Problem {
         switch result {
         case .refused(let refusal):
@@ -136,7 +136,7 @@ extension LedgerServices {
 }
 
 extension AdminRequest {
-    /// What the audit trail says about the request.
+    /// The request's metadata for the audit trail.
     fileprivate var auditFacts: [String: String] {
         switch self {
         case .change(.add(let node, let address, let asLearner), _):
@@ -159,7 +159,7 @@ extension AdminRequest {
 }
 
 extension AdminResult {
-    /// What the audit trail says about the result; nil if nothing has changed.
+    /// The result's metadata for the audit trail; nil if the request certainly changed nothing.
     fileprivate var auditFacts: [String: String]? {
         switch self {
         case .accepted(let position): ["outcome": "accepted", "position": "\(position.rawValue)"]
@@ -170,8 +170,9 @@ extension AdminResult {
     }
 }
 
-/// Reads the fields of a change and collects what is wrong with them; what is read from a field that is
-/// wrong is a placeholder, which ``finish()`` keeps from being used.
+/// Parses the fields of a membership change, and collects all violations.
+///
+/// An invalid field yields a placeholder, which is never used because ``finish()`` then throws.
 struct ChangeFields {
     private var violations: [FieldViolation] = []
 

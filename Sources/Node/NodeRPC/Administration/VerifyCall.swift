@@ -20,7 +20,7 @@ extension LedgerServices {
             response.progress.done = progress.done
             response.progress.total = progress.total
             let bytes = response.wireBytes
-            // Who doesn't read hears less of how it goes.
+            // Drop progress messages while the client isn't reading.
             handle.run { call in if call.isWritable { call.send(ByteBuffer(bytes: bytes)) } }
         } completion: { result in
             let bytes = result.map { ProtoVerifyResponse($0).wireBytes }.mapError(problem)

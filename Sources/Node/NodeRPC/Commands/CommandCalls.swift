@@ -3,10 +3,10 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// A unary method for every command.
+/// Registers one unary gRPC method for each command.
 extension LedgerServices {
     func registerCommands(in router: inout GRPCRouter) {
-        // Those two have a way of their own.
+        // `submitFacts` and `replayFact` have their own handlers.
         for method in CommandMethod.allCases where ![.submitFacts, .replayFact].contains(method) {
             router.method(method.path) { bytes throws(Problem) in
                 try method.request(from: bytes.readableBytesSpan)

@@ -2,7 +2,7 @@ import Ledger
 import LedgerAPI
 import LedgerQueries
 
-/// Questions to the books, from their messages.
+/// Conversion of history queries from protobuf.
 extension HistoryQuery {
     init(_ proto: ProtoListHistoryRequest) throws(InvalidRequest) {
         self.init(
@@ -76,7 +76,7 @@ extension ProtoListTableResponse {
     }
 }
 
-/// Rows of the journal as messages.
+/// Conversion of journal rows to protobuf.
 extension ProtoJournalEntry {
     init(_ entry: HistoryEntry) {
         self.init()

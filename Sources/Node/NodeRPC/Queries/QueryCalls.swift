@@ -6,9 +6,9 @@ import LedgerQueries
 import NodeInterface
 import SwiftProtobuf
 
-/// The journal and what follows from it, over gRPC.
+/// The gRPC methods that query the journal and the database.
 extension LedgerServices {
-    /// Adds the service, if the node keeps books that can be asked.
+    /// Registers the query methods, if the node has a `LedgerQueryService`.
     func registerQueries(in router: inout GRPCRouter) {
         guard let queries else { return }
         registerHistory(of: queries, in: &router)
@@ -129,14 +129,14 @@ extension LedgerServices {
         }
     }
 
-    /// What completes a question to the books: its answer as a message, or why there is none.
+    /// Returns a completion for a query that responds to the call with the encoded result, or fails the call.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
         _ respond: @escaping @Sendable (Value) -> Response
     ) -> @Sendable (Result<Value, QueryFailure>) -> Void {
         let handle = call.handle
         return { answer in
-            // On the reader's thread: large pages don't hold up the connections' loop.
+            // Encode on the reader thread, so that large pages don't block the connections' event loop.
             let bytes = answer.mapError(problem).map { respond($0).wireBytes }
             handle.run { call in
                 switch bytes {
@@ -147,7 +147,7 @@ extension LedgerServices {
         }
     }
 
-    /// Why the books have no answer.
+    /// Converts a query failure into an error for the client.
     func problem(_ failure: QueryFailure) -> Problem {
         switch failure {
         case .read(let failure): problem(failure)
@@ -164,7 +164,7 @@ extension LedgerServices {
 }
 
 extension Position {
-    /// Messages say none by 0.
+    /// Converts a protobuf field in which 0 means "no position".
     init?(optional number: UInt64) {
         guard number > 0 else { return nil }
         self.init(number)

@@ -18,14 +18,15 @@ extension LedgerServices {
     }
 }
 
-/// One stream of changes, confined to its connection's loop: it asks for the next ones when the client
-/// has taken the last, so that a slow client costs nothing but its own stream.
+/// Streams changes to one gRPC client, confined to the connection's event loop.
+///
+/// The next changes are requested only when the connection is writable, so a slow client delays only its own stream.
 private final class WatchCall {
     private let services: LedgerServices
     private let queries: any LedgerQueryService
     private let call: GRPCServerCall
     private let handle: GRPCServerCallHandle
-    /// Nil: everything is told.
+    /// The location whose changes are streamed; nil means all changes.
     private let location: LocationID?
     private var cursor = ChangeCursor.sequence(0)
     private var isRequestInFlight = false
@@ -33,12 +34,12 @@ private final class WatchCall {
     private let begun = NIODeadline.now()
 
     private static let rowsPerMessage = 500
-    /// How often a client hears that nothing has changed.
+    /// The interval at which an idle stream sends an empty message.
     private static let idle = TimeAmount.seconds(1)
-    /// The same for one location, since a chain has thousands that wait so.
+    /// The longest interval between empty messages on a stream for one location, of which a chain has thousands.
     ///
-    /// The pause grows to this with the stream's age: an agent's copy isn't complete before its new stream has passed the
-    /// position of the last page.
+    /// The interval starts at `idle` and grows with the stream's age, because an agent's mirror isn't complete until
+    /// its new stream has passed the position of the last page that it loaded.
     private static let idleAtLocation = TimeAmount.seconds(10)
 
     private var timeout: TimeAmount {
@@ -60,7 +61,7 @@ private final class WatchCall {
 
     func start(after position: Position) {
         cursor = .position(position)
-        // The call keeps this alive while it lasts.
+        // This closure keeps the `WatchCall` alive until the call ends.
         call.onEvent = { [self] event in
             switch event {
             case .writable: requestChanges()
@@ -84,12 +85,13 @@ private final class WatchCall {
             limit: Self.rowsPerMessage,
             timeout: timeout
         ) { [handle, services] result in
-            // Encoded here, on the reader's thread.
+            // Encode here, on the reader thread, to spare the event loop.
             let message = result.mapError(services.problem).map {
                 Message(bytes: $0.wireBytes(at: services.node), next: $0.next)
             }
             let deliver: @Sendable () -> Void = { handle.run { _ in bound.value.take(message) } }
-            // An edited item is news to every store. Without news there is an age, which must not wait.
+            // One item edit goes to every store, so deliver changes in the background. An empty batch carries a
+            // staleness bound, so it must be sent at once.
             guard case .success(let batch) = result, !batch.changes.isEmpty else {
                 return deliver()
             }
@@ -110,7 +112,7 @@ private final class WatchCall {
             isOver = true
             call.fail(GRPCStatus(problem))
         case .success(let message):
-            // What was taken from somebody is taken from open streams, too.
+            // Authorize again, so that a revocation also ends open streams.
             if let refusal = services.authorizer == nil ? nil : services.admit(call) {
                 isOver = true
                 call.fail(refusal)
@@ -124,10 +126,10 @@ private final class WatchCall {
 }
 
 extension ChangeBatch {
-    /// The response that tells of them.
+    /// Encodes the batch as a `WatchChangesResponse`.
     ///
-    /// Protobuf joins messages that are written one behind the other: each entry is in one of its own, which
-    /// all who are told of it share.
+    /// Concatenated protobuf messages merge into one. So each entry is encoded once, as a message of its own, and all
+    /// subscribers share those bytes.
     fileprivate func wireBytes(at node: any LedgerNode) -> ByteBuffer {
         var bytes = ByteBuffer()
         for change in changes {

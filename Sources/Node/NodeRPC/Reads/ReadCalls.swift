@@ -5,7 +5,7 @@ import NIOCore
 import NodeInterface
 import SwiftProtobuf
 
-/// Reads over gRPC, at the level that the caller asks for.
+/// The gRPC read methods, which use the consistency level that the caller requests.
 extension LedgerServices {
     func registerReads(in router: inout GRPCRouter) {
         register(ServicePath.getItem, ProtoGetItemRequest.self, in: &router) {
@@ -75,7 +75,7 @@ extension LedgerServices {
         }
     }
 
-    /// What completes a read: its value as a message, or the reason why there is none.
+    /// Returns a completion for a read that responds to the call with the encoded result, or fails the call.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
         _ respond: @escaping @Sendable (Value) -> Result<Response, Problem>
@@ -212,7 +212,7 @@ extension LedgerServices {
 }
 
 extension Consistency {
-    /// Left out, it is `stale`.
+    /// Converts from protobuf; an unspecified level means `stale`.
     init(_ proto: ProtoConsistency) throws(InvalidRequest) {
         switch proto.level {
         case .unspecified, .stale:

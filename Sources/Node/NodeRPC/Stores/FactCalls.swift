@@ -6,9 +6,9 @@ import NodeInterface
 
 /// Stores' submissions of facts, which the node's write scheduler treats as bulk work.
 extension LedgerServices {
-    /// The longest that a submission waits for its turn.
+    /// The timeout for a submission of facts to be started by the write scheduler.
     private static let factTimeout: TimeAmount = .seconds(5)
-    /// The range of milliseconds after which a refused store comes back; it is wide so that stores spread out.
+    /// The range of retry delays, in milliseconds, for a refused store; it is wide so that retries spread out.
     private static let factRetryDelay: ClosedRange<UInt64> = 250...2_500
 
     func registerFacts(in router: inout GRPCRouter) {
@@ -26,10 +26,10 @@ extension LedgerServices {
         }
     }
 
-    /// Most agents have no facts most of the time, and their heartbeats need no log entry.
+    /// Answers an idle agent's heartbeat without a log entry if possible, and submits it otherwise.
     private func answerHeartbeat(_ incoming: IncomingRequest, for call: GRPCServerCall) {
         let handle = call.handle
-        // The rest of the call's time is for the log, if it comes to that.
+        // Leave the rest of the call's time for a log write, in case one is needed.
         let deadline = min(deadline(of: call), .now() + Self.factTimeout)
         node.answerHeartbeat(incoming.request, deadline: deadline) { [self] answer in
             handle.run { call in
@@ -45,7 +45,7 @@ extension LedgerServices {
     private func submitFacts(_ incoming: IncomingRequest, for call: GRPCServerCall) {
         let handle = call.handle
         var requester = requester(of: call)
-        // An agent whose own deadline passes takes the node for dead, so it is refused before that.
+        // Refuse before the agent's own deadline, because an agent that times out considers the node dead.
         requester.options.startDeadline = min(earlyDeadline(of: call), .now() + Self.factTimeout)
         submit([incoming], by: requester, deadline: deadline(of: call)) { _, result in
             handle.run { end($0, withCredit: result) }
@@ -63,10 +63,10 @@ extension LedgerServices {
 }
 
 extension Outcome {
-    /// The number of facts that a store may have in flight next.
+    /// The number of facts that the store may send in its next submission.
     ///
-    /// A submission is one log entry, and every other write waits while it is applied. A fact that cancels holds
-    /// counts as four, and a store's next facts are likely to cost what its last ones did.
+    /// A submission is one log entry, and all other writes wait while it is applied. A fact that cancels holds counts
+    /// as four, and a store's next facts are assumed to cost as much as its last ones.
     var factCredit: Int {
         let full = 64
         guard case .facts(let receipt) = self, !receipt.fates.isEmpty else { return full }
@@ -76,7 +76,7 @@ extension Outcome {
 }
 
 extension IncomingRequest {
-    /// Whether it is an agent's word that it lives, and has nothing to tell.
+    /// Whether this is an agent's heartbeat, which is a submission without any facts.
     fileprivate var isHeartbeat: Bool {
         guard !validateOnly, case .submitFacts(let command) = request.command else { return false }
         return command.facts.isEmpty && !command.isSalvage

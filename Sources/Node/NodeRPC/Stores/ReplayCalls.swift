@@ -5,10 +5,10 @@ import LedgerQueries
 import NIOCore
 import NodeInterface
 
-/// Facts that were put aside, settled with what this node has kept of them.
+/// The gRPC method that replays or drops a quarantined fact, using this node's stored copy of it.
 ///
-/// The client names the fact and nothing else, so nobody can book another in its place; what the log gets
-/// has the fact as this node reads it, with its link, and applies only while that is still put aside.
+/// The client only names the fact, so it can't substitute different content. The log entry contains the fact as this
+/// node decodes it, with its chain hash, and takes effect only if that fact is still quarantined.
 extension LedgerServices {
     func registerReplay(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         router.method(CommandMethod.replayFact.path) { bytes throws(Problem) in
@@ -30,7 +30,7 @@ extension LedgerServices {
         let deadline = deadline(of: call)
         let handle = call.handle
         let fail: @Sendable (Problem) -> Void = { handle.fail(GRPCStatus($0)) }
-        // What was put aside a moment ago, anywhere, is in this node's database first.
+        // This linearizable read yields a position that includes any fact quarantined before the call.
         node.find(.location(bare.mark.location), consistency: .linearizable, deadline: deadline) {
             [self] read in
             switch read {
@@ -63,7 +63,7 @@ extension LedgerServices {
         }
     }
 
-    /// The fact isn't there: perhaps since this very request has settled it.
+    /// Handles a fact that isn't quarantined, repeating the earlier answer if this request already settled it.
     private func answerAgain(
         _ incoming: IncomingRequest,
         _ bare: ReplayFact,
@@ -95,7 +95,7 @@ extension LedgerServices {
 }
 
 extension ReplayFact {
-    /// With the link and, unless it is dropped, what the payload says.
+    /// Returns the command with the quarantined fact's chain hash and, unless the fact is dropped, its decoded content.
     fileprivate func completed(
         with quarantined: QuarantinedFact,
         drops: Bool
@@ -120,7 +120,7 @@ extension ReplayFact {
 }
 
 extension Problem {
-    /// This node knows no more of it than when it was put aside.
+    /// The error for a quarantined fact that this node still can't decode.
     fileprivate static func unreadableFact(_ mark: FactMark, _ unread: UnreadFact) -> Problem {
         Problem(
             reason: .factUnreadable,
@@ -136,7 +136,7 @@ extension Problem {
 }
 
 extension JournalRow {
-    /// The answer that the request got when it settled the fact; nil when it was another request.
+    /// Returns this row's answer if it records the same replay request, or nil if the id was used for something else.
     fileprivate func answer(to id: RequestID, _ command: ReplayFact) -> Answer? {
         guard case .request(id, digest: _, actor: _, let outcome) = cause, kind == .replayFact,
             document?.text == command.mark.location.text, reason == command.reason

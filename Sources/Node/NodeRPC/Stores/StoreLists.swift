@@ -5,7 +5,7 @@ import LedgerQueries
 import NodeInterface
 import SwiftProtobuf
 
-/// What is known of stores, over gRPC.
+/// The gRPC methods that list stores, their conflicts, allotments and other rows.
 extension LedgerServices {
     func registerStoreLists(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         list(ServicePath.listStores, of: queries, in: &router) {
@@ -110,7 +110,7 @@ extension LedgerServices {
     }
 }
 
-/// What all lists of stores have.
+/// The paging fields that all store list requests share.
 private protocol StoreListRequest: SwiftProtobuf.Message {
     var pageSize: UInt32 { get }
     var pageToken: String { get }

@@ -3,7 +3,7 @@ package import Ledger
 package import NIOCore
 package import NodeInterface
 
-/// Commands: the store's own are the agent's, the others the cluster's.
+/// Commands on a store's agent, which handles the store's own commands and forwards the others to the cluster.
 extension TillNode {
     package func submit(
         _ requests: [Request],
@@ -24,7 +24,8 @@ extension TillNode {
                 reply(.overloaded)
                 continue
             }
-            // Asked from here, since jobs run in any order: a sale may count on the delivery before it.
+            // Submit here rather than in a job, because jobs run in any order and a sale may depend on the delivery
+            // before it.
             tillService.submit(tillRequest) { answer in
                 let isBegun = self.beginInReservedSlot {
                     reply(
@@ -36,7 +37,7 @@ extension TillNode {
         }
     }
 
-    /// The ledger isn't here, so nobody can say what it would do.
+    /// Always fails, because an agent has no ledger on which to dry-run a request.
     package func validate(
         _ request: Request,
         deadline: NIODeadline,
@@ -59,12 +60,12 @@ extension TillNode {
         }
     }
 
-    /// What the agent is asked; nil: it is none of its business.
+    /// Converts a request for the agent, or returns nil if only the cluster can handle it.
     private func till(_ request: Request) -> TillRequest? {
         var command = request.command
         switch command {
         case .sell(var sell):
-            // As the cluster names it: a till knows the name of what it asked for.
+            // Default the sale id to the request id, as the cluster does, so that the till knows the sale's id.
             sell.sale = sell.sale ?? SaleID(request.id)
             command = .sell(sell)
         case .setOffer(let offer):
@@ -88,7 +89,7 @@ extension TillNode {
         return await forward(request, .nanoseconds(left.nanoseconds))
     }
 
-    /// An answer as of what the agent knows.
+    /// Wraps an outcome in an answer that carries the agent's last known cluster position and time.
     private func answer(_ outcome: Outcome) async throws(AgentStopped) -> Answer {
         let status = try await tillService.status()
         remember(status)
@@ -99,7 +100,7 @@ extension TillNode {
         )
     }
 
-    /// What was done, as the cluster would tell it.
+    /// Converts the agent's receipt into the answer that the cluster would give to the same command.
     private func answer(
         _ receipt: TillReceipt,
         to command: Command
@@ -123,7 +124,8 @@ extension TillNode {
         return answer
     }
 
-    /// The sale as it is known here; one of another store has no lines here.
+    /// Returns the outcome of a return, with the sale or order as this agent knows it; another store's sale has no
+    /// lines.
     private func returned(_ goods: ReturnGoods) async throws(AgentStopped) -> Outcome {
         switch goods.origin {
         case .sale(let id):
@@ -165,7 +167,7 @@ extension TillNode {
     }
 }
 
-// What is over leaves the agent's copy, maybe before a till asks again. It was done all the same.
+// Placeholders for closed documents, which may leave the agent's mirror before a till retries its request.
 
 extension Reservation {
     fileprivate init(gone id: ReservationID) {
@@ -197,7 +199,7 @@ extension Transfer {
 }
 
 extension StockLevel {
-    /// As the agent sees it: what may be sold without asking is allotted.
+    /// Converts the agent's view of its stock, reporting the allotment that it may sell offline as `allotted`.
     init(of stock: AgentStock) {
         self.init()
         onHand = stock.onHand

@@ -4,7 +4,7 @@ package import NIOCore
 package import NodeInterface
 package import Replica
 
-/// Reads of the agent's copy and its own book.
+/// Reads on a store's agent, from its mirror of the ledger and its own pending changes.
 extension TillNode {
     package func items(
         _ skus: [SKU],
@@ -26,7 +26,7 @@ extension TillNode {
         }
     }
 
-    /// Nothing is in the memory of others.
+    /// Always returns nil, because an agent has no in-memory view.
     package func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? { nil }
 
     package func find<Row>(
@@ -55,7 +55,7 @@ extension TillNode {
         case .level(let sku, let location):
             let isOwn = location == tillService.location
             read(consistency) { (result: Result<Stamped<Row?>, ReadFailure>) in
-                // Of another location it can only say that there is no such item.
+                // For another location, the agent can only report that the item doesn't exist.
                 completion(
                     result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
                 )
@@ -71,12 +71,12 @@ extension TillNode {
                 }
                 return items as? Row
             }
-        // The agent knows no other location, and its own by name only.
+        // The agent knows no other location, and only the id of its own.
         case .offer, .location: eventLoop.execute { completion(.failure(.noQuorum)) }
         }
     }
 
-    /// Looks at the desk, where what is asked for is no more than a copy can promise.
+    /// Runs a read on the `TillService`, or fails if the mirror can't provide the requested consistency.
     private func read<Value: Sendable>(
         _ consistency: Consistency,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, ReadFailure>) -> Void,
@@ -116,7 +116,7 @@ extension TillNode {
         }
     }
 
-    // MARK: What is no agent's business
+    // MARK: Cluster operations that an agent refuses
 
     package func administer(
         _ request: AdminRequest,
@@ -143,7 +143,7 @@ extension TillNode {
 }
 
 extension ItemView {
-    /// An item at the one location that the agent knows.
+    /// Builds the view of an item at the agent's own location, the only one that it knows.
     fileprivate init(_ stock: AgentStock, at location: LocationID, _ offer: Offer?) {
         let place = LocationInfo(
             Location(

@@ -6,13 +6,13 @@ package import Raft
 import ServiceLifecycle
 import Synchronization
 
-/// A store's agent in the place of a node, so that a till needn't know to whom it talks.
+/// Presents a store's agent as a `LedgerNode`, so that a till can use the same gRPC API for both.
 ///
-/// What happens at the store the agent answers itself, cut off or not. Everything else is the cluster's: it is
-/// sent on, or refused while the cluster can't be reached. Reads show the agent's copy and its own book, and
-/// promise nothing more than that.
+/// The agent itself answers commands about its store, even while offline. Other commands are forwarded to the cluster,
+/// or refused while the cluster is unreachable. Reads show the agent's mirror with its pending changes, and have no
+/// staleness bound.
 package final class TillNode: LedgerNode, Service {
-    /// Does in the cluster what only it can do.
+    /// Sends a request to the cluster, with a timeout.
     package typealias Forward = @Sendable (Request, Duration) async -> SubmitResult
     typealias Job = @Sendable () async -> Void
 
@@ -25,10 +25,10 @@ package final class TillNode: LedgerNode, Service {
     private let waiting = Atomic<Int>(0)
     private let lastStatus = Mutex<AgentStatus?>(nil)
 
-    /// Jobs under way at once; more are answered as OVERLOADED.
+    /// The maximum number of concurrent jobs; further requests are answered with `OVERLOADED`.
     private static let jobsMax = 4_096
 
-    /// The agent behind a desk; answers on a loop.
+    /// Wraps an agent's `TillService`; completions run on `eventLoop`.
     package init(
         tillService: any TillService,
         on eventLoop: any EventLoop,
@@ -41,14 +41,15 @@ package final class TillNode: LedgerNode, Service {
         (jobs, sink) = AsyncStream.makeStream()
     }
 
-    /// Does what is asked until the process stops.
+    /// Runs queued jobs until the process shuts down.
     package func run() async throws {
         await withGracefulShutdownHandler {
             await withDiscardingTaskGroup { group in
                 for await job in jobs {
                     group.addTask { await job() }
                 }
-                // The agent is quick; the cluster may not be, and is waited for no longer.
+                // Cancel the remaining jobs: local ones finish quickly, but forwarded ones could wait long for the
+                // cluster.
                 group.cancelAll()
             }
         } onGracefulShutdown: {
@@ -56,10 +57,10 @@ package final class TillNode: LedgerNode, Service {
         }
     }
 
-    /// Has something done; false when there is too much already, or nothing is done any more.
+    /// Queues a job, or returns false if too many are running or the service has stopped.
     func begin(_ job: @escaping Job) -> Bool { reserveSlot() && beginInReservedSlot(job) }
 
-    /// Counts a job that is to come; false when there are too many.
+    /// Reserves a slot for a later job, or returns false if none is free.
     func reserveSlot() -> Bool {
         guard waiting.add(1, ordering: .relaxed).newValue <= Self.jobsMax else {
             waiting.subtract(1, ordering: .relaxed)
@@ -68,7 +69,7 @@ package final class TillNode: LedgerNode, Service {
         return true
     }
 
-    /// False when nothing is done any more; either way the place is given back.
+    /// Queues a job in a reserved slot, or returns false if the service has stopped; either way the slot is released.
     func beginInReservedSlot(_ job: @escaping Job) -> Bool {
         let result = sink.yield { [self] in
             await job()
@@ -81,10 +82,10 @@ package final class TillNode: LedgerNode, Service {
         return true
     }
 
-    /// Remembers how it stands, for those who can't wait.
+    /// Caches the agent's status for the synchronous `status` property.
     func remember(_ status: AgentStatus) { lastStatus.withLock { $0 = status } }
 
-    /// What the agent said last of itself.
+    /// A node status built from the agent's last cached status.
     package var status: NodeStatus {
         let agent = lastStatus.withLock { $0 }
         let position = agent?.head.mirror?.position ?? Position(0)
@@ -105,18 +106,18 @@ package final class TillNode: LedgerNode, Service {
         )
     }
 
-    /// The agent's own numbers are told over HTTP.
+    /// No samples, because the agent serves its own metrics over HTTP.
     package var metrics: NodeMetrics { NodeMetrics(samples: [], histograms: []) }
 
-    /// What it does by itself is at its own location, and what it sends on the cluster judges.
+    /// Always true, which tells the authorizer that local commands stay in this store and the cluster checks the rest.
     package var isStoreAgent: Bool { true }
 
-    /// Why the cluster isn't asked.
+    /// The error text for a request that needs the cluster while the store is offline.
     package var noLeaderReason: String? {
         "the cluster can't be reached from this store now, and only it can answer that"
     }
 
-    /// It is the only node that it knows.
+    /// Returns the agent's own status, or nil for any other node.
     package func status(
         of node: NodeID,
         deadline: NIODeadline,
