@@ -1,58 +1,59 @@
 package import NIOCore
 import NetSupport
 
-/// Every bound of a server or a client connection.
+/// The size limits and timeouts of a gRPC server or client connection.
 package struct GRPCLimits: Sendable {
-    /// Connections that a server serves.
+    /// The maximum number of connections that a server serves.
     package var connectionsMax = 4_096
-    /// A connection that has been idle for so long gives way to one that finds no place.
+    /// When the server is full, a connection that has been idle for this long is evicted to admit a new one.
     package var evictionIdleTime = ConnectionLimiter.defaultEvictionIdleTime
-    /// So many more are held for a moment, in which a call gets the place of an idle one, or is told that there is none.
+    /// The number of connections over the limit that are held briefly, so that a call can evict an idle one or get an
+    /// error.
     package var overflowConnectionsMax = 128
-    /// The length of that moment.
+    /// The time for which a connection over the limit is held open.
     package var overflowTimeout = TimeAmount.seconds(2)
-    /// Calls at once on a connection, as advertised; clients queue what is beyond.
+    /// The advertised maximum of concurrent calls on one connection; clients queue further calls.
     package var concurrentStreamsMax = 1_000
     package var receivedMessageBytesMax = 4 * 1_024 * 1_024
-    /// Bytes of one header block as HPACK counts them.
+    /// The maximum size of one header block, as HPACK measures it.
     package var headerListBytesMax = 16 * 1_024
-    /// Bytes that the peer may send ahead on one stream.
+    /// The flow control window of one stream.
     package var streamWindowBytes = 512 * 1_024
-    /// Bytes that the peer may send ahead on the connection.
+    /// The flow control window of the whole connection.
     package var connectionWindowBytes = 4 * 1_024 * 1_024
-    /// Bytes of unfinished or unread messages kept for a connection; beyond, the call that needs more fails.
+    /// The maximum bytes of incomplete or unread messages on one connection; the call that exceeds it fails.
     package var bufferedInputBytesMax = 64 * 1_024 * 1_024
-    /// Bytes written but not yet taken by the peer.
+    /// The maximum bytes on one connection that are written but not yet accepted by the peer.
     ///
-    /// A server cuts off a peer that lets more gather beside the longest message; a client refuses new messages.
+    /// A server closes a connection that exceeds this, not counting its longest message. A client refuses new messages.
     package var pendingOutputBytesMax = 64 * 1_024 * 1_024
-    /// Of both, over all connections of a server; beyond, some of them are cut off.
+    /// The maximum buffered input and output across all of a server's connections; above it, some are closed.
     package var bufferBytesMax = BufferBudget.usualBytes
-    /// A call is called unwritable while more than this waits on its stream.
+    /// A call becomes unwritable when more than this many bytes are waiting on its stream.
     package var streamOutputHighWaterBytes = 256 * 1_024
-    /// Calls that wait in a client for a free stream.
+    /// The maximum number of calls that a client queues while no stream is free.
     package var queuedCallsMax = 10_000
-    /// The number of a client's first stream, an odd one; tests begin near the last, which a busy client reaches in a day.
+    /// A client's first stream id, which must be odd; tests start near the last id, which a busy client reaches in a
+    /// day.
     package var firstStream: Int32 = 1
 
-    /// From the start of a connection to the peer's settings.
+    /// The timeout from the start of a connection until the peer's settings arrive.
     package var handshakeTimeout = TimeAmount.seconds(10)
-    /// Silence after which a PING asks whether the peer lives.
+    /// The period of silence after which a keepalive PING is sent.
     package var keepaliveInterval = TimeAmount.seconds(30)
-    /// How long that PING may stay unanswered.
+    /// The timeout for the reply to a keepalive PING.
     package var keepaliveTimeout = TimeAmount.seconds(10)
-    /// A server lets a connection without calls go after this.
+    /// A server closes a connection that has had no calls for this long.
     package var idleTimeout = TimeAmount.minutes(30)
 
-    /// Calls that a client may reset at once, and steadily per second (rapid reset, CVE-2023-44487).
+    /// The number of streams that a client may reset in a burst, which limits rapid reset attacks (CVE-2023-44487).
     package var resetBurst = 4_000
-    /// See `resetBurst`.
+    /// The sustained rate of stream resets that is allowed after `resetBurst` is used up.
     package var resetsPerSecond = 200
-    /// PING, SETTINGS and PRIORITY frames that a peer may send at once, and steadily per second.
+    /// The number of PING, SETTINGS and PRIORITY frames that a peer may send in a burst.
     package var controlFrameBurst = 1_000
-    /// See `controlFrameBurst`.
+    /// The sustained rate of control frames that is allowed after `controlFrameBurst` is used up.
     package var controlFramesPerSecond = 100
 
-    /// The defaults.
     package init() {}
 }

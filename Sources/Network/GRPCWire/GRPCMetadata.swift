@@ -1,11 +1,11 @@
 import Bytes
 import NIOHPACK
 
-/// The headers or trailers of a call that belong to its users, in the order in which they travel.
+/// The application-defined headers or trailers of a call, in wire order.
 ///
-/// Names are lower-case; a name that ends in `-bin` carries bytes, any other printable ASCII text.
+/// Names are lowercase. A name that ends in `-bin` carries bytes, and any other name carries printable ASCII text.
 package struct GRPCMetadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
-    /// One entry's value.
+    /// The value of one entry.
     package enum Content: Hashable, Sendable {
         case text(String)
         case binary([UInt8])
@@ -17,18 +17,15 @@ package struct GRPCMetadata: Hashable, Sendable, ExpressibleByDictionaryLiteral 
         package var value: Content
     }
 
-    /// All entries in order.
     package private(set) var entries: [Entry] = []
 
-    /// No metadata.
     package init() {}
 
-    /// Text entries in the order written.
+    /// Creates text entries in the order of the literal.
     package init(dictionaryLiteral elements: (String, String)...) {
         for (name, value) in elements { add(value, for: name) }
     }
 
-    /// Whether there is nothing in it.
     package var isEmpty: Bool { entries.isEmpty }
 
     /// The first text value for `name`.
@@ -47,14 +44,14 @@ package struct GRPCMetadata: Hashable, Sendable, ExpressibleByDictionaryLiteral 
         return nil
     }
 
-    /// These, and others behind them.
+    /// Returns this metadata with the entries of `others` appended.
     func followed(by others: GRPCMetadata) -> GRPCMetadata {
         var all = self
         all.entries += others.entries
         return all
     }
 
-    /// Adds text; bytes outside of printable ASCII become `?`, since HTTP/2 has no way to carry them.
+    /// Adds a text entry, replacing bytes outside printable ASCII with `?` because gRPC metadata can't carry them.
     package mutating func add(_ text: String, for name: String) {
         precondition(
             Self.isValid(name: name) && !name.hasSuffix("-bin"),
@@ -98,7 +95,7 @@ package struct GRPCMetadata: Hashable, Sendable, ExpressibleByDictionaryLiteral 
 }
 
 extension GRPCMetadata {
-    /// What of a received header block belongs to the users; malformed values are left out.
+    /// Extracts the application-defined entries of a received header block, skipping malformed values.
     init(received headers: HPACKHeaders) {
         for (name, value, _) in headers where !Self.isReserved(name) {
             guard name.hasSuffix("-bin") else {

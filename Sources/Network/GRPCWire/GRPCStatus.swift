@@ -1,29 +1,26 @@
 @_exported public import GRPCCodes
 
-/// How a call ended: a code, a sentence for people and, for programs, details.
+/// The result of a gRPC call: a code, a human-readable message, and optional machine-readable details.
 package struct GRPCStatus: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What kind of end it is.
     package var code: StatusCode
-    /// A sentence for a person, in any script; it travels percent-encoded and cut at `messageBytesMax`.
+    /// A human-readable message in any language, which is sent percent-encoded and truncated to `messageBytesMax`.
     package var message: String
     /// A serialized `google.rpc.Status`, or empty.
     ///
-    /// It travels as `grpc-status-details-bin` if it has at most `detailsBytesMax`.
+    /// It is sent as `grpc-status-details-bin` if it is no longer than `detailsBytesMax`.
     package var details: [UInt8]
 
-    /// Clients take 8 KiB of headers by default (grpcio), so message and details together stay well below.
+    /// The size limit of `message`, which with the details stays well below grpcio's default header limit of 8 KiB.
     package static let messageBytesMax = 1_024
-    /// The most bytes of details that travel; more are left out rather than cut, since half a message is none.
+    /// The size limit of `details`; longer details are omitted, because a truncated protobuf message is useless.
     package static let detailsBytesMax = 4_096
 
-    /// A status of these parts.
     package init(_ code: StatusCode, _ message: String = "", details: [UInt8] = []) {
         self.code = code
         self.message = message
         self.details = details
     }
 
-    /// The call did what it was asked.
     package static let ok = GRPCStatus(.ok)
 
     package var description: String {

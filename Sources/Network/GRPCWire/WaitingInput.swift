@@ -1,18 +1,19 @@
 import NIOCore
 import NetSupport
 
-/// Holds what a server's connection has received until the event loop's run queue has time for it.
+/// Buffers a server connection's input until the event loop's run queue has time to process it.
 ///
-/// One poll of the sockets may bring a hundred thousand calls, and a leader's heartbeats must not wait for them.
-/// What is left when the connection ends is dropped: nobody would get the answers.
+/// One poll of the sockets may bring a hundred thousand calls, and a leader's heartbeats must not wait for them. Input
+/// that is still buffered when the connection closes is dropped, because nobody would receive the responses.
 final class WaitingInput: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
     typealias OutboundIn = NIOAny
 
-    /// Connections that were idle and connections with a backlog get equal shares of an event loop.
+    /// The two scheduling groups, for connections that were idle and for those with a backlog, which get equal time.
     ///
-    /// So a till doesn't wait for a hundred busy programs, nor a web shop's one connection for two thousand tills.
+    /// So a till doesn't wait behind a hundred busy programs, and a web shop's single connection doesn't wait behind
+    /// two thousand tills.
     struct Groups {
         let idle: SchedulingGroup
         let busy: SchedulingGroup
@@ -23,14 +24,14 @@ final class WaitingInput: ChannelDuplexHandler {
         }
     }
 
-    /// About a hundred of the shortest calls.
+    /// The number of bytes processed in one step, which is about a hundred of the shortest calls.
     private static let chunkBytes = 4 << 10
-    /// With so many the socket is left alone, and TCP holds the peer back.
+    /// Reading from the socket stops when this many bytes are buffered, so that TCP applies backpressure.
     private static let fullBytes = 16 << 10
 
     private let groups: Groups
     private var context: ChannelHandlerContext?
-    /// It is not nil exactly while the connection has a job in the run queue.
+    /// The buffered input, which is non-nil exactly while the connection has a job in the run queue.
     private var waiting: ByteBuffer?
     private var isReadHeld = false
 
@@ -62,7 +63,7 @@ final class WaitingInput: ChannelDuplexHandler {
         groups.idle.run(passChunk)
     }
 
-    /// `passChunk` fires this event after each chunk.
+    /// Swallows the event, because `passChunk` fires it after each chunk.
     func channelReadComplete(context: ChannelHandlerContext) {}
 
     func read(context: ChannelHandlerContext) {

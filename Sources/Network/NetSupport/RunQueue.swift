@@ -15,7 +15,7 @@ package final class RunQueue {
     private nonisolated(unsafe) static let current = ThreadSpecificVariable<RunQueue>()
 
     private let poll: SocketPoll
-    /// The groups that have both steps and budget left.
+    /// The groups that have both pending steps and remaining budget.
     private var ready = CircularBuffer<SchedulingGroup>()
     private var isRunning = false
 
@@ -30,13 +30,13 @@ package final class RunQueue {
         return queue
     }
 
-    /// Opens the descriptors that the queue needs, for a server that may run out of them later.
+    /// Opens the queue's file descriptors in advance, because a busy server may run out of descriptors later.
     package func prepare() -> EventLoopFuture<Void> { poll.open() }
 
     /// Runs work once, after the next poll of the sockets.
     package func afterNextPoll(_ work: @escaping () -> Void) { poll.whenPolled(work) }
 
-    /// Steps never nest: one that is added by another runs when that has returned.
+    /// Runs the ready groups in turn; steps never nest, so a step added by another step runs after that one returns.
     fileprivate func wake(_ group: SchedulingGroup) {
         guard group.isRunnable, !group.isListed else { return }
         group.isListed = true
@@ -51,7 +51,7 @@ package final class RunQueue {
     }
 }
 
-/// One kind of work in a ``RunQueue``, which runs in the order in which it was added.
+/// One kind of work in a ``RunQueue``, whose jobs run in the order in which they were added.
 package final class SchedulingGroup {
     private let queue: RunQueue
     private var budget: TimeAmount
@@ -81,7 +81,7 @@ package final class SchedulingGroup {
         }
     }
 
-    /// Runs work that watches the clock by itself, and passes it the time at which it should stop.
+    /// Runs work that checks the clock by itself, and passes it the time at which it should stop.
     ///
     /// Returns false, and runs nothing, if the group has no budget left.
     package func runNow(_ work: (_ deadline: NIODeadline) -> Void) -> Bool {
@@ -103,7 +103,7 @@ package final class SchedulingGroup {
         if spent <= budget { callback() } else { queue.afterNextPoll(callback) }
     }
 
-    /// Runs all jobs now and from now on, for an owner that is stopping.
+    /// Effectively removes the time budget, so that a stopping owner's jobs all run at once.
     package func liftBudget() {
         budget = .hours(1)
         queue.wake(self)

@@ -57,7 +57,7 @@ final class SocketPoll {
         if let channel { channel.writeAndFlush(byte, promise: nil) } else { resume() }
     }
 
-    /// The work runs as a task, so that it comes after the other sockets of this poll.
+    /// Runs the waiting work in a new task, so that the other sockets of this poll are read first.
     private func resume() {
         guard !waiting.isEmpty else { return }
         eventLoop.assumeIsolated().execute { [self] in

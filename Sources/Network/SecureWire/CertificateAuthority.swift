@@ -3,20 +3,20 @@ import Foundation
 import SwiftASN1
 import X509
 
-/// A small authority, for those who have no other: it makes the folders that nodes, agents and admins need.
+/// A minimal certificate authority, which issues certificate folders for nodes, agents and admins.
 package struct CertificateAuthority {
     private let certificate: Certificate
     private let key: Certificate.PrivateKey
 
-    /// Whom a certificate is for.
+    /// The subject of a certificate.
     package enum Holder: Hashable, Sendable {
-        /// A node; servers are also known by their hosts.
+        /// A node, identified by its name and by the host names or addresses at which it serves.
         case node(String, hosts: [String])
-        /// A store's agent, an admin, a shop's own program; with hosts it serves others, as an agent does its tills.
+        /// A store's agent, an admin or another client; with `hosts` it can also serve, as an agent does for its tills.
         case client(String, hosts: [String])
     }
 
-    /// Makes a new authority and keeps it in a directory, whose `key.pem` belongs in a safe place.
+    /// Creates a new authority in a directory, whose `key.pem` must then be kept secret.
     package static func make(
         named name: String,
         in directory: String,
@@ -44,7 +44,7 @@ package struct CertificateAuthority {
         try write(certificate, key, [certificate], to: directory)
     }
 
-    /// Opens an authority that was made before.
+    /// Opens an existing authority.
     package init(in directory: String) throws(CertificateProblem) {
         func text(_ name: String) throws(CertificateProblem) -> String {
             do {
@@ -66,11 +66,11 @@ package struct CertificateAuthority {
         }
     }
 
-    /// Makes a folder with a certificate, its key, and this authority.
+    /// Writes a folder with a new certificate, its private key, and this authority's certificate.
     package func issue(to holder: Holder, in directory: String, days: Int) throws {
         let key = Certificate.PrivateKey(P256.Signing.PrivateKey())
         let now = Date()
-        // No longer than the authority's own, or it would be refused before its time.
+        // Don't outlive the authority's certificate, because this one would stop working then anyway.
         let end = min(
             now.addingTimeInterval(TimeInterval(days) * Self.day),
             certificate.notValidAfter
@@ -100,7 +100,7 @@ package struct CertificateAuthority {
     }
 
     private static let day: TimeInterval = 86_400
-    /// Clocks differ a little.
+    /// Certificates are backdated by this much, to tolerate clock skew.
     private static let allowance: TimeInterval = 3_600
 
     private static func names(of holder: Holder) throws -> (name: String, names: [GeneralName]) {
@@ -129,7 +129,7 @@ package struct CertificateAuthority {
         return (name, names)
     }
 
-    /// Nothing that is there is overwritten: a key that is lost can't be had again.
+    /// Writes a certificate folder, and refuses to overwrite any file, because a lost key can't be recovered.
     private static func write(
         _ certificate: Certificate,
         _ key: Certificate.PrivateKey,

@@ -47,7 +47,7 @@ extension NIOSSLCertificate {
         return usages?.contains(usage == .client ? .clientAuth : .serverAuth) ?? true
     }
 
-    /// Says how the certificate is outside its validity period, or returns nil.
+    /// Describes why the certificate is outside its validity period, or returns nil if it is valid.
     func lapse(at now: Date) -> String? {
         let start = Date(timeIntervalSince1970: TimeInterval(notValidBefore))
         let end = Date(timeIntervalSince1970: TimeInterval(notValidAfter))

@@ -1,13 +1,13 @@
 import Foundation
 
-/// A folder with what a process needs to speak TLS, as PEM.
+/// A folder with the PEM files that a process needs for TLS.
 ///
 /// ```
-/// authority.pem     the authorities whose certificates are trusted; while one takes another's place, both
-/// certificate.pem   the process's own certificate, with those between it and its authority behind it
+/// authority.pem     the trusted authorities; both the old and the new one during a rotation
+/// certificate.pem   the process's own certificate, followed by any intermediates
 /// key.pem           the certificate's private key
 /// ```
-/// Who only asks others may have `authority.pem` alone.
+/// A process that is only a client may have `authority.pem` alone.
 package struct CertificateFolder: Hashable, Sendable {
     package static let authority = "authority.pem"
     package static let certificate = "certificate.pem"
@@ -17,7 +17,7 @@ package struct CertificateFolder: Hashable, Sendable {
 
     package init(path: String) { self.path = path }
 
-    /// What is in the files now.
+    /// Reads the current contents of the files.
     func read() throws(CertificateProblem) -> CertificateFiles {
         let authority = try bytes(of: Self.authority)
         guard let authority else { throw CertificateProblem("\(path) has no \(Self.authority)") }
@@ -30,7 +30,7 @@ package struct CertificateFolder: Hashable, Sendable {
         return CertificateFiles(authority: authority, certificate: certificate, key: key)
     }
 
-    /// Nil when there is no such file.
+    /// Returns a file's contents, or nil if it doesn't exist.
     private func bytes(of name: String) throws(CertificateProblem) -> [UInt8]? {
         let file = "\(path)/\(name)"
         guard FileManager.default.fileExists(atPath: file) else { return nil }
@@ -42,14 +42,14 @@ package struct CertificateFolder: Hashable, Sendable {
     }
 }
 
-/// The bytes of a folder's files.
+/// The contents of the files in a `CertificateFolder`.
 struct CertificateFiles: Equatable, Sendable {
     var authority: [UInt8]
     var certificate: [UInt8]?
     var key: [UInt8]?
 }
 
-/// Why there can be no TLS with these files, for people.
+/// A problem with certificates or TLS, described for the operator.
 package struct CertificateProblem: Error, CustomStringConvertible {
     package let description: String
 

@@ -12,7 +12,7 @@ extension Credentials {
 
     /// Returns why a peer with the same `authority.pem` would reject the certificate in `usage`, or nil.
     ///
-    /// A handshake in memory decides, with the TLS settings of connections between nodes. The certificates are
+    /// An in-memory handshake decides, with the TLS settings of connections between nodes. The certificates are
     /// inspected only to explain a failure. Credentials outside their validity period fail every handshake, so they are
     /// not tested: ``lapse(at:)`` reports them.
     func rejection(in usage: CertificateUsage) -> String? {
@@ -29,7 +29,7 @@ extension Credentials {
     }
 
     private func handshake(with context: NIOSSLContext, verifying usage: CertificateUsage) throws {
-        // The other direction is not verified, so that a failure belongs to `usage`.
+        // Skip verification in the other direction, so that any failure is caused by `usage`.
         let acceptAny: NIOSSLCustomVerificationCallback = { $1.succeed(.certificateVerified) }
         let dialer =
             try usage == .server
@@ -48,7 +48,7 @@ extension Credentials {
         let server = EmbeddedChannel(handler: listener, loop: loop)
         defer {
             for channel in [client, server] {
-                // Without this, closing would wait for the other side's close_notify.
+                // Mark the channel inactive first, or closing would wait for the other side's close_notify.
                 channel.pipeline.fireChannelInactive()
                 _ = try? channel.finish(acceptAlreadyClosed: true)
             }

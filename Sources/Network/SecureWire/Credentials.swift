@@ -1,21 +1,21 @@
 import Foundation
 import NIOSSL
 
-/// What was read from a folder, ready for connections.
+/// The parsed contents of a certificate folder, with TLS contexts ready for connections.
 struct Credentials: Sendable {
     let files: CertificateFiles
     let authorities: [NIOSSLCertificate]
     /// The process's own certificate, then its intermediates; empty if it has none.
     let chain: [NIOSSLCertificate]
-    /// The first moment when a certificate of its own, or every authority, isn't valid any more.
+    /// The time at which any certificate in `chain`, or the last of the authorities, expires.
     let validUntil: Date
-    /// The first moment when its certificates, and an authority, are valid.
+    /// The time from which all certificates in `chain`, and at least one authority, are valid.
     let validFrom: Date
-    /// Nil without a certificate of its own.
+    /// The contexts for accepting connections; nil if the process has no certificate of its own.
     let servers: Servers?
     let toNodes: NIOSSLContext
     let toServers: NIOSSLContext
-    /// For a server on this machine, whose certificate ``HandshakeCheckHandler`` matches with the address.
+    /// The context for dialling a server on this machine, whose certificate ``HandshakeCheckHandler`` checks instead.
     let toThisMachine: NIOSSLContext
 
     struct Servers: Sendable {
@@ -71,13 +71,14 @@ struct Credentials: Sendable {
         }
         do {
             var toNodes = client
-            // Nodes are known by their names, wherever they are.
+            // Peers are identified by node name in `NodeIdentity`, so skip the host name check.
             toNodes.certificateVerification = .noHostnameVerification
             self.toNodes = try NIOSSLContext(configuration: toNodes)
             client.applicationProtocols = ["h2"]
             toServers = try NIOSSLContext(configuration: client)
             client.certificateVerification = .noHostnameVerification
-            // A single node may have a certificate for servers only. It would reject that from its own imports.
+            // A single node may have a server-only certificate. Don't present it, or the node would reject its own
+            // imports.
             if chain.first?.permits(.client) == false {
                 (client.certificateChain, client.privateKey) = ([], nil)
             }
@@ -91,15 +92,17 @@ struct Credentials: Sendable {
                 server.minimumTLSVersion = .tlsv12
                 server.verifySignatureAlgorithms = Self.signatureAlgorithms
                 let nodes = try NIOSSLContext(configuration: server)
-                // Who shows a certificate must have a good one; tokens do for the others.
+                // A client certificate is optional, because tokens also authenticate, but one that is presented must be
+                // valid.
                 server.certificateVerification = .optionalVerification
                 server.applicationProtocols = ["h2"]
                 let rpc = try NIOSSLContext(configuration: server)
-                // Without the authorities' names, a browser offers its user every personal certificate that it has.
+                // Send the authorities' names, or a browser would offer its user every personal certificate that it
+                // has.
                 server.sendCANameList = true
                 server.applicationProtocols = ["http/1.1"]
                 let http = try NIOSSLContext(configuration: server)
-                // The first that the client knows: browsers offer both, clients of gRPC only the second.
+                // The first protocol that the client supports wins: browsers offer both, and gRPC clients only h2.
                 server.applicationProtocols = ["http/1.1", "h2"]
                 let both = try NIOSSLContext(configuration: server)
                 return Servers(nodes: nodes, rpc: rpc, http: http, both: both)
@@ -113,7 +116,7 @@ struct Credentials: Sendable {
         }
     }
 
-    /// Why nobody whose clock shows that time accepts them; nil when they are valid.
+    /// Describes why the credentials are outside their validity period at `now`, or returns nil if they are valid.
     func lapse(at now: Date) -> String? {
         if now > validUntil { return "expired on \(validUntil.formatted(.iso8601))" }
         return now < validFrom ? "are not valid before \(validFrom.formatted(.iso8601))" : nil

@@ -4,7 +4,7 @@ import NIOSSL
 import NIOTLS
 
 extension ChannelPipeline {
-    /// Puts TLS next to the socket, and ``HandshakeCheckHandler`` behind it.
+    /// Adds the TLS handler next to the socket, followed by a ``HandshakeCheckHandler``.
     func secure(_ handler: NIOSSLHandler, to server: LocalServer? = nil) throws {
         try syncOperations.addHandler(
             HandshakeCheckHandler(handler, server: server),
@@ -26,7 +26,7 @@ final class HandshakeCheckHandler: ChannelInboundHandler {
         (self.handler, self.server) = (handler, server)
     }
 
-    /// The common name in the certificate that the other side has shown, if any; read once.
+    /// The common name in the peer's certificate, if it presented one.
     private(set) lazy var peerName: String? = handler.peerCertificate?.commonName
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
@@ -34,7 +34,7 @@ final class HandshakeCheckHandler: ChannelInboundHandler {
             return context.fireUserInboundEventTriggered(event)
         }
         isRejected = true
-        // Closing comes first, because it discards the writes that wait for the handshake.
+        // Close first, because that discards the writes that are waiting for the handshake.
         context.close(promise: nil)
         context.fireErrorCaught(CertificateProblem("TLS: " + rejection))
     }
@@ -43,7 +43,7 @@ final class HandshakeCheckHandler: ChannelInboundHandler {
         if !isRejected { context.fireChannelRead(data) }
     }
 
-    /// Why a connection must end although its handshake has succeeded.
+    /// The reason to close the connection despite a successful handshake, if there is one.
     private var rejection: String? {
         guard let certificate = handler.peerCertificate else { return nil }
         // BoringSSL does not verify the certificate again when a session is resumed.
@@ -72,7 +72,7 @@ final class HandshakeCheckHandler: ChannelInboundHandler {
         return Self.known.first { text.contains($0.marker) }?.message ?? text
     }
 
-    /// Why the other side's certificate was not accepted.
+    /// An explanation of why the peer's certificate failed verification.
     private var validity: String {
         guard let certificate = handler.peerCertificate else {
             return "the other side's certificate is not valid"

@@ -1,10 +1,11 @@
 import NIOCore
 import NIOSSL
 
-/// A server at one of this machine's IP addresses, dialed by a client that has a server's certificate itself.
+/// A server at one of this machine's IP addresses, dialled by a client that has a server's certificate itself.
 ///
 /// A node's imports, and commands in its container, use the node's folder and connect to an address such as 127.0.0.1,
-/// which a company's authority does not certify. They recognize the node by its certificate being their own.
+/// which a company's authority does not certify. They recognize the node because its certificate is identical to their
+/// own.
 struct LocalServer {
     private let address: String
     private let own: NIOSSLCertificate

@@ -2,10 +2,10 @@ import Foundation
 package import NIOCore
 import NIOSSL
 
-/// Which nodes a certificate speaks for.
+/// Decides which nodes a certificate identifies.
 ///
-/// One that names nodes, by `estoque:node:n1` among its alternative names, speaks for those alone. Any other, such as
-/// a company's own authority issues, speaks for the node that is found at one of its host names or addresses.
+/// A certificate with URIs such as `estoque:node:n1` among its alternative names identifies only those nodes. Any other
+/// certificate, such as one from a company's authority, identifies the node at one of its host names or addresses.
 enum NodeIdentity {
     static let scheme = "estoque:node:"
 
@@ -42,9 +42,9 @@ enum NodeIdentity {
     }
 }
 
-/// Host names as certificates have them.
+/// Matching of host names and IP addresses against the names in certificates.
 package enum CertifiedHost {
-    /// The bytes of an IP address; nil for a name.
+    /// Returns the bytes of an IP address, or nil if `host` is a name.
     package static func address(_ host: String) -> [UInt8]? {
         guard let text = (try? SocketAddress(ipAddress: host, port: 0))?.ipAddress else {
             return nil
@@ -56,7 +56,7 @@ package enum CertifiedHost {
         return nil
     }
 
-    /// Whether a client can find it in a certificate: an address, or a name of which the first label may be `*`.
+    /// Returns whether a certificate can name `host`: an IP address, or a DNS name whose first label may be `*`.
     package static func isMatchable(_ host: String) -> Bool {
         let name = host.hasPrefix("*.") ? host.dropFirst(2) : host[...]
         let isName = name.allSatisfy {
@@ -65,7 +65,7 @@ package enum CertifiedHost {
         return (isName && !name.isEmpty) || address(host) != nil
     }
 
-    /// In any letter case; a first label of `*` stands for any one label (RFC 6125, 6.4).
+    /// Matches case-insensitively; a first label of `*` in the pattern matches any single label (RFC 6125, 6.4).
     static func matches(_ host: String, _ pattern: String) -> Bool {
         let host = host.lowercased().split(separator: ".", omittingEmptySubsequences: false)
         let pattern = pattern.lowercased().split(separator: ".", omittingEmptySubsequences: false)
@@ -76,14 +76,14 @@ package enum CertifiedHost {
 }
 
 extension SecureWire {
-    /// The common name in the certificate that a caller has shown; only on the connection's loop.
+    /// Returns the common name in a caller's certificate; must be called on the connection's event loop.
     package static func callerName(on channel: any Channel) -> String? {
         try? channel.pipeline.syncOperations.handler(type: HandshakeCheckHandler.self).peerName
     }
 
-    /// Why the other side can't be the node that it says it is; nil when it may be.
+    /// Returns why the peer can't be the node that it claims to be, or nil if it is accepted.
     ///
-    /// Only once the handshake is over, and on the connection's loop.
+    /// Call this after the handshake, on the connection's event loop.
     package func objection(
         to channel: any Channel,
         as node: String,

@@ -3,39 +3,39 @@ package import NIOCore
 import NIOSSL
 import Synchronization
 
-/// TLS for the connections of one process, with the certificates of a folder.
+/// TLS for the connections of one process, using the certificates in a folder.
 ///
-/// New files are taken by ``refresh(as:at:)``: connections that are open go on as they are.
+/// ``refresh(as:at:)`` loads renewed files for new connections, and leaves open connections unchanged.
 package final class SecureWire: Sendable {
-    /// Who is at the other end of a connection that was accepted.
+    /// The kind of caller that a listening port accepts.
     package enum Callers: Sendable {
-        /// Other nodes, who must show a certificate.
+        /// Other nodes, which must present a certificate.
         case nodes
-        /// Clients by gRPC, who may.
+        /// gRPC clients, for which a certificate is optional.
         case rpc
-        /// Clients by HTTP, who may.
+        /// HTTP clients, for which a certificate is optional.
         case http
-        /// Both kinds of clients at one port.
+        /// Both gRPC and HTTP clients, on one port.
         case rpcAndHTTP
     }
 
-    /// What a process is to others, which decides what its certificate must be good for.
+    /// The role of a process, which decides what its certificate must be valid for.
     package enum Role: Equatable, Sendable {
-        /// A store's agent. Its certificate may come from an authority that only the nodes trust.
+        /// A store's agent, whose certificate may come from an authority that only the nodes trust.
         case agent
         /// A node at one of `hosts`, which is empty if the address that its peers use is unknown.
         ///
-        /// Without peers, any certificate that its clients accept will do.
+        /// A node without peers may use any certificate that its clients accept.
         case node(String, hosts: [String], hasPeers: Bool)
     }
 
-    /// Whether plain text is spoken with those who speak nothing else, while a cluster changes over.
+    /// Whether plaintext connections are also allowed, while a cluster migrates to TLS.
     package let allowsPlaintext: Bool
     package let folder: CertificateFolder
     private let credentials: Mutex<Credentials>
     private let isRejecting = Atomic(false)
 
-    /// Reads the folder.
+    /// Loads the certificates from `folder`.
     package init(
         folder: CertificateFolder,
         allowsPlaintext: Bool = false
@@ -45,13 +45,13 @@ package final class SecureWire: Sendable {
         credentials = Mutex(try Credentials(try folder.read(), in: folder))
     }
 
-    /// When it has no valid certificate any more.
+    /// The time at which the current certificates expire.
     package var validUntil: Date { credentials.withLock { $0.validUntil } }
 
-    /// What is wrong with the dates of its certificates; nil while they are valid.
+    /// Describes why the certificates are outside their validity period at `now`, or returns nil if they are valid.
     package func lapse(at now: Date) -> String? { credentials.withLock { $0.lapse(at: now) } }
 
-    /// Whether it has a certificate of its own, which a server needs.
+    /// Whether the process has a certificate of its own, which it needs in order to accept connections.
     package var canServe: Bool { credentials.withLock { $0.servers != nil } }
 
     /// Whether the last ``refresh(as:at:)`` rejected the files in the folder.
@@ -62,9 +62,9 @@ package final class SecureWire: Sendable {
         credentials.withLock { $0 }.peerRejection(as: node, at: hosts)
     }
 
-    /// Loads the folder's files if they have changed, and throws without changing anything if they are unfit for `role`.
+    /// Loads the folder's files if they have changed, and returns whether it did.
     ///
-    /// - Returns: Whether new files were loaded.
+    /// If the new files are unsuitable for `role`, the method throws and the current certificates stay in use.
     package func refresh(
         as role: Role = .agent,
         at now: Date = .now
@@ -85,7 +85,7 @@ package final class SecureWire: Sendable {
         guard next.servers != nil || !canServe else {
             throw CertificateProblem("\(folder.path) has lost its \(CertificateFolder.certificate)")
         }
-        // Those that are delivered early are taken when their time has come.
+        // Never replace valid certificates with expired or future ones; a later refresh loads them once they are valid.
         if let lapse = next.lapse(at: now), self.lapse(at: now) == nil {
             throw CertificateProblem("the certificates in \(folder.path) \(lapse)")
         }
@@ -93,7 +93,8 @@ package final class SecureWire: Sendable {
             switch role {
             case .node(let node, let hosts, let hasPeers):
                 hasPeers ? next.peerRejection(as: node, at: hosts) : nil
-            // A test that the current certificate fails as well says nothing about this agent's setup.
+            // Skip any test that the current certificate also fails, because this agent evidently doesn't need to pass
+            // it.
             case .agent:
                 CertificateUsage.allCases.filter {
                     current.servers != nil && current.rejection(in: $0) == nil
@@ -104,7 +105,7 @@ package final class SecureWire: Sendable {
         return next
     }
 
-    /// Secures a connection that was accepted; on its loop, before anything is read.
+    /// Adds TLS to an accepted connection; call this on its event loop, before anything is read.
     package func accept(_ channel: any Channel, from callers: Callers) throws {
         guard let servers = credentials.withLock({ $0.servers }) else {
             throw CertificateProblem("\(folder.path) has no \(CertificateFolder.certificate)")
@@ -124,18 +125,18 @@ package final class SecureWire: Sendable {
         }
     }
 
-    /// Secures a connection to another node, whose name is to be checked later; on its loop.
+    /// Adds TLS to a connection to another node, on its event loop; the node's identity is checked later.
     package func dialNode(_ channel: any Channel) throws {
         let context = credentials.withLock { $0.toNodes }
         try channel.pipeline.secure(NIOSSLClientHandler(context: context, serverHostname: nil))
     }
 
-    /// Secures a client's connection to a server, which must be known by this host's name or address; on its loop.
+    /// Adds TLS to a client's connection, on its event loop, requiring a server certificate that is valid for `host`.
     package func dialServer(_ channel: any Channel, host: String) throws {
         let current = credentials.withLock { $0 }
         let local = LocalServer(at: host, own: current.chain.first)
         let context = local == nil ? current.toServers : current.toThisMachine
-        // An address is compared with the one that the socket has.
+        // For an IP address, pass no host name: NIOSSL then checks the certificate against the socket's address.
         let isAddress = CertifiedHost.address(host) != nil
         try channel.pipeline.secure(
             NIOSSLClientHandler(context: context, serverHostname: isAddress ? nil : host),

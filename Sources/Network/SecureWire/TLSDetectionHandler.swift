@@ -10,7 +10,7 @@ final class TLSDetectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// The type of the record that begins every TLS handshake.
+    /// The TLS record type that begins every handshake.
     private static let handshake: UInt8 = 22
 
     private let context: NIOSSLContext
@@ -41,7 +41,7 @@ final class TLSDetectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
             return
         }
         release(context)
-        // Once more from the socket's end, now through TLS.
+        // Replay the bytes from the start of the pipeline, so that they pass through the new TLS handler.
         pipeline.fireChannelRead(data)
         pipeline.removeHandler(self, promise: nil)
     }

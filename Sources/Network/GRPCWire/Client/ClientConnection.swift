@@ -2,11 +2,11 @@ import NIOCore
 import NIOHPACK
 import NIOHTTP2
 
-/// A client's end of one connection: gives calls their streams, and keeps those that must wait in order.
+/// The client side of one connection, which assigns streams to calls and queues the calls that must wait.
 final class ClientConnection: WireConnectionOwner {
     let wire: WireConnection
     private let head: HPACKHeaders
-    /// What goes with every call.
+    /// The metadata that is sent with every call.
     private let metadata: GRPCMetadata
     private let onStateChange: (@Sendable (GRPCConnectionState) -> Void)?
     private var nextStreamID: HTTP2StreamID
@@ -39,7 +39,7 @@ final class ClientConnection: WireConnectionOwner {
 
     // MARK: Calls
 
-    /// Begins a call; if it can't begin it ends at once, with an event like any other end.
+    /// Starts a call; a call that can't start ends at once, with the usual `finished` event.
     func start(
         _ path: String,
         metadata: GRPCMetadata,
@@ -84,9 +84,9 @@ final class ClientConnection: WireConnectionOwner {
             if call.isFinished { continue }
             let id = nextStreamID
             wire.streams[id] = call
-            // With no number left for another stream, the owner must connect anew.
+            // Once the stream ids are exhausted, drain the connection so that its owner reconnects.
             if id < HTTP2StreamID.maxID { nextStreamID = id.advanced(by: 2) } else { drain() }
-            // Last: writing may close another stream, and lead here again.
+            // Do this last, because writing may close another stream and re-enter this method.
             call.open(as: id, head: head)
         }
     }
@@ -95,7 +95,7 @@ final class ClientConnection: WireConnectionOwner {
         while let call = queue.popFirst() { call.failInQueue(status) }
     }
 
-    // MARK: What the connection brings
+    // MARK: Connection events
 
     func wire(
         _ wire: WireConnection,
@@ -103,7 +103,7 @@ final class ClientConnection: WireConnectionOwner {
         headers: HPACKHeaders,
         endStream: Bool
     ) {
-        // Servers open no streams: we have switched off push.
+        // A server may not open streams, because push is disabled.
         wire.reset(id, code: .refusedStream)
     }
 
@@ -130,7 +130,7 @@ final class ClientConnection: WireConnectionOwner {
     }
 
     func wireOutputOverflowed(_ wire: WireConnection) {
-        // Calls are refused new messages before this: what remains is ours to wait for.
+        // Nothing to do: `GRPCClientCall.send` refuses messages at the limit, and the queued ones will drain.
     }
 
     func wireEndIsKnown(_ wire: WireConnection) {}
@@ -160,9 +160,9 @@ final class ClientConnection: WireConnectionOwner {
         readyPromise = nil
     }
 
-    // MARK: Ends
+    // MARK: Closing
 
-    /// Begins no more calls and closes after the last one.
+    /// Refuses new calls, and closes the connection once the open calls have ended.
     func drain() {
         guard state == .ready || state == .connecting else { return }
         become(.draining)

@@ -2,25 +2,25 @@ package import NIOCore
 import NIOHPACK
 import NIOHTTP2
 
-/// What happens to a call on its client.
+/// An event in the life of a call, on the client side.
 package enum GRPCClientCallEvent {
-    /// The server's headers came.
+    /// The server's response headers arrived.
     case initialMetadata(GRPCMetadata)
-    /// A message came.
+    /// A response message arrived.
     case message(ByteBuffer)
-    /// After `isWritable` was false, it is true again.
+    /// `isWritable` has become true again.
     case writable
-    /// The call ended. The last event.
+    /// The call ended; no further events follow.
     case finished(GRPCCallEnd)
 }
 
-/// How a call ended, as its client knows it.
+/// The way in which a call ended, as seen by the client.
 package struct GRPCCallEnd: Error, Hashable, Sendable, CustomStringConvertible {
-    /// The server's status, or the one that we give to a call that no server ended.
+    /// The server's status, or a locally generated one if the server didn't end the call.
     package var status: GRPCStatus
     /// The server's trailers.
     package var trailers: GRPCMetadata
-    /// False if it is certain that no handler has seen the call: it never left, or the server said that it refused it.
+    /// False only if no handler can have seen the call, because it was never sent or the server refused the stream.
     package var mayHaveRun: Bool
 
     package var description: String { "\(status)" }
@@ -28,11 +28,11 @@ package struct GRPCCallEnd: Error, Hashable, Sendable, CustomStringConvertible {
 
 /// One call on the client, confined to its connection's event loop.
 ///
-/// States: queued → open → finished. It is queued until the connection is ready and has room for a stream.
+/// Its states are queued → open → finished. A call stays queued until the connection is ready and has a free stream.
 package final class GRPCClientCall: WireStream {
     /// The method's path, `/package.Service/Method`.
     package let path: String
-    /// When the server is to end it, and we stop waiting unless there is `deadlineExtension`.
+    /// The deadline sent to the server, at which the client also stops waiting unless `deadlineExtension` is set.
     package let deadline: NIODeadline?
     var deadlineExtension: GRPCDeadlineExtension?
     private var givesUpAt: NIODeadline?
@@ -45,7 +45,6 @@ package final class GRPCClientCall: WireStream {
     private(set) var queuedBytes = 0
     private var isAnswerBegun = false
     private var end: GRPCCallEnd?
-    /// Whether the call has ended.
     package private(set) var isFinished = false
 
     init(
@@ -68,9 +67,9 @@ package final class GRPCClientCall: WireStream {
 
     // MARK: Sending
 
-    /// Sends a message; false if too much waits on the connection already, and it is not sent.
+    /// Sends a message, or returns false if the call has ended or the connection's output buffer is full.
     ///
-    /// Heed `isWritable` in long calls.
+    /// Long streaming calls should check `isWritable` first.
     @discardableResult
     package func send(_ message: ByteBuffer, end: Bool = false) -> Bool {
         guard !isFinished, !isLocalEnded, !isEndQueued else { return false }
@@ -87,25 +86,25 @@ package final class GRPCClientCall: WireStream {
         return true
     }
 
-    /// Says that no more messages follow.
+    /// Tells the server that no more messages follow.
     package func closeSending() {
         guard !isFinished, !isLocalEnded, !isEndQueued else { return }
         if isOpen { writeEnd() } else { isEndQueued = true }
     }
 
-    /// Gives the call up; it ends as CANCELLED.
+    /// Cancels the call, which ends with the status `CANCELLED`.
     package func cancel() {
         abandon(GRPCStatus(.cancelled, "cancelled by the caller"))
     }
 
-    /// Ends the call from our side, and lets the server know.
+    /// Ends the call locally, and resets its stream if it is open.
     func abandon(_ status: GRPCStatus) {
         guard !isFinished else { return }
         finish(GRPCCallEnd(status: status, trailers: [:], mayHaveRun: isOpen))
         if isOpen, wire.streams[id] != nil { wire.reset(id, code: .cancel) }
     }
 
-    /// Sends the headers and what has gathered, on a stream of its own.
+    /// Opens the call's stream, and sends the headers and any queued messages.
     func open(as id: HTTP2StreamID, head: HPACKHeaders) {
         self.id = id
         isOpen = true
@@ -135,7 +134,7 @@ package final class GRPCClientCall: WireStream {
         isEndQueued = false
     }
 
-    // MARK: What the stream brings
+    // MARK: Stream events
 
     override func received(headers: HPACKHeaders, endStream: Bool) {
         guard !isFinished else { return }
@@ -145,7 +144,7 @@ package final class GRPCClientCall: WireStream {
         }
         guard !isAnswerBegun else { return }
         let httpStatus = headers.first(name: ":status") ?? ""
-        // 1xx is no answer yet.
+        // A 1xx status is informational; the real response follows.
         if httpStatus.hasPrefix("1") { return }
         isAnswerBegun = true
         guard httpStatus == "200" else {
@@ -185,7 +184,7 @@ package final class GRPCClientCall: WireStream {
                 mayHaveRun: true
             )
         finish(ending)
-        // The server will not read on: whatever we still meant to send is pointless.
+        // The server has stopped reading, so reset the stream rather than send the rest.
         if !isLocalEnded { wire.reset(id, code: .noError) }
     }
 
@@ -220,7 +219,7 @@ package final class GRPCClientCall: WireStream {
     override func closed(reason: WireStreamEnd?) {
         guard !isFinished else { return }
         if let end {
-            // The whole answer is here; only its reader has paused.
+            // The response is complete, and was undelivered only because reading was paused.
             finish(end)
             return
         }
@@ -261,9 +260,9 @@ extension GRPCCallEnd {
         Self(status: status, trailers: [:], mayHaveRun: true)
     }
 
-    /// What a reset without trailers means.
+    /// Maps the error code of a stream that was reset without trailers to a call's end.
     ///
-    /// Source: gRPC over HTTP/2, "Errors".
+    /// The mapping is from "gRPC over HTTP/2", section "Errors".
     static func reset(_ code: HTTP2ErrorCode) -> Self {
         switch code {
         case .refusedStream:
@@ -280,10 +279,9 @@ extension GRPCCallEnd {
     }
 }
 
-/// A call on the client as other threads may hold it: everything it does happens on the call's event loop.
+/// A thread-safe reference to a client call, which runs all operations on the call's event loop.
 package struct GRPCClientCallHandle: Sendable {
     private let call: NIOLoopBound<GRPCClientCall>
-    /// The call's event loop.
     package let eventLoop: any EventLoop
 
     init(_ call: GRPCClientCall) {
@@ -291,10 +289,10 @@ package struct GRPCClientCallHandle: Sendable {
         self.call = NIOLoopBound(call, eventLoop: call.eventLoop)
     }
 
-    /// The call itself; only on its event loop.
+    /// The call itself, which may be accessed only on its event loop.
     package var onLoop: GRPCClientCall { call.value }
 
-    /// Runs `body` with the call on its event loop: now, if we are there already.
+    /// Runs `body` with the call on its event loop, immediately if called on that loop.
     package func run(_ body: @escaping @Sendable (GRPCClientCall) -> Void) {
         if eventLoop.inEventLoop {
             body(call.value)

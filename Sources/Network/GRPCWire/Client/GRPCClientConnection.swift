@@ -2,19 +2,19 @@ package import NIOCore
 import NIOPosix
 import NetSupport
 
-/// The life of a client's connection: connecting → ready → draining → closed; each may go straight to closed.
+/// The state of a client connection: connecting → ready → draining → closed; any state may go straight to closed.
 package enum GRPCConnectionState: Hashable, Sendable {
-    /// The server's settings aren't here yet.
+    /// The server's HTTP/2 settings haven't arrived yet.
     case connecting
-    /// Calls go out.
+    /// The connection accepts new calls.
     case ready
-    /// Open calls may end, new ones are refused.
+    /// Open calls may finish, but new calls are refused.
     case draining
-    /// Over, for this reason.
+    /// The connection has closed, for the given reason.
     case closed(GRPCStatus)
 }
 
-/// The answer of a call with one request and one answer.
+/// The response to a unary call.
 package struct GRPCReply: Sendable {
     package var message: ByteBuffer
     /// The server's headers.
@@ -23,13 +23,12 @@ package struct GRPCReply: Sendable {
     package var trailers: GRPCMetadata
 }
 
-/// One connection to a server, on one event loop.
+/// One connection to a gRPC server, bound to one event loop.
 ///
-/// It isn't mended when it breaks: its owner connects anew.
-///
-/// Usable from any thread; `startCall` and `startUnary` only on `eventLoop`, where they cost least.
+/// It doesn't reconnect after a failure; its owner creates a new one. Any thread may use it, except that `startCall`
+/// and `startUnary`, the cheapest ways to call, must run on `eventLoop`.
 package final class GRPCClientConnection: Sendable {
-    /// The loop on which everything happens.
+    /// The event loop on which the connection and its calls run.
     package let eventLoop: any EventLoop
     private let connection: NIOLoopBound<ClientConnection>
     private let closeFuture: EventLoopFuture<Void>
@@ -40,19 +39,18 @@ package final class GRPCClientConnection: Sendable {
         closeFuture = channel.closeFuture
     }
 
-    /// Connects, and returns when the server's settings are here.
-    ///
+    /// Connects to a server, and returns once the server's HTTP/2 settings have arrived.
     /// - Parameters:
-    ///   - host: A name or an address.
-    ///   - port: The port.
-    ///   - group: Whose next loop carries the connection.
-    ///   - authority: What to tell the server as its own name; by default `host:port`.
-    ///   - metadata: What goes with every call, such as who asks.
-    ///   - limits: The bounds.
-    ///   - prepareChannel: Adds what is needed below HTTP/2, such as TLS; with it the scheme is https.
-    ///   - onStateChange: Told of each new state, on the connection's loop.
+    ///   - host: A host name or an IP address.
+    ///   - port: The TCP port.
+    ///   - group: The group whose next event loop runs the connection.
+    ///   - authority: The value of the `:authority` header; by default `host:port`.
+    ///   - metadata: The metadata to send with every call, such as credentials.
+    ///   - limits: The connection's size limits and timeouts.
+    ///   - prepareChannel: Adds handlers below HTTP/2, such as TLS; if it is set, the scheme is https.
+    ///   - onStateChange: Receives each new state, on the connection's event loop.
     /// - Returns: A connection that is ready for calls.
-    /// - Throws: UNAVAILABLE if nobody speaks HTTP/2 there in time.
+    /// - Throws: `UNAVAILABLE` if the HTTP/2 handshake doesn't complete in time.
     package static func connect(
         host: String,
         port: Int,
@@ -97,7 +95,7 @@ package final class GRPCClientConnection: Sendable {
             try await ready.futureResult.get()
             return made
         } catch {
-            // Settles the promise if nothing ever connected; otherwise it is settled already.
+            // Complete the promise in case the connection was never established; otherwise this does nothing.
             ready.fail(error)
             if let status = error as? GRPCStatus { throw status }
             throw GRPCStatus(
@@ -109,9 +107,9 @@ package final class GRPCClientConnection: Sendable {
 
     // MARK: Calls on the event loop
 
-    /// Begins a call of any shape; only on `eventLoop`.
+    /// Starts a unary or streaming call, and must run on `eventLoop`.
     ///
-    /// Send with the call that is returned; what comes back comes to `onEvent`.
+    /// Send messages with the returned call. Responses are delivered to `onEvent`.
     package func startCall(
         _ path: String,
         metadata: GRPCMetadata = [:],
@@ -121,9 +119,7 @@ package final class GRPCClientConnection: Sendable {
         connection.value.start(path, metadata: metadata, deadline: deadline, onEvent: onEvent)
     }
 
-    /// Begins a call with one request and one answer; only on `eventLoop`.
-    ///
-    /// `completion` is called once, on the loop.
+    /// Starts a unary call, and must run on `eventLoop`, where `completion` is then called once.
     @discardableResult
     package func startUnary(
         _ path: String,
@@ -166,11 +162,9 @@ package final class GRPCClientConnection: Sendable {
         return call
     }
 
-    // MARK: Calls from anywhere
+    // MARK: Calls from any thread
 
-    /// A call with one request and one answer, from any thread.
-    ///
-    /// It fails with a `GRPCCallEnd`.
+    /// Makes a unary call from any thread; the future fails with a `GRPCCallEnd`.
     package func unary(
         _ path: String,
         _ message: ByteBuffer,
@@ -186,7 +180,7 @@ package final class GRPCClientConnection: Sendable {
         return promise.futureResult
     }
 
-    /// A call with one request and one answer; cancelling the task cancels the call.
+    /// Makes a unary call; cancelling the task cancels the call.
     package func call(
         _ path: String,
         _ message: ByteBuffer,
@@ -221,7 +215,7 @@ package final class GRPCClientConnection: Sendable {
         return try result.get()
     }
 
-    /// For how long no byte has come.
+    /// Returns the time since the connection last received any bytes.
     package func silence() async -> TimeAmount {
         await withCheckedContinuation { continuation in
             onLoop {
@@ -230,34 +224,32 @@ package final class GRPCClientConnection: Sendable {
         }
     }
 
-    /// Has the server say something, which ends the ``silence()``.
+    /// Sends an HTTP/2 PING, whose reply resets ``silence()``.
     package func ping() {
         onLoop { $0.connection.value.wire.ping() }
     }
 
-    /// Runs `body` on the event loop: now, if we are there already.
+    /// Runs `body` on the connection's event loop, immediately if called on that loop.
     package func onLoop(_ body: @escaping @Sendable (GRPCClientConnection) -> Void) {
         if eventLoop.inEventLoop { body(self) } else { eventLoop.execute { body(self) } }
     }
 
-    // MARK: Ends
+    // MARK: Closing
 
-    /// Begins no more calls, lets the open ones end, closes.
-    ///
-    /// Returns when it is closed.
+    /// Refuses new calls, waits for the open calls to finish, and returns once the connection has closed.
     package func drain() async {
         onLoop { $0.connection.value.drain() }
         await waitUntilClosed()
     }
 
-    /// Ends every call and closes.
+    /// Fails all open calls, and closes the connection.
     package func close(because reason: String = "connection closed by the client") async {
         onLoop { $0.connection.value.wire.close(because: GRPCStatus(.unavailable, reason)) }
         await waitUntilClosed()
     }
 
     private func waitUntilClosed() async {
-        // The future of a channel's end never fails.
+        // A channel's `closeFuture` never fails.
         try? await closeFuture.get()
     }
 }

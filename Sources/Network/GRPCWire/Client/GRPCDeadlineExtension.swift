@@ -5,9 +5,9 @@ package import NIOCore
 /// A live server ends each call by its deadline, so a late response is already in flight. A retry would only queue
 /// behind that response.
 package struct GRPCDeadlineExtension: Sendable {
-    /// It is over when nothing has come for so long.
+    /// The client stops waiting once no bytes have arrived for this long.
     var silenceMax: TimeAmount
-    /// And then in any case.
+    /// The time at which the client stops waiting in any case.
     var end: NIODeadline
 
     package init(silenceMax: TimeAmount, end: NIODeadline) {

@@ -1,19 +1,19 @@
 import NIOCore
 
-/// Gathers the many small writes of `NIOHTTP2Handler` into one buffer per flush.
+/// Merges the many small writes of `NIOHTTP2Handler` into one buffer per flush.
 ///
-/// Each frame comes as one or two little buffers; as one buffer they cost the socket one write, and the library can reuse its
-/// own buffer at once because nobody holds on to it.
+/// Each frame arrives as one or two small buffers. Merged, they need only one socket write, and `NIOHTTP2Handler` can
+/// reuse its own buffer at once because nothing retains it.
 final class OutboundCoalescer: ChannelOutboundHandler {
     typealias OutboundIn = IOData
     typealias OutboundOut = IOData
 
-    /// Larger buffers are passed on as they are.
+    /// Buffers larger than this are passed on without being copied.
     private static let copiedBytesMax = 8 * 1_024
-    /// A gathered buffer of this size is handed to the channel, so that its writability stays meaningful.
+    /// The merged buffer is handed to the channel at this size, so that the channel's writability stays accurate.
     private static let gatheredBytesMax = 64 * 1_024
 
-    /// Nothing leaves before this ends, or the connection does.
+    /// While this is true, nothing is flushed to the socket unless the connection closes.
     var isHeld = false {
         didSet { if oldValue, !isHeld { send() } }
     }
@@ -32,13 +32,13 @@ final class OutboundCoalescer: ChannelOutboundHandler {
         self.context = nil
     }
 
-    /// Sends a frame that the library is not to know of, behind all that it has written; leaves with the next flush.
+    /// Queues a raw frame after all earlier output, bypassing `NIOHTTP2Handler`, and schedules a flush.
     func write(frame: ByteBuffer) {
         gathered.writeImmutableBuffer(frame)
         context?.eventLoop.assumeIsolated().execute { self.send() }
     }
 
-    /// What is flushed meanwhile stays here until `send`.
+    /// Runs `body`, and holds back any flushes that it causes until `send` is called.
     func gather(_ body: () -> Void) {
         let wasGathering = isGathering
         isGathering = true
@@ -46,7 +46,7 @@ final class OutboundCoalescer: ChannelOutboundHandler {
         isGathering = wasGathering
     }
 
-    /// Hands all that is here to the socket.
+    /// Flushes all buffered output to the socket.
     func send() {
         guard !isHeld, let context else { return }
         passOn(context: context)

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Allows bursts up to a size and a steady rate after that.
+/// A rate limiter that allows an initial burst, and then a steady rate.
 struct TokenBucket {
     private let burst: Double
     private let perSecond: Double
@@ -14,7 +14,7 @@ struct TokenBucket {
         self.filledAt = now
     }
 
-    /// Takes one token; false says that the rate is exceeded.
+    /// Takes one token, or returns false if the rate limit is exceeded.
     mutating func take(now: NIODeadline) -> Bool {
         let elapsed = Double((now - filledAt).nanoseconds) / 1_000_000_000
         tokens = min(burst, tokens + elapsed * perSecond)

@@ -7,13 +7,13 @@ import Glibc
 import Darwin
 #endif
 
-/// What a connection knows about its peer being alive.
+/// The state with which a connection detects a dead or idle peer.
 struct Liveness {
-    /// Something came since the last tick.
+    /// Whether any frame has arrived since the last tick.
     var hasReceived = false
-    /// When a client's socket last had bytes.
+    /// The time at which the socket last received bytes; maintained only on clients.
     var readAt = NIODeadline.distantPast
-    /// The peer's preface is complete.
+    /// Whether the peer's HTTP/2 preface, including its settings, has arrived.
     var hasSettings = false
     var isPingOutstanding = false
     var lastSeenAt: NIODeadline
@@ -26,7 +26,7 @@ struct Liveness {
     }
 }
 
-/// The beginning, the silence and the end of a connection.
+/// The handshake, keepalive and shutdown of a connection.
 extension WireConnection {
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
@@ -49,7 +49,7 @@ extension WireConnection {
         }
     }
 
-    /// The peer's preface is complete; from now on we watch whether it lives.
+    /// Replaces the handshake timeout with the keepalive timer, once the peer's preface has arrived.
     func handshakeEnded() {
         liveness.hasSettings = true
         liveness.timer?.cancel()
@@ -118,12 +118,13 @@ extension WireConnection {
         if next < .distantFuture { watch(deadline: next) }
     }
 
-    // MARK: Ends
+    // MARK: Closing
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         if error is NIOHTTP2Errors.StreamError { return }
         if isLibraryReset && !isLibraryGoAway {
-            // A stream error: the library has reset that stream, its StreamClosedEvent tells the call.
+            // This is only a stream error: `NIOHTTP2Handler` has reset the stream, and a `StreamClosedEvent` will end
+            // the call.
             isLibraryReset = false
             return
         }
@@ -131,27 +132,27 @@ extension WireConnection {
         close(because: mistake ?? GRPCStatus(.unavailable, "connection failed: \(error)"))
     }
 
-    /// Tells the peer why, then closes.
+    /// Sends the peer a GOAWAY with the reason, and closes the connection.
     func fail(_ code: HTTP2ErrorCode, _ message: String) {
         sendGoAway(code, message)
         close(because: GRPCStatus(.unavailable, message))
     }
 
-    // MARK: Going away gracefully
+    // MARK: Graceful shutdown
 
-    /// The content of the PING that follows an announcement.
+    /// The payload of the PING that follows the first GOAWAY of a graceful shutdown.
     private static let announcement = HTTP2PingData(withInteger: 0x656E64)
 
-    /// Tells the peer to open no more streams, without refusing any yet: those on their way are still served.
+    /// Sends a GOAWAY that tells the peer to open no more streams, but still serves the streams already in flight.
     ///
-    /// The library is not told. Once it knows of a GOAWAY it takes DATA for a stream that came too late for a violation of the
-    /// protocol, and drops the connection with all the calls that were to end in peace.
+    /// The frame bypasses `NIOHTTP2Handler`. Once that handler knows of a GOAWAY, it treats DATA for a late stream as a
+    /// protocol violation, and drops the connection with all the calls that should finish gracefully.
     func announceEnd() {
         coalescer.write(frame: Self.goAwayFrame(lastStreamID: .maxID))
         write(.ping(Self.announcement, ack: false), on: .rootStream)
     }
 
-    /// Tells the peer that no stream after the last one seen has been looked at.
+    /// Sends the final GOAWAY, which tells the peer that no stream after the last one seen was processed.
     func confirmEnd() {
         coalescer.write(frame: Self.goAwayFrame(lastStreamID: lastPeerStreamID))
     }
@@ -161,9 +162,7 @@ extension WireConnection {
         if data == Self.announcement { owner?.wireEndIsKnown(self) }
     }
 
-    /// A GOAWAY frame with NO_ERROR.
-    ///
-    /// Source: RFC 9113, 6.8.
+    /// Builds a GOAWAY frame with NO_ERROR, as specified in RFC 9113, section 6.8.
     private static func goAwayFrame(lastStreamID: HTTP2StreamID) -> ByteBuffer {
         var frame = ByteBuffer()
         frame.writeBytes([0, 0, 8, 7, 0])
@@ -191,7 +190,7 @@ extension WireConnection {
         context.close(promise: nil)
     }
 
-    /// Closes after what is written has left: our side first, so that the peer reads everything before it sees the end.
+    /// Flushes and half-closes the output so that the peer can read everything, then closes fully after `linger`.
     func closeGracefully(linger: TimeAmount) {
         guard let context else { return }
         if closeReason == nil { closeReason = GRPCStatus(.unavailable, "connection closed") }
@@ -233,19 +232,19 @@ extension WireConnection {
     }
 }
 
-/// Ends of connections that never began, mostly because somebody has mistaken the port.
+/// Errors for connections that fail before the HTTP/2 handshake, usually because the client used the wrong port.
 extension GRPCStatus {
     fileprivate init?(beforePreface error: any Error) {
         switch error {
         case is NIOHTTP2Errors.UnableToParseFrame: self = .notHTTP2
-        // Whoever hangs up with some of our bytes unread resets the connection.
+        // A peer that closes its socket without reading our bytes causes a TCP reset.
         case let error as IOError where [ECONNRESET, EPIPE].contains(error.errnoCode):
             self = .closedBeforePreface
         default: return nil
         }
     }
 
-    /// The peer speaks, and no HTTP/2.
+    /// The status for a peer that replied with something other than HTTP/2.
     fileprivate static var notHTTP2: GRPCStatus {
         GRPCStatus(
             .unavailable,
@@ -253,7 +252,7 @@ extension GRPCStatus {
         )
     }
 
-    /// The peer hung up at the first words.
+    /// The status for a peer that closed the connection before its HTTP/2 preface.
     fileprivate static var closedBeforePreface: GRPCStatus {
         GRPCStatus(
             .unavailable,

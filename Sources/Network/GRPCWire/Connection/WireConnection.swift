@@ -3,7 +3,7 @@ import NIOHPACK
 import NIOHTTP2
 import NetSupport
 
-/// What a connection's two kinds, server and client, do differently.
+/// The behaviour that differs between the server side and the client side of a `WireConnection`.
 protocol WireConnectionOwner: AnyObject {
     /// The peer opened a stream.
     func wire(
@@ -12,33 +12,32 @@ protocol WireConnectionOwner: AnyObject {
         headers: HPACKHeaders,
         endStream: Bool
     )
-    /// The peer's settings came, for the first time or anew.
+    /// The peer sent its initial or updated settings.
     func wire(_ wire: WireConnection, received settings: HTTP2Settings)
-    /// The peer accepts no streams above `lastStreamID`.
+    /// The peer sent a GOAWAY, and accepts no streams above `lastStreamID`.
     func wire(_ wire: WireConnection, goingAway code: HTTP2ErrorCode, lastStreamID: HTTP2StreamID)
-    /// A stream closed, so that there is room for another, or none is left.
+    /// A stream closed, so another may be opened, or a draining connection may be finished.
     func wireStreamClosed(_ wire: WireConnection)
-    /// Too many bytes wait for the peer.
+    /// The output waiting to be sent to the peer has exceeded its limit.
     func wireOutputOverflowed(_ wire: WireConnection)
-    /// The peer has seen everything that was sent before `announceEnd`'s PING.
+    /// The peer has acknowledged the PING from `announceEnd`, so it has seen the GOAWAY.
     func wireEndIsKnown(_ wire: WireConnection)
-    /// No call has been open for the limits' idle time.
+    /// No call has been open for `GRPCLimits.idleTimeout`.
     func wireIdled(_ wire: WireConnection)
-    /// The time at which the earliest of the owner's own deadlines falls, after failing those that have passed.
+    /// Fails the owner's queued calls whose deadlines have passed, and returns the earliest remaining deadline.
     func wire(_ wire: WireConnection, expireAt now: NIODeadline) -> NIODeadline?
-    /// Whoever is at the other end has shown who they are.
+    /// The client has authenticated itself.
     func wireCallerAuthenticated(_ wire: WireConnection)
-    /// The connection is gone, all its streams before it.
+    /// The connection has closed, after all of its streams were closed.
     func wireClosed(_ wire: WireConnection, reason: GRPCStatus)
 }
 
-/// The gRPC end of one HTTP/2 connection: a table of streams on top of `NIOHTTP2Handler`, without a channel per stream.
+/// The gRPC layer of one HTTP/2 connection: a table of streams over `NIOHTTP2Handler`, without a channel per stream.
 ///
-/// `NIOHTTP2Handler` keeps HPACK, the protocol's states and outbound flow control; this handler turns its frames into calls of
-/// `WireStream` and gathers everything written in one turn of the event loop into one flush.
-///
-/// Invariant: nothing is written from within `wroteFrame`, where the library is in the middle of a frame; what that call finds
-/// to do is kept for the next turn.
+/// `NIOHTTP2Handler` does HPACK, the protocol's state machine and outbound flow control. This handler passes its frames
+/// to `WireStream` objects, and sends everything written in one turn of the event loop in one flush.
+/// Nothing may be written from within `wroteFrame`, because `NIOHTTP2Handler` is then in the middle of a frame. Any
+/// work found there is deferred to the next turn.
 final class WireConnection: ChannelInboundHandler {
     typealias InboundIn = HTTP2Frame
     typealias OutboundOut = HTTP2Frame
@@ -54,38 +53,38 @@ final class WireConnection: ChannelInboundHandler {
     let allocator: ByteBufferAllocator
     let channel: any Channel
     let coalescer = OutboundCoalescer()
-    /// Set once, right after creation; let go when the connection has closed, which ends the circle of references.
+    /// The owner, set right after creation and cleared when the connection closes, which breaks the reference cycle.
     var owner: (any WireConnectionOwner)?
 
-    /// A server's.
+    /// This connection's share of the server's buffer budget; nil on a client.
     var share: BufferShare?
 
     var context: ChannelHandlerContext?
     var streams: [HTTP2StreamID: WireStream] = [:]
-    /// The highest stream that the peer has opened.
+    /// The highest stream id that the peer has opened.
     var lastPeerStreamID = HTTP2StreamID.rootStream
-    /// The last stream that the peer's GOAWAY accepts.
+    /// The last stream id that the peer accepts, according to its GOAWAY.
     var lastAcceptedStreamID = HTTP2StreamID.maxID
 
-    /// Bytes of unfinished and unread messages, over all streams.
+    /// The bytes of incomplete and unread messages, across all streams.
     var bufferedInputBytes = 0 {
         didSet { share?.add(bufferedInputBytes - oldValue) }
     }
-    /// Bytes of messages that flow control or the socket holds back, over all streams.
+    /// The bytes of outgoing messages held back by flow control or the socket, across all streams.
     var pendingOutputBytes = 0
-    /// No message among them has more left to go.
+    /// An upper bound on the unsent bytes of the longest pending message.
     private var longestPendingBytes = 0
 
     private var isInReadBatch = false
     private var isTurnScheduled = false
     private var isDirty = false
     private var isOverflowing = false
-    /// Streams to tell that they may write again.
+    /// The streams that must be told in the next turn that they are writable again.
     private var writableAgain: [WireStream] = []
-    /// Streams whose call we ended before the peer ended its side: it need not go on.
+    /// The streams whose call has ended while the client is still sending, which the next turn resets.
     private var endedEarly: [HTTP2StreamID] = []
 
-    /// What `wroteFrame` saw the library write of its own accord, read by `errorCaught`.
+    /// Whether `NIOHTTP2Handler` has reset a stream by itself; `wroteFrame` sets this, and `errorCaught` reads it.
     var isLibraryReset = false
     var isLibraryGoAway = false
     private var isWritingFrame = false
@@ -93,11 +92,12 @@ final class WireConnection: ChannelInboundHandler {
     var liveness: Liveness
     var resets: TokenBucket
     var controlFrames: TokenBucket
-    /// Something was sent since the peer's last PING: it may ask how fast that came.
+    /// Whether headers or data were sent since the peer's last PING, which makes its next PING a legitimate bandwidth
+    /// probe.
     private var hasAnsweredSincePing = false
     var deadlineTimer: Scheduled<Void>?
     var deadlineTimerAt = NIODeadline.distantFuture
-    /// Why the connection closes, if we know it.
+    /// The reason why the connection is closing, if known.
     var closeReason: GRPCStatus?
 
     init(role: Role, channel: any Channel, limits: GRPCLimits) {
@@ -126,7 +126,7 @@ final class WireConnection: ChannelInboundHandler {
     func write(data: ByteBuffer, on id: HTTP2StreamID, endStream: Bool) {
         longestPendingBytes = longestPending(with: data.readableBytes)
         pendingOutputBytes += data.readableBytes
-        // Short messages that leave at once are spared the promise.
+        // Skip the accounting promise for short messages that will be sent at once.
         let isBuffered = pendingOutputBytes > BufferShare.stepBytes
         write(
             .data(.init(data: .byteBuffer(data), endStream: endStream)),
@@ -140,9 +140,9 @@ final class WireConnection: ChannelInboundHandler {
         }
     }
 
-    /// Whether what waits for the peer stays within its bound with one more message.
+    /// Returns whether the pending output stays within its limit if a message of this size is added.
     ///
-    /// The longest doesn't count: a stream that can't get past one message would stop there for good.
+    /// The longest message isn't counted, because otherwise a message over the limit would block its stream forever.
     func hasCapacity(for bytes: Int, sparing spare: Int = 0) -> Bool {
         let counted = pendingOutputBytes + bytes - longestPending(with: bytes)
         return counted + spare <= limits.pendingOutputBytesMax
@@ -152,7 +152,7 @@ final class WireConnection: ChannelInboundHandler {
         max(min(longestPendingBytes, pendingOutputBytes), bytes)
     }
 
-    /// Ends a stream at once; its `closed` follows before this returns.
+    /// Resets a stream; the stream's `closed` method is called before this returns.
     func reset(_ id: HTTP2StreamID, code: HTTP2ErrorCode) {
         write(.rstStream(code), on: id)
     }
@@ -178,15 +178,15 @@ final class WireConnection: ChannelInboundHandler {
         if !isInReadBatch { scheduleTurn() }
     }
 
-    /// Has the library turn what it holds into bytes, which wait for the flush.
+    /// Makes `NIOHTTP2Handler` encode its pending frames now, while the bytes still wait for the flush.
     ///
-    /// Left to one flush, it takes its streams in no order; and a stream that closes before older ones costs each end of the
-    /// connection a step for every open one.
+    /// In a single flush it would encode the streams in arbitrary order. A stream that closes before older ones costs
+    /// both ends of the connection time proportional to the number of open streams.
     private func encodeWritten() {
         coalescer.gather { context?.flush() }
     }
 
-    /// Whatever is written until the loop comes round again leaves in one flush.
+    /// Schedules one flush for everything that is written during the current turn of the event loop.
     private func scheduleTurn() {
         guard !isTurnScheduled else { return }
         isTurnScheduled = true
@@ -235,7 +235,7 @@ final class WireConnection: ChannelInboundHandler {
                 endStream: payload.endStream
             )
         case .rstStream:
-            // The library's StreamClosedEvent follows; here the peer only pays for it.
+            // A `StreamClosedEvent` follows and ends the call; here the reset only counts against the rate limit.
             if !resets.take(now: .now()) { fail(.enhanceYourCalm, "too many resets") }
         case .settings(.settings(let settings)):
             if !liveness.hasSettings { handshakeEnded() }
@@ -263,7 +263,7 @@ final class WireConnection: ChannelInboundHandler {
         }
     }
 
-    /// Clients measure the connection's bandwidth by a PING for what they get, as often as something comes (gRFC A8).
+    /// Rate-limits PINGs, except the first after each response, with which clients estimate bandwidth (gRFC A8).
     private func receivedPing() {
         if hasAnsweredSincePing { hasAnsweredSincePing = false } else { takeControlFrame() }
     }
@@ -278,7 +278,7 @@ final class WireConnection: ChannelInboundHandler {
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        // Several of these come with every call, so look at the type before paying for a cast.
+        // Several events arrive for every call, so compare the type before paying for a dynamic cast.
         let kind = type(of: event)
         if kind == StreamClosedEvent.self, let event = event as? StreamClosedEvent {
             streamClosed(event.streamID, reason: event.reason)
@@ -290,7 +290,7 @@ final class WireConnection: ChannelInboundHandler {
         }
     }
 
-    /// The connection's window is given back as bytes come; what bounds a peer is the windows of its streams.
+    /// Refills the connection's flow control window once half is used; only the stream windows limit a peer.
     private func refillConnectionWindow(from window: Int) {
         guard context != nil, window <= limits.connectionWindowBytes / 2 else { return }
         returnCredit(limits.connectionWindowBytes - window, to: .rootStream)
@@ -311,7 +311,7 @@ final class WireConnection: ChannelInboundHandler {
 }
 
 extension WireConnection: NIOHTTP2FrameDelegate {
-    /// Sees every frame on its way to the socket, including those that the library writes of its own accord.
+    /// Observes every outgoing frame, including those that `NIOHTTP2Handler` writes by itself.
     func wroteFrame(_ frame: HTTP2Frame) {
         switch frame.payload {
         case .data(let payload):

@@ -1,9 +1,9 @@
 import NIOCore
 import NIOHTTP2
 
-/// The handlers of a connection and how the HTTP/2 library is set up.
+/// Builds a connection's channel handlers, and configures `NIOHTTP2Handler`.
 enum WirePipeline {
-    /// From the socket inwards.
+    /// Returns the handlers in order, starting with the one nearest to the socket.
     static func handlers(for wire: WireConnection) -> [any ChannelHandler] {
         let limits = wire.limits
         var connection = NIOHTTP2Handler.ConnectionConfiguration()
@@ -15,14 +15,15 @@ enum WirePipeline {
         if wire.role == .client {
             connection.initialSettings.append(HTTP2Setting(parameter: .enablePush, value: 0))
         }
-        // A tenth of a call's cost goes here; `RequestHead` checks what a request must be, `GRPCMetadata` what we send.
+        // Header validation takes a tenth of a call's cost. Instead, `RequestHead` checks incoming headers, and
+        // `GRPCMetadata` outgoing ones.
         connection.headerBlockValidation = .disabled
         connection.contentLengthValidation = .disabled
         connection.maximumSequentialEmptyDataFrames = 16
-        // Frames for a stream that we reset may be on their way; the library must know them for long enough.
+        // Frames for a stream that we reset may still be in flight, so the handler must remember enough reset streams.
         connection.maximumRecentlyResetStreams = 2 * limits.concurrentStreamsMax
         connection.maximumConnectionGlitches = 10_000
-        // Its counters know a window but no steady rate, and keep a time for each event: ours replace them.
+        // Disable NIO's rate limits, which have no steady rate and store a time per event; `TokenBucket` replaces them.
         connection.controlFrameRateLimit.windowLength = .nanoseconds(0)
         var stream = NIOHTTP2Handler.StreamConfiguration()
         stream.streamResetFrameRateLimit.windowLength = .nanoseconds(0)

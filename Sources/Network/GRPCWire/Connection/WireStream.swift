@@ -3,16 +3,15 @@ import NIOHPACK
 import NIOHTTP2
 import NetSupport
 
-/// One stream of a connection: cuts messages out of what comes in, returns credit, and accounts for what goes out.
+/// One stream of a connection, which splits input into messages, returns flow control credit, and tracks output.
 ///
-/// Confined to its connection's event loop. `GRPCServerCall` and `GRPCClientCall` say what messages and ends mean.
-///
-/// Invariants: in the connection's table exactly while HTTP/2 holds the stream open; credit for bytes is returned at once while
-/// someone reads, and withheld while reading is paused, so that a peer can send at most one stream window ahead of its reader.
+/// It is confined to its connection's event loop. `GRPCServerCall` and `GRPCClientCall` give meaning to its events.
+/// A stream is in the connection's table exactly as long as HTTP/2 keeps it open. Credit is returned while the stream
+/// is being read, and withheld while reading is paused, so a peer can be at most one stream window ahead of the reader.
 package class WireStream {
     let wire: WireConnection
     var id: HTTP2StreamID = 0
-    /// What it takes of a server's memory without any message.
+    /// The stream's fixed memory cost, excluding messages, which is charged to the server's buffer budget.
     var ownBytes = 0 {
         didSet { wire.share?.add(ownBytes - oldValue) }
     }
@@ -24,14 +23,14 @@ package class WireStream {
     private var isReadingPaused = false
     private var isEndDelivered = false
 
-    /// The peer has sent all it will.
+    /// Whether the peer has finished sending.
     private(set) var isRemoteEnded = false
-    /// We have handed over all we will send.
+    /// Whether this side has finished sending.
     private(set) var isLocalEnded = false
-    /// Nobody reads on; what still comes is thrown away.
+    /// Whether further input is discarded, because nobody will read it.
     private var isDiscardingInput = false
 
-    /// Bytes handed to the connection that flow control or the socket still holds back.
+    /// The bytes written to the connection that flow control or the socket still holds back.
     private(set) var pendingOutputBytes = 0
     private var isAboveHighWater = false
 
@@ -40,52 +39,52 @@ package class WireStream {
         deframer = MessageDeframer(messageBytesMax: wire.limits.receivedMessageBytesMax)
     }
 
-    /// The loop on which all of the call happens.
+    /// The event loop on which the call runs.
     package final var eventLoop: any EventLoop { wire.eventLoop }
 
-    /// Whether more may be sent without piling up; when it turns true again, a `writable` event says so.
+    /// Whether more can be sent without excessive buffering; a `writable` event reports when this becomes true again.
     package final var isWritable: Bool { !isAboveHighWater }
 
-    // MARK: Points for the kinds of calls
+    // MARK: Hooks for subclasses
 
-    /// A header block came: the answer's beginning or trailers.
+    /// Called when a header block arrives: either the response headers or the trailers.
     func received(headers: HPACKHeaders, endStream: Bool) {}
 
-    /// A whole message came.
+    /// Called when a complete message arrives.
     func received(message: ByteBuffer) {}
 
-    /// The peer has ended its messages properly.
+    /// Called when the peer has ended its messages cleanly.
     func receivedEnd() {}
 
-    /// The peer's bytes can't be understood, or are too many.
+    /// Called when the peer's input is malformed or exceeds a limit.
     func inputFailed(_ status: GRPCStatus) {}
 
-    /// The stream is gone; nil means that both sides had ended it.
+    /// Called when the stream has closed; `reason` is nil if both sides ended it normally.
     func closed(reason: WireStreamEnd?) {}
 
-    /// `isWritable` turned true.
+    /// Called when `isWritable` becomes true.
     func becameWritable() {}
 
-    /// Of messages that were delivered, and wait for the peer to end its side.
+    /// The bytes of messages that the subclass retains until the peer ends its side of the stream.
     var unendedBytes: Int { 0 }
 
-    /// The call's deadline, if it still matters.
+    /// The call's deadline, or nil if it has none or has finished.
     var activeDeadline: NIODeadline? { nil }
 
     func deadlinePassed() {}
 
     // MARK: Reading
 
-    /// Stops the delivery of messages, and with it the credit that lets the peer send more.
+    /// Stops delivering messages, and stops returning the credit that lets the peer send more.
     ///
-    /// So many bytes that were delivered count as unread meanwhile.
+    /// Until reading resumes, `bytes` of already delivered data count as unread.
     package final func pauseReading(holding bytes: Int = 0) {
         isReadingPaused = true
         heldBytes = bytes
         account()
     }
 
-    /// Delivers what has gathered and reads on.
+    /// Delivers the buffered messages, and continues reading.
     package final func resumeReading() {
         guard isReadingPaused else { return }
         isReadingPaused = false
@@ -101,13 +100,13 @@ package class WireStream {
         if !isPumping { pump() }
     }
 
-    /// The peer ended the stream with a header block.
+    /// Records that the peer ended the stream with a header block.
     final func receivedEndOfStream() {
         isRemoteEnded = true
         if !isDiscardingInput && !isPumping { pump() }
     }
 
-    /// Throws away what is buffered and what still comes.
+    /// Discards all buffered and future input.
     final func stopListening() {
         guard !isDiscardingInput else { return }
         isDiscardingInput = true
@@ -167,7 +166,7 @@ package class WireStream {
                 "message of \(bytes) bytes exceeds the limit of \(wire.limits.receivedMessageBytesMax)"
             )
         case .compressed:
-            // Who had named an encoding was refused before.
+            // A call that named an encoding was already refused, so this one named none.
             GRPCStatus(.internal, "a compressed message without grpc-encoding")
         case .malformedPrefix:
             GRPCStatus(.internal, "malformed message prefix")
@@ -176,10 +175,10 @@ package class WireStream {
 
     // MARK: Writing
 
-    /// Above this a payload goes out as it is, behind a frame of its own for the prefix; below, copying it is cheaper.
+    /// Payloads up to this size are copied behind their prefix; larger ones are sent uncopied, after a separate prefix
+    /// frame.
     private static let copiedPayloadBytesMax = 16 * 1_024
 
-    /// Sends one message.
     final func write(message: ByteBuffer, endStream: Bool = false) {
         let length = message.readableBytes
         let isCopied = length <= Self.copiedPayloadBytesMax
@@ -204,7 +203,7 @@ package class WireStream {
         wire.write(data: data, on: id, endStream: endStream)
     }
 
-    /// Ends our side with a DATA frame that is empty.
+    /// Ends this side of the stream with an empty DATA frame.
     final func writeEnd() {
         isLocalEnded = true
         wire.write(data: ByteBuffer(), on: id, endStream: true)
@@ -215,7 +214,7 @@ package class WireStream {
         wire.write(headers: headers, on: id, endStream: endStream)
     }
 
-    /// Counts bytes that left; true when the stream has just become writable again.
+    /// Records that bytes were sent, and returns true if the stream has just become writable again.
     final func outputLeft(_ bytes: Int) -> Bool {
         pendingOutputBytes -= bytes
         guard isAboveHighWater,
@@ -226,12 +225,12 @@ package class WireStream {
     }
 }
 
-/// Why HTTP/2 closed a stream before both sides had ended it.
+/// The reason why HTTP/2 closed a stream before both sides had ended it.
 enum WireStreamEnd {
-    /// One side reset it.
+    /// One side reset the stream.
     case reset(HTTP2ErrorCode)
-    /// The peer's GOAWAY says that it never looked at this stream.
+    /// The peer's GOAWAY shows that it never processed this stream.
     case refusedByGoAway
-    /// The connection is gone.
+    /// The connection closed.
     case connectionClosed(GRPCStatus)
 }

@@ -1,11 +1,11 @@
 import NIOCore
 
-/// The `grpc-timeout` header: at most eight digits and a unit.
+/// Parses and formats the `grpc-timeout` header, which has at most eight digits and a unit.
 enum GRPCTimeout {
-    /// Longer than any call of ours lives; keeps deadlines far from overflow.
+    /// Timeouts are capped at one year, which exceeds any real call and keeps deadlines from overflowing.
     private static let nanosecondsMax: Int64 = 365 * 24 * 3_600 * 1_000_000_000
 
-    /// The time in `text`, or nil if it is malformed.
+    /// Returns the timeout, or nil if `text` is malformed.
     static func parse(_ text: String) -> TimeAmount? {
         var digits = text.utf8[...]
         guard let unit = digits.popLast(), (1...8).contains(digits.count) else { return nil }
@@ -28,7 +28,7 @@ enum GRPCTimeout {
         return .nanoseconds(overflow ? nanosecondsMax : min(product, nanosecondsMax))
     }
 
-    /// The header's value for `amount`, in the finest unit that fits, rounded up so that a call never ends early.
+    /// Formats a timeout in the finest unit that fits, rounding up so that a call never ends early.
     static func format(_ amount: TimeAmount) -> String {
         let nanoseconds = min(max(amount.nanoseconds, 0), nanosecondsMax)
         for (perUnit, unit) in [(1, "n"), (1_000, "u"), (1_000_000, "m")] as [(Int64, String)] {

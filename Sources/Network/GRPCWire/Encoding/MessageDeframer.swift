@@ -1,11 +1,11 @@
 import NIOCore
 
-/// Cuts length-prefixed messages out of the bytes of a stream, wherever DATA frames happen to end.
+/// Splits a stream's bytes into length-prefixed gRPC messages, regardless of DATA frame boundaries.
 ///
-/// A prefix is one byte of flags (1 = compressed) and a big-endian length. The length is checked before anything is kept for it,
-/// and memory follows the bytes that really came, never the length that was claimed.
+/// A prefix is one byte of flags (1 = compressed) and a big-endian length. The length is checked against the limit
+/// first, and memory grows only with the bytes received, never with the claimed length.
 struct MessageDeframer {
-    /// Why a stream's bytes can't be cut further; each ends the call.
+    /// An error in a stream's framing, which ends the call.
     enum Fault: Error {
         case tooLarge(bytes: Int)
         case compressed
@@ -21,10 +21,9 @@ struct MessageDeframer {
         self.messageBytesMax = messageBytesMax
     }
 
-    /// How many bytes wait for the rest of their message, or for a reader.
+    /// The number of bytes that belong to an incomplete message, or to one that hasn't been read yet.
     var bufferedBytes: Int { buffer?.readableBytes ?? 0 }
 
-    /// Takes the next bytes of the stream.
     mutating func append(_ bytes: ByteBuffer) {
         guard var pending = buffer.take() else {
             if bytes.readableBytes > 0 { buffer = bytes }
@@ -35,7 +34,7 @@ struct MessageDeframer {
         buffer = pending
     }
 
-    /// Takes the next whole message, or nil if its end isn't here yet.
+    /// Removes and returns the next complete message, or nil if it hasn't fully arrived.
     mutating func next() throws(Fault) -> ByteBuffer? {
         guard var pending = buffer.take() else { return nil }
         defer { if pending.readableBytes > 0 { buffer = pending } }
@@ -50,7 +49,7 @@ struct MessageDeframer {
         return pending.readSlice(length: Int(length))
     }
 
-    /// Forgets everything, when nobody will read on.
+    /// Discards all buffered bytes.
     mutating func discard() {
         buffer = nil
     }

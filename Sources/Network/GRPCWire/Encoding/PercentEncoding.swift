@@ -1,6 +1,6 @@
-/// The percent-encoding of `grpc-message`: printable ASCII except `%` stands for itself, every other byte is `%XX`.
+/// The percent-encoding of `grpc-message`, which writes `%` and every byte outside printable ASCII as `%XX`.
 ///
-/// Source: gRPC over HTTP/2, "Status-Message".
+/// It is specified in "gRPC over HTTP/2", under "Status-Message".
 enum PercentEncoding {
     private static let digits = Array("0123456789ABCDEF".utf8)
 
@@ -8,7 +8,7 @@ enum PercentEncoding {
         byte >= 0x20 && byte <= 0x7E && byte != UInt8(ascii: "%")
     }
 
-    /// Encodes at most `bytesMax` bytes of `text`, ending on a whole character.
+    /// Encodes at most `bytesMax` bytes of `text`, truncating at a character boundary.
     static func encode(_ text: String, bytesMax: Int) -> String {
         if text.utf8.count <= bytesMax && text.utf8.allSatisfy(isPlain) { return text }
         var encoded: [UInt8] = []
@@ -29,7 +29,7 @@ enum PercentEncoding {
         return String(decoding: encoded, as: UTF8.self)
     }
 
-    /// Decodes; what isn't a proper escape stays as it is, since a receiver must not reject a message for it.
+    /// Decodes `text`, leaving invalid escapes unchanged, because the protocol forbids rejecting a message for them.
     static func decode(_ text: String) -> String {
         guard text.utf8.contains(UInt8(ascii: "%")) else { return text }
         var decoded: [UInt8] = []

@@ -1,8 +1,8 @@
 import NIOCore
 
-/// Reads the fields of a protobuf message one after the other: all that health and reflection need of protobuf.
+/// A minimal protobuf reader that returns one field at a time, which is enough for health and reflection.
 struct ProtobufReader {
-    /// The bytes are no protobuf message.
+    /// The bytes aren't a valid protobuf message.
     struct Malformed: Error {}
 
     enum Value {
@@ -23,7 +23,7 @@ struct ProtobufReader {
         remaining = message
     }
 
-    /// The next field, or nil at the end.
+    /// Returns the next field, or nil at the end of the message.
     mutating func next() throws(Malformed) -> Field? {
         guard remaining.readableBytes > 0 else { return nil }
         let key = try readVarint()
@@ -51,7 +51,7 @@ struct ProtobufReader {
             }
             return .fixed32(value)
         default:
-            // 3 and 4 are groups, which none of our messages has.
+            // Wire types 3 and 4 are groups, which none of these messages uses.
             throw Malformed()
         }
     }

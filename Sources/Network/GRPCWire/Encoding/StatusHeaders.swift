@@ -1,14 +1,14 @@
 import Bytes
 import NIOHPACK
 
-/// The header blocks of answers, and how a status travels in them.
+/// Builds and parses the header blocks of responses, including the status that they carry.
 enum StatusHeaders {
-    /// The beginning of an ordinary answer.
+    /// The headers that begin a normal response.
     static let answer: HPACKHeaders = [":status": "200", "content-type": "application/grpc"]
-    /// The trailers of an answer that succeeded.
+    /// The trailers of a successful response.
     static let okTrailers: HPACKHeaders = ["grpc-status": "0"]
 
-    /// Trailers behind messages.
+    /// Returns the trailers that follow a response's headers and messages.
     static func trailers(_ status: GRPCStatus, _ metadata: GRPCMetadata) -> HPACKHeaders {
         if status.code == .ok && status.message.isEmpty && metadata.isEmpty { return okTrailers }
         var headers = HPACKHeaders()
@@ -16,7 +16,7 @@ enum StatusHeaders {
         return headers
     }
 
-    /// An answer that is nothing but trailers.
+    /// Returns the single header block of a "Trailers-Only" response, which has no messages.
     static func trailersOnly(
         httpStatus: String = "200",
         _ status: GRPCStatus,
@@ -48,13 +48,13 @@ enum StatusHeaders {
             )
         }
         if status.code == .unimplemented {
-            // Tells a client that compressed its message what we would take.
+            // Tell a client that compressed its message which encodings this server accepts.
             headers.add(name: "grpc-accept-encoding", value: "identity")
         }
         metadata.write(to: &headers)
     }
 
-    /// The status in received trailers; without `grpc-status` the answer is nobody's, so `fallback` speaks.
+    /// Reads the status from received trailers, or returns `fallback` if they have no `grpc-status`.
     static func status(in headers: HPACKHeaders, fallback: GRPCStatus) -> GRPCStatus {
         var status = fallback
         var message: String?
@@ -74,9 +74,9 @@ enum StatusHeaders {
         return GRPCStatus(status.code, message ?? "", details: details)
     }
 
-    /// What an HTTP status without gRPC means.
+    /// Maps the HTTP status of a non-gRPC response to a gRPC status.
     ///
-    /// Source: gRPC, "HTTP to gRPC Status Code Mapping".
+    /// The mapping is from gRPC's "HTTP to gRPC Status Code Mapping".
     static func status(forHTTP httpStatus: String) -> GRPCStatus {
         let code: StatusCode =
             switch httpStatus {

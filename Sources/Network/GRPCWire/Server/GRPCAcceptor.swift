@@ -1,7 +1,7 @@
 package import NIOCore
 package import NetSupport
 
-/// Serves gRPC on connections that somebody has accepted: a ``GRPCServer``, or another server that shares its port.
+/// Serves gRPC on connections accepted by a ``GRPCServer``, or by an HTTP server that shares its port.
 package struct GRPCAcceptor: Sendable {
     package let limiter: ConnectionLimiter
     package let buffers: BufferBudget
@@ -25,10 +25,10 @@ package struct GRPCAcceptor: Sendable {
     }
 
     package var connectionCount: Int { limiter.count }
-    /// For how many more there is a place.
+    /// The number of free connection slots.
     package var room: Int { limits.connectionsMax - limiter.count }
 
-    /// Takes a connection over, on its loop; throws when there is no place for it.
+    /// Sets up gRPC on an accepted connection, on its event loop, and throws if the server is full.
     package func take(
         _ channel: any Channel,
         prepare: GRPCServer.ChannelPreparation? = nil
@@ -36,7 +36,7 @@ package struct GRPCAcceptor: Sendable {
         let options = channel.syncOptions
         try options?.setOption(.tcpOption(.tcp_nodelay), value: 1)
         try options?.setOption(.allowRemoteHalfClosure, value: false)
-        // What has to wait for its turn does so in the socket, for the most part.
+        // Read little at a time, so that input waiting for the run queue mostly stays in the kernel's socket buffer.
         try options?.setOption(.maxMessagesPerRead, value: 1)
         try options?.setOption(
             .recvAllocator,
@@ -49,7 +49,7 @@ package struct GRPCAcceptor: Sendable {
         try connections.admit(channel, router: router, limits: limits, prepare: prepare)
     }
 
-    /// Takes no more, lets the open calls end for at most `grace`, and returns when every connection is closed.
+    /// Refuses new calls, gives open calls up to `grace` to finish, and returns when every connection is closed.
     package func shutdown(within grace: TimeAmount) async {
         connections.drain(cutOffAfter: grace)
         await connections.waitUntilEmpty()

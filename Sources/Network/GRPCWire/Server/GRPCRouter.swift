@@ -1,13 +1,14 @@
 package import NIOCore
 
-/// Finds the method for a path.
+/// Maps method paths to their handlers.
 ///
-/// Handlers run on the event loop of their connection and must not block it. They are called from several loops if the server has several.
+/// Handlers run on their connection's event loop, and must not block it. A server with several event loops calls them
+/// concurrently.
 package struct GRPCRouter: Sendable {
-    /// Takes the one request of a call; answers now or later with `respond` or `fail`, or with `send` and `finish` if it streams.
+    /// Handles a call's single request, and replies now or later with `respond` or `fail`, or with `send` and `finish`.
     package typealias RequestHandler =
         @Sendable (_ request: ByteBuffer, _ call: GRPCServerCall) -> Void
-    /// Takes a call whose messages will come as events: sets `onEvent` before it returns.
+    /// Handles a call with streamed requests, and must set the call's `onEvent` before it returns.
     package typealias StreamHandler = @Sendable (_ call: GRPCServerCall) -> Void
 
     enum Handler: Sendable {
@@ -16,30 +17,29 @@ package struct GRPCRouter: Sendable {
     }
 
     private var handlers: [String: Handler] = [:]
-    /// Sees every well-formed call as it arrives, also one that reaches no method.
+    /// Observes every well-formed call as it arrives, even one that reaches no handler.
     package var observer: (@Sendable (GRPCServerCall) -> Void)?
-    /// Looks at every call before its method does; a status that it returns ends the call.
+    /// Checks every call before its handler runs; returning a status rejects the call.
     package var admission: (@Sendable (GRPCServerCall) -> GRPCStatus?)?
 
-    /// What every call is told on a connection for which there is no place.
+    /// Returns the status for calls on a connection that is over the server's connection limit.
     package var whenFull: @Sendable () -> GRPCStatus = {
         GRPCStatus(.unavailable, "this server has as many connections as it serves")
     }
 
-    /// A router without methods.
     package init() {}
 
-    /// Adds a method with one request and one answer, by its path `/package.Service/Method`.
+    /// Adds a method with one request and one response, at the path `/package.Service/Method`.
     package mutating func unary(_ path: String, _ handler: @escaping RequestHandler) {
         add(path, .request(handler))
     }
 
-    /// Adds a method with one request and any number of answers.
+    /// Adds a method with one request and a stream of responses.
     package mutating func serverStreaming(_ path: String, _ handler: @escaping RequestHandler) {
         add(path, .request(handler))
     }
 
-    /// Adds a method with any number of requests; answers in any order.
+    /// Adds a method with a stream of requests and a stream of responses.
     package mutating func streaming(_ path: String, _ handler: @escaping StreamHandler) {
         add(path, .stream(handler))
     }

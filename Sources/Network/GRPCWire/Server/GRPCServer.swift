@@ -3,20 +3,20 @@ import NIOPosix
 
 /// A gRPC server on one port.
 package final class GRPCServer: Sendable {
-    /// Why a server didn't start.
+    /// The reason why a server couldn't listen on its address.
     package struct StartError: Error, CustomStringConvertible {
         package let host: String
         package let port: Int
-        /// What the system said.
+        /// The operating system's error.
         package let cause: any Error
 
         package var description: String { "cannot listen on \(host):\(port): \(cause)" }
     }
 
-    /// Adds what a connection needs below HTTP/2, such as TLS; runs on the connection's event loop.
+    /// Adds handlers below HTTP/2, such as TLS, and runs on the connection's event loop.
     package typealias ChannelPreparation = @Sendable (any Channel) throws -> Void
 
-    /// Where the server listens, with the port that the system chose if 0 was asked for.
+    /// The listening address, with the port that the system chose if port 0 was requested.
     package let localAddress: SocketAddress
     private let listener: any Channel
     private let acceptor: GRPCAcceptor
@@ -27,9 +27,9 @@ package final class GRPCServer: Sendable {
         self.acceptor = acceptor
     }
 
-    /// Listens and serves until `shutdown`.
+    /// Starts a server that listens and serves until `shutdown` is called.
     ///
-    /// The listener and all connections live on loops of `group`; give one loop to have everything on it.
+    /// The listener and all connections run on the event loops of `group`, which may be a single loop.
     package static func start(
         on group: any EventLoopGroup,
         host: String,
@@ -47,7 +47,7 @@ package final class GRPCServer: Sendable {
         )
     }
 
-    /// The same with an acceptor that others look at.
+    /// Starts a server with an existing acceptor, so that the caller can observe its connections and buffers.
     package static func start(
         on group: any EventLoopGroup,
         host: String,
@@ -74,12 +74,12 @@ package final class GRPCServer: Sendable {
         }
     }
 
-    /// How many connections are open.
+    /// The number of open connections.
     package var connectionCount: Int { acceptor.connectionCount }
 
-    /// Stops accepting, lets the open calls end for at most `grace`, and returns when every connection is closed.
+    /// Stops accepting, gives open calls up to `grace` to finish, and returns when every connection is closed.
     package func shutdown(within grace: TimeAmount = .seconds(10)) async {
-        // A listener that is closed already is what we want.
+        // Ignore the error from a listener that is already closed.
         try? await listener.close().get()
         await acceptor.shutdown(within: grace)
     }

@@ -2,35 +2,36 @@ package import NIOCore
 import NIOHPACK
 import NIOHTTP2
 
-/// What happens to a call on its server.
+/// An event in the life of a call, on the server side.
 package enum GRPCServerCallEvent {
-    /// A message came (only for methods registered with `streaming`).
+    /// A request message arrived (only for methods registered with `streaming`).
     case message(ByteBuffer)
     /// The client will send no more messages (only for methods registered with `streaming`).
     case requestsEnded
-    /// After `isWritable` was false, it is true again.
+    /// `isWritable` has become true again.
     case writable
-    /// The server shuts down: a call that would go on for long should finish now; what is left after the grace is cut off.
+    /// The server is shutting down, so a long call should finish now; it is aborted after the grace period.
     case draining
-    /// The call ended without us: cancelled by the client, past its deadline (which the wire has already answered), broken, or
-    /// its connection lost. Nothing that is sent from here on goes anywhere. The last event.
+    /// The call was ended by a cancellation, its deadline, invalid input or a lost connection.
+    ///
+    /// No further events follow, and anything that the handler sends afterwards is dropped.
     case cancelled(GRPCStatus)
 }
 
 /// One call on the server, confined to its connection's event loop.
 ///
-/// States: open → finished. It is finished by `finish`, `respond` or `fail`, by a deadline, or by the client going away; whatever
-/// is sent to a finished call is dropped silently, since an answer and a cancellation may always cross.
+/// A call is finished by `finish`, `respond` or `fail`, by its deadline, or by the client going away. Anything sent on
+/// a finished call is silently dropped, because a response can always race with a cancellation.
 package final class GRPCServerCall: WireStream {
     /// The method's path, `/package.Service/Method`.
     package let path: String
-    /// The name under which the client called this server.
+    /// The host name that the client used for this server, from the `:authority` header.
     package let authority: String
-    /// When the caller stops waiting, if it said so.
+    /// The caller's deadline, if it sent one.
     package let deadline: NIODeadline?
-    /// What happens next; let go when the call is finished.
+    /// The handler for the call's events, which is released when the call finishes.
     package var onEvent: ((GRPCServerCallEvent) -> Void)?
-    /// Sent with the answer's first header block, also if the call fails.
+    /// The metadata to send in the response's first header block, even if the call fails.
     package var responseMetadata = GRPCMetadata()
 
     private let headers: HPACKHeaders
@@ -39,7 +40,7 @@ package final class GRPCServerCall: WireStream {
     private var request: ByteBuffer?
     private var offloaded: OffloadedWork?
     private var isAnswerBegun = false
-    /// Whether the call has ended, from whichever side.
+    /// Whether either side has ended the call.
     package private(set) var isFinished = false
 
     init(wire: WireConnection, id: HTTP2StreamID, head: RequestHead, headers: HPACKHeaders) {
@@ -51,15 +52,15 @@ package final class GRPCServerCall: WireStream {
         self.id = id
     }
 
-    /// The caller's own headers.
+    /// The application-defined headers that the caller sent.
     package var metadata: GRPCMetadata { GRPCMetadata(received: headers) }
 
-    /// The first value of one header, unchecked.
+    /// Returns the first value of one header, without validating it.
     ///
-    /// This is cheaper than ``metadata``, which copies all of them.
+    /// This is cheaper than ``metadata``, which copies all headers.
     package func header(_ name: String) -> String? { headers.first(name: name) }
 
-    /// All values of a header that is a list with commas.
+    /// Returns all values of a comma-separated header.
     package func headerList(_ name: String) -> [String] { headers[canonicalForm: name] }
 
     /// Calls `observer` once with the status that ends the call, whichever side ends it.
@@ -67,13 +68,13 @@ package final class GRPCServerCall: WireStream {
         endObservers.append(observer)
     }
 
-    /// Where the caller is.
+    /// The caller's network address.
     package var peerAddress: SocketAddress? { wire.channel.remoteAddress }
 
-    /// The connection, for whoever needs its TLS handler.
+    /// The connection's channel, which gives access to its TLS handler.
     package var channel: any Channel { wire.channel }
 
-    /// Says that the caller is known, so that the connection doesn't have to give way to others.
+    /// Marks the connection as authenticated, so that a full server doesn't evict it as an unknown client.
     package func markCallerAuthenticated() { wire.owner?.wireCallerAuthenticated(wire) }
 
     /// A reference to this call that may cross threads.
@@ -91,9 +92,9 @@ package final class GRPCServerCall: WireStream {
         }
     }
 
-    /// Works on a message on another thread, and goes on on the loop unless the call has ended meanwhile.
+    /// Runs `work` on another thread, and then `completion` on the event loop unless the call has ended.
     ///
-    /// Until then the message counts as unread, and later ones of this call wait.
+    /// Meanwhile the message counts as unread, and the call's later messages wait.
     package func offload<Value: Sendable>(
         on message: ByteBuffer,
         _ work: @escaping @Sendable (ByteBuffer) -> Value,
@@ -113,9 +114,9 @@ package final class GRPCServerCall: WireStream {
         }
     }
 
-    // MARK: Answering
+    // MARK: Responding
 
-    /// Sends the answer's headers ahead of its first message; otherwise they go with it.
+    /// Sends the response headers now; otherwise they are sent with the first message.
     package func sendInitialMetadata(_ metadata: GRPCMetadata) {
         guard !isFinished, !isAnswerBegun else { return }
         isAnswerBegun = true
@@ -124,9 +125,10 @@ package final class GRPCServerCall: WireStream {
         write(headers: headers, endStream: false)
     }
 
-    /// Sends one message.
+    /// Sends one message; long streams should check `isWritable` first.
     ///
-    /// Heed `isWritable` in long answers. A long message that finds no room ends its call, and those before it arrive.
+    /// If a large message doesn't fit in the connection's output buffer, the call fails, but earlier messages are still
+    /// delivered.
     package func send(_ message: ByteBuffer) {
         guard !isFinished else { return }
         guard !lacksCapacity(message.readableBytes) else {
@@ -137,13 +139,14 @@ package final class GRPCServerCall: WireStream {
         write(message: message)
     }
 
-    /// Long messages leave room for short ones, whose excess closes the connection.
+    /// Returns whether a large message must be refused, to leave space for small ones, whose overflow closes the
+    /// connection.
     private func lacksCapacity(_ bytes: Int) -> Bool {
         bytes > wire.limits.streamOutputHighWaterBytes
             && !wire.hasCapacity(for: bytes, sparing: wire.limits.pendingOutputBytesMax / 16)
     }
 
-    /// Ends the call.
+    /// Ends the call with a status and trailers.
     package func finish(_ status: GRPCStatus = .ok, trailers: GRPCMetadata = [:]) {
         guard !isFinished else { return }
         end(status)
@@ -154,9 +157,9 @@ package final class GRPCServerCall: WireStream {
         write(headers: block, endStream: true)
     }
 
-    /// Sends the one message of an answer and ends the call well.
+    /// Sends a unary response, and ends the call successfully.
     package func respond(_ message: ByteBuffer) {
-        // Unlike a stream's, this caller can ask for less.
+        // Refuse an oversized unary response, because its caller, unlike a stream's, can request less.
         guard message.readableBytes <= wire.limits.pendingOutputBytesMax else {
             let text =
                 "an answer of \(message.readableBytes) bytes exceeds the limit of "
@@ -167,7 +170,7 @@ package final class GRPCServerCall: WireStream {
         finish()
     }
 
-    /// Sends the one message of an answer and ends the call well.
+    /// Sends a unary response, and ends the call successfully.
     package func respond(_ message: [UInt8]) {
         respond(ByteBuffer(bytes: message))
     }
@@ -177,7 +180,7 @@ package final class GRPCServerCall: WireStream {
         finish(status, trailers: trailers)
     }
 
-    /// Answers what isn't gRPC in HTTP's own terms.
+    /// Rejects a request whose headers aren't valid gRPC, with the refusal's HTTP status.
     func refuse(_ refusal: RequestHead.Refusal) {
         end(refusal.status)
         let block = StatusHeaders.trailersOnly(
@@ -188,7 +191,7 @@ package final class GRPCServerCall: WireStream {
         write(headers: block, endStream: true)
     }
 
-    /// Resets the stream of a request that isn't one.
+    /// Resets the stream of a malformed HTTP/2 request.
     func abort() {
         end(GRPCStatus(.internal, "the request is malformed"))
         wire.reset(id, code: .protocolError)
@@ -206,21 +209,21 @@ package final class GRPCServerCall: WireStream {
         for observer in observers { observer(status) }
     }
 
-    /// Fails the call without its handler, and tells it.
+    /// Sends the client an error, and notifies the handler with a `cancelled` event.
     private func giveUp(_ status: GRPCStatus) {
         let eventHandler = onEvent
         fail(status)
         eventHandler?(.cancelled(status))
     }
 
-    /// Ends the call without its handler, and tells it.
+    /// Ends a call whose stream has closed, and notifies the handler with a `cancelled` event.
     private func cancel(_ status: GRPCStatus) {
         let eventHandler = onEvent
         end(status)
         eventHandler?(.cancelled(status))
     }
 
-    // MARK: What the stream brings
+    // MARK: Stream events
 
     override func received(message: ByteBuffer) {
         if requestHandler == nil {
@@ -248,7 +251,7 @@ package final class GRPCServerCall: WireStream {
         giveUp(status)
     }
 
-    /// Lets a long call know that the server wants to end.
+    /// Notifies the handler that the server is shutting down.
     func drain() {
         onEvent?(.draining)
     }
@@ -274,13 +277,12 @@ package final class GRPCServerCall: WireStream {
     }
 }
 
-/// A call on the server as other threads may hold it: everything it does happens on the call's event loop.
+/// A thread-safe reference to a server call, which runs all operations on the call's event loop.
 ///
-/// Who has many answers for one loop should go there once, with `run` of any of them, and answer all in that turn: they leave in
-/// one flush for each connection.
+/// To answer many calls on one event loop, hop there once with `run` and answer them all in that turn, so that each
+/// connection is flushed only once.
 package struct GRPCServerCallHandle: Sendable {
     private let call: NIOLoopBound<GRPCServerCall>
-    /// The call's event loop.
     package let eventLoop: any EventLoop
 
     init(_ call: GRPCServerCall) {
@@ -288,10 +290,10 @@ package struct GRPCServerCallHandle: Sendable {
         self.call = NIOLoopBound(call, eventLoop: call.eventLoop)
     }
 
-    /// The call itself; only on its event loop.
+    /// The call itself, which may be accessed only on its event loop.
     package var onLoop: GRPCServerCall { call.value }
 
-    /// Runs `body` with the call on its event loop: now, if we are there already.
+    /// Runs `body` with the call on its event loop, immediately if called on that loop.
     package func run(_ body: @escaping @Sendable (GRPCServerCall) -> Void) {
         if eventLoop.inEventLoop {
             body(call.value)
@@ -300,7 +302,7 @@ package struct GRPCServerCallHandle: Sendable {
         }
     }
 
-    /// Sends the one message of an answer and ends the call well.
+    /// Sends a unary response, and ends the call successfully.
     package func respond(_ message: ByteBuffer) {
         run { $0.respond(message) }
     }

@@ -19,7 +19,7 @@ final class OffloadedWork: Sendable {
         Self.thread.submit { [self] _ in take()?() }
     }
 
-    /// Unless it has begun, it isn't done, and what it holds is let go now.
+    /// Cancels the work unless it has started, and releases whatever it captured.
     func drop() { _ = take() }
 
     private func take() -> (@Sendable () -> Void)? { work.withLock { $0.take() } }

@@ -1,9 +1,9 @@
 import NIOCore
 import NIOHPACK
 
-/// What the headers of a request say, read in one pass.
+/// The parsed and validated headers of a request.
 struct RequestHead {
-    /// How a request fails before it reaches a method.
+    /// The response to a request that is rejected before it reaches a handler.
     struct Refusal {
         var httpStatus: String
         var status: GRPCStatus
@@ -13,9 +13,9 @@ struct RequestHead {
     private(set) var authority = ""
     private(set) var timeout: TimeAmount?
     private(set) var refusal: Refusal?
-    /// Not a proper HTTP/2 request (RFC 9113, 8.3); its stream must be reset.
+    /// Whether the request violates HTTP/2 (RFC 9113, 8.3), in which case its stream must be reset.
     private(set) var isMalformed = false
-    /// About what an open call with these headers takes of memory.
+    /// The approximate memory used by an open call with these headers.
     private(set) var callBytes = 1_024
 
     init(_ headers: HPACKHeaders) {
@@ -45,7 +45,7 @@ struct RequestHead {
             }
         }
         if !pseudoHeaders.isSuperset(of: .required) { isMalformed = true }
-        // Checked last, so that what makes it no gRPC at all wins over the rest.
+        // These checks come last because later refusals overwrite earlier ones, and "not gRPC at all" should win.
         if !acceptsTrailers { refuse("400", .internal, "te: trailers is required") }
         if !Self.isGRPC(contentType) {
             refuse("415", .unknown, "content-type must be application/grpc")
@@ -61,7 +61,7 @@ struct RequestHead {
         static let authority = Self(rawValue: 8)
         static let required: Self = [.method, .scheme, .path]
 
-        /// Notes that `name` came; false if it came before, or doesn't belong in a request.
+        /// Records a pseudo-header, and returns false if it is a duplicate or isn't allowed in a request.
         mutating func add(_ name: String) -> Bool {
             switch name {
             case ":method": insert(.method).inserted
@@ -73,7 +73,7 @@ struct RequestHead {
         }
     }
 
-    /// Names with capitals, and those that HTTP/2 keeps out because they are a connection's business.
+    /// Returns whether HTTP/2 forbids a header name, because it has capital letters or is connection-specific.
     private static func isForbidden(_ name: String) -> Bool {
         if name.utf8.contains(where: { $0 >= UInt8(ascii: "A") && $0 <= UInt8(ascii: "Z") }) {
             return true
@@ -100,7 +100,7 @@ struct RequestHead {
         }
     }
 
-    /// `application/grpc`, alone or followed by `+format` or `;parameters`; grpc-web is another protocol.
+    /// Accepts `application/grpc`, alone or followed by `+format` or `;parameters`, but not grpc-web.
     static func isGRPC(_ contentType: String) -> Bool {
         if contentType == "application/grpc" { return true }
         return contentType.hasPrefix("application/grpc+")

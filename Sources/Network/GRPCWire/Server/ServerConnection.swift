@@ -2,13 +2,13 @@ import NIOCore
 import NIOHPACK
 import NIOHTTP2
 
-/// A server's end of one connection: opens calls, and drains when the server shuts down.
+/// The server side of one connection, which opens calls and drains when the server shuts down.
 ///
-/// Phases: serving → announced (the client knows, calls on their way are served) → draining (no more calls) → closed.
+/// Its phases are serving → announced (GOAWAY sent, calls in flight still accepted) → draining (no new calls) → closed.
 final class ServerConnection: WireConnectionOwner {
-    /// Time for a peer to answer that it has seen the end announced.
+    /// The timeout for the peer to acknowledge the PING that follows the first GOAWAY.
     private static let announcementTimeout = TimeAmount.seconds(5)
-    /// Time for a peer to read our last bytes before the socket goes.
+    /// The time that the peer gets to read the last bytes before the socket is closed.
     private static let linger = TimeAmount.seconds(1)
 
     private let router: GRPCRouter
@@ -23,7 +23,7 @@ final class ServerConnection: WireConnectionOwner {
     }
 
     private var phase = Phase.serving
-    /// While it has no place: asks for one.
+    /// Tries to obtain a connection slot; set only while this connection is over the limit.
     private var requestSlot: ((ServerConnection) -> Bool)?
 
     init(
@@ -72,7 +72,7 @@ final class ServerConnection: WireConnectionOwner {
     func wire(_ wire: WireConnection, received settings: HTTP2Settings) {}
 
     func wire(_ wire: WireConnection, goingAway code: HTTP2ErrorCode, lastStreamID: HTTP2StreamID) {
-        // A client that goes away opens no more calls; those that are open end as usual, then so do we.
+        // A client that sent GOAWAY opens no more calls, so close the connection once the open ones finish.
         phase = .draining
         closeIfDrained()
     }
@@ -108,19 +108,19 @@ final class ServerConnection: WireConnectionOwner {
         onAuthenticated()
     }
 
-    /// Somebody else needs the place.
+    /// Closes this unauthenticated connection, because a new connection needs its slot.
     func evictUnauthenticated() {
         wire.fail(.enhanceYourCalm, "all places are taken, and nobody is known here")
     }
 
-    /// Its place is another's; a call that is on its way here is known by the client not to have begun.
+    /// Closes the connection after it lost its slot, with a GOAWAY that lets the client safely retry a call in flight.
     func leave(isIdle: Bool, within time: TimeAmount) {
         if isIdle { return wire.fail(.noError, "all places are taken, and this one was idle") }
         drain()
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) { self.cutOff() }
     }
 
-    /// There is no place for it: unless a call of it finds one by `requestingSlot`, its calls are told so until it is closed.
+    /// Holds a connection that is over the limit for `time`; its calls fail unless `requestingSlot` finds it a slot.
     func holdAsOverflow(
         within time: TimeAmount,
         requestingSlot: @escaping (ServerConnection) -> Bool
@@ -138,19 +138,19 @@ final class ServerConnection: WireConnectionOwner {
         return requestSlot == nil
     }
 
-    /// Accepts no more calls and closes after the last one.
+    /// Starts a graceful shutdown, which closes the connection after the last call ends.
     func drain() {
         guard phase == .serving else { return }
         phase = .announced
         wire.announceEnd()
-        // A peer that answers no PING must not hold up the shutdown.
+        // A peer that never answers the PING must not delay the shutdown.
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: Self.announcementTimeout) {
             self.wireEndIsKnown(self.wire)
         }
         for call in calls { call.drain() }
     }
 
-    /// Ends the calls that are still open, then the connection.
+    /// Fails the calls that are still open, and then closes the connection.
     func cutOff() {
         for call in calls where !call.isFinished {
             call.inputFailed(GRPCStatus(.unavailable, "the server is shutting down"))
@@ -158,7 +158,7 @@ final class ServerConnection: WireConnectionOwner {
         wire.closeGracefully(linger: Self.linger)
     }
 
-    /// The calls whose streams are open, in the order in which they came.
+    /// The calls whose streams are open, in order of arrival.
     private var calls: [GRPCServerCall] {
         wire.streams.sorted { $0.key < $1.key }.compactMap { $0.value as? GRPCServerCall }
     }

@@ -2,13 +2,12 @@ import NIOCore
 import NetSupport
 import Synchronization
 
-/// The open connections of a server, from any thread.
+/// The thread-safe registry of a server's open connections.
 ///
-/// Where callers are known, strangers can't take all places: when none is left, the connection that has
-/// been open for longest without a known caller gives way to the next one.
-///
-/// An idle connection gives way only to one that has a call. Some clients connect again at once with nothing to ask, and
-/// would push each other out for ever, thousands of handshakes a second.
+/// With access control, unauthenticated clients can't occupy every slot: when the server is full, the oldest
+/// unauthenticated connection is evicted for the new one.
+/// An idle connection is evicted only for a connection that makes a call. Some clients reconnect at once without
+/// calling anything, and would otherwise evict each other forever, at thousands of handshakes a second.
 final class ServerConnections: Sendable {
     fileprivate struct Entry {
         let channel: any Channel
@@ -19,11 +18,11 @@ final class ServerConnections: Sendable {
 
     fileprivate struct State {
         var open: [ObjectIdentifier: Entry] = [:]
-        /// Those that began as strangers, in their order; some are known or gone by now.
+        /// The connections that started unauthenticated, oldest first; some may have authenticated or closed since.
         var unauthenticated = CircularBuffer<(key: ObjectIdentifier, number: UInt64)>()
-        /// Beyond the places: they get one with a call, or are told so and closed.
+        /// The connections over the limit, which either get a slot when they make a call or are refused and closed.
         var overflow: Set<ObjectIdentifier> = []
-        /// Of each loop that has had a connection.
+        /// The run queue groups for incoming data, one pair for each event loop that has had a connection.
         var inputGroups: [ObjectIdentifier: NIOLoopBound<WaitingInput.Groups>] = [:]
         var nextNumber: UInt64 = 0
         var isDraining = false
@@ -50,7 +49,7 @@ final class ServerConnections: Sendable {
     ) throws {
         let key = ObjectIdentifier(channel)
         let wire = WireConnection(role: .server, channel: channel, limits: limits)
-        // Each open call keeps bytes, so it is at work while it has one.
+        // Every open call is charged some buffer bytes, so the connection counts as busy while it has a call.
         let tracked = TrackedConnection(channel)
         wire.share = BufferShare(of: buffers, for: tracked)
         let connection = ServerConnection(
@@ -118,7 +117,7 @@ final class ServerConnections: Sendable {
 
     private func forget(_ key: ObjectIdentifier) {
         let waiters = state.withLock { state -> [CheckedContinuation<Void, Never>] in
-            // Before those who wait for the end hear of it; by itself the place is freed a turn later.
+            // Free the slot before waking the waiters; the limiter itself would free it only in the next turn.
             if let entry = state.open.removeValue(forKey: key) { limiter.free(entry.channel) }
             state.overflow.remove(key)
             guard state.open.isEmpty else { return [] }
@@ -127,7 +126,7 @@ final class ServerConnections: Sendable {
         for waiter in waiters { waiter.resume() }
     }
 
-    /// Each connection accepts no more calls; what is left after `grace` is cut off.
+    /// Drains every connection, and aborts the calls that are still open after `grace`.
     func drain(cutOffAfter grace: TimeAmount) {
         let all = state.withLock { state in
             state.isDraining = true
@@ -167,7 +166,7 @@ extension ServerConnections.State {
         )
         guard !isAuthenticated else { return }
         unauthenticated.append((key, nextNumber))
-        // What is known or gone is looked at once for each that came.
+        // Purge stale entries only when they outnumber the live ones, which keeps the amortized cost constant.
         if unauthenticated.count > 2 * open.count + 64 {
             unauthenticated = CircularBuffer(
                 unauthenticated.filter { isUnauthenticated($0.key, $0.number) }
@@ -184,13 +183,13 @@ extension ServerConnections.State {
     }
 
     private func isUnauthenticated(_ key: ObjectIdentifier, _ number: UInt64) -> Bool {
-        // Another connection may have got the same key since.
+        // Compare the number too, because a newer connection may have reused the `ObjectIdentifier`.
         open[key].map { $0.number == number && !$0.isAuthenticated } ?? false
     }
 }
 
 extension Array {
-    /// Empties the array and returns what was in it.
+    /// Empties the array, and returns its former contents.
     fileprivate mutating func take() -> [Element] {
         let all = self
         removeAll()

@@ -16,12 +16,12 @@ struct DescriptorIndex: Sendable {
     init(fileDescriptorSet: ByteBuffer) throws(ProtobufReader.Malformed) {
         var reader = ProtobufReader(fileDescriptorSet)
         while let field = try reader.next() {
-            // FileDescriptorSet.file
+            // Field 1 is `FileDescriptorSet.file`.
             if field.number == 1, case .bytes(let file) = field.value { try add(file) }
         }
     }
 
-    /// The file of this name and all that it imports, itself first.
+    /// Returns the named file, followed by all the files that it imports.
     func files(named name: String) -> [ByteBuffer]? {
         guard files[name] != nil else { return nil }
         var found: [ByteBuffer] = []
@@ -37,7 +37,7 @@ struct DescriptorIndex: Sendable {
         return found
     }
 
-    /// The file that defines a fully qualified symbol, and all that it imports.
+    /// Returns the file that defines a fully qualified symbol, followed by all the files that it imports.
     func files(defining symbol: String) -> [ByteBuffer]? {
         let name = symbol.hasPrefix(".") ? String(symbol.dropFirst()) : symbol
         return fileBySymbol[name].flatMap(files(named:))
@@ -51,7 +51,7 @@ struct DescriptorIndex: Sendable {
         var reader = ProtobufReader(serialized)
         while let field = try reader.next() {
             guard case .bytes(let bytes) = field.value else { continue }
-            // The numbers are those of FileDescriptorProto.
+            // These are the field numbers of `FileDescriptorProto`.
             switch field.number {
             case 1: name = String(buffer: bytes)
             case 2: package = String(buffer: bytes)
@@ -69,7 +69,7 @@ struct DescriptorIndex: Sendable {
         }
     }
 
-    /// A definition's own name (always field 1) and, after a dot, the names of its members.
+    /// Returns a definition's name (always field 1), and its members' names in the form `Name.member`.
     private static func names(
         in definition: ByteBuffer,
         memberField: UInt64?
@@ -85,7 +85,8 @@ struct DescriptorIndex: Sendable {
         return [own] + members.map { "\(own).\($0)" }
     }
 
-    /// Values of an enumeration live beside it, not in it.
+    /// Returns the names of an enum and its values, which protobuf scopes as siblings of the enum rather than inside
+    /// it.
     private static func namesOfEnum(
         _ definition: ByteBuffer
     ) throws(ProtobufReader.Malformed) -> [String] {
@@ -94,7 +95,7 @@ struct DescriptorIndex: Sendable {
         return [own] + all.dropFirst().map { String($0.dropFirst(own.count + 1)) }
     }
 
-    /// A message's fields, messages and enumerations, however deep.
+    /// Returns the names of a message and of its fields, nested messages and enums, recursively.
     private static func namesOfMessage(
         _ definition: ByteBuffer
     ) throws(ProtobufReader.Malformed) -> [String] {

@@ -1,22 +1,22 @@
 import NIOCore
 import Synchronization
 
-/// The standard health service, `grpc.health.v1.Health`, with a status for each service that is set from anywhere.
+/// The standard health service, `grpc.health.v1.Health`, whose statuses may be set from any thread.
 ///
-/// Its messages have one field each, so they are written by hand.
+/// Its messages have one field each, so they are encoded by hand.
 package final class GRPCHealthService: Sendable {
-    /// What the service says about another one; the numbers are the protocol's.
+    /// The health of a service, with the raw values that the protocol defines.
     package enum ServingStatus: UInt8, Sendable {
         case unknown = 0
         case serving = 1
         case notServing = 2
-        /// Only in answers to `Watch`, for a service that nobody has set.
+        /// Sent only in responses to `Watch`, for a service whose status has never been set.
         case serviceUnknown = 3
     }
 
     /// The name of the health service itself.
     package static let serviceName = "grpc.health.v1.Health"
-    /// A watcher keeps the name of its service, so that name must be short.
+    /// The maximum length of a watched service name, because each watcher retains its name.
     private static let serviceNameBytesMax = 256
 
     private struct State {
@@ -33,14 +33,14 @@ package final class GRPCHealthService: Sendable {
 
     private let state = Mutex(State())
 
-    /// A service that knows only the server as a whole, named by the empty string.
+    /// Starts with only the status of the whole server, whose service name is the empty string.
     package init(_ overall: ServingStatus = .serving) {
         state.withLock { $0.statuses[""] = overall }
     }
 
-    /// Sets a service's status and tells its watchers.
+    /// Sets a service's status, and notifies its watchers.
     package func set(_ status: ServingStatus, for service: String = "") {
-        // Told under the lock, so that two changes reach a watcher in their order.
+        // Notify under the lock, so that two changes reach a watcher in order.
         state.withLock { state in
             guard !state.isShutDown, state.statuses[service] != status else { return }
             state.statuses[service] = status
@@ -48,12 +48,12 @@ package final class GRPCHealthService: Sendable {
         }
     }
 
-    /// What is said of a service; nil when nothing was set.
+    /// Returns a service's status, or nil if it has never been set.
     package func status(of service: String) -> ServingStatus? {
         state.withLock { $0.statuses[service] }
     }
 
-    /// Says of every service that it serves no more, for good: the first step of a shutdown.
+    /// Marks every service as permanently `NOT_SERVING`, as the first step of a shutdown.
     package func shutDown() {
         state.withLock { state in
             state.isShutDown = true
@@ -95,9 +95,10 @@ package final class GRPCHealthService: Sendable {
         }
     }
 
-    /// Watchers have no limit beside the server's limits on calls and memory.
+    /// Starts a `Watch` stream; the number of watchers is limited only by the server's limits on calls and memory.
     ///
-    /// A client that checks health keeps a Watch on each connection, and makes no other call there once that is refused.
+    /// A client that checks health keeps a `Watch` open on each connection, and stops using a connection that refuses
+    /// it.
     private func watch(_ service: String, _ call: GRPCServerCall) {
         guard service.utf8.count <= Self.serviceNameBytesMax else {
             let text = "a service's name has at most \(Self.serviceNameBytesMax) bytes"
@@ -121,7 +122,7 @@ package final class GRPCHealthService: Sendable {
                 break
             }
         }
-        // A change that came in between is behind this in the loop's queue.
+        // A status change since the lock was released is queued on the event loop, so it is sent after this.
         call.send(Self.encode(begun.status))
     }
 

@@ -2,7 +2,7 @@ package import NIOCore
 
 /// Server reflection, v1 and v1alpha, from the descriptors that `protoc --descriptor_set_out --include_imports` writes.
 ///
-/// Both versions have the same messages, and those are few, so they are written by hand.
+/// Both versions use the same few messages, so those are encoded by hand.
 package struct GRPCReflectionService: Sendable {
     /// The bytes aren't a `FileDescriptorSet`.
     package struct MalformedDescriptors: Error {}
@@ -14,7 +14,7 @@ package struct GRPCReflectionService: Sendable {
 
     private let index: DescriptorIndex
 
-    /// A service that knows the files of a serialized `google.protobuf.FileDescriptorSet`.
+    /// Creates a service that describes the files of a serialized `google.protobuf.FileDescriptorSet`.
     package init(fileDescriptorSet: ByteBuffer) throws(MalformedDescriptors) {
         do {
             index = try DescriptorIndex(fileDescriptorSet: fileDescriptorSet)
@@ -23,7 +23,7 @@ package struct GRPCReflectionService: Sendable {
         }
     }
 
-    /// Adds the service to a router that has all its other services already: it lists what it finds there, and itself.
+    /// Adds reflection to a router; call this last, because it lists the services that are already registered.
     package func register(in router: inout GRPCRouter) {
         let listed = Set(router.serviceNames + Self.serviceNames).sorted()
         for service in Self.serviceNames {
@@ -48,7 +48,7 @@ package struct GRPCReflectionService: Sendable {
         }
     }
 
-    /// The serialized `ServerReflectionResponse`, or nil if the request isn't one.
+    /// Returns the serialized `ServerReflectionResponse`, or nil if the request is malformed.
     private func answer(to request: ByteBuffer, listing services: [String]) -> ByteBuffer? {
         var host: ByteBuffer?
         var query: (field: UInt64, text: String)?
@@ -66,7 +66,7 @@ package struct GRPCReflectionService: Sendable {
             return nil
         }
         var writer = ProtobufWriter()
-        // valid_host, original_request
+        // Fields 1 and 2 are `valid_host` and `original_request`.
         if let host { writer.write(host, field: 1) }
         writer.write(request, field: 2)
         switch query {
@@ -93,7 +93,7 @@ package struct GRPCReflectionService: Sendable {
         }
         var response = ProtobufWriter()
         for file in files { response.write(file, field: 1) }
-        // file_descriptor_response
+        // Field 4 is `file_descriptor_response`.
         writer.write(response.buffer, field: 4)
     }
 
@@ -104,7 +104,7 @@ package struct GRPCReflectionService: Sendable {
             entry.write(service, field: 1)
             response.write(entry.buffer, field: 1)
         }
-        // list_services_response
+        // Field 6 is `list_services_response`.
         writer.write(response.buffer, field: 6)
     }
 
@@ -116,7 +116,7 @@ package struct GRPCReflectionService: Sendable {
         var response = ProtobufWriter()
         response.write(UInt64(code.rawValue), field: 1)
         response.write(message, field: 2)
-        // error_response
+        // Field 7 is `error_response`.
         writer.write(response.buffer, field: 7)
     }
 }

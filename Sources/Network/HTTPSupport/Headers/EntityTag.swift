@@ -1,17 +1,17 @@
 package import NIOCore
 
-/// A strong validator (RFC 9110, 8.8.3): a digest of the representation itself.
+/// A strong ETag (RFC 9110, 8.8.3), computed as a hash of the response body.
 ///
-/// Bodies hold no ages and no positions of the node, so equal state gives equal bodies and equal
-/// tags on every node, whatever else the ledger did meanwhile. The exception is an availability's `knownThrough`,
-/// which moves on with the stores' heartbeats.
+/// Bodies contain no staleness bounds or node positions, so the same data has the same tag on every node, whatever else
+/// has changed in the ledger. The exception is an availability's `knownThrough`, which advances with the stores'
+/// heartbeats.
 package struct EntityTag: Equatable, Sendable {
     let digest: UInt64
 
-    /// The tag of a body.
+    /// Computes the tag of a body.
     ///
-    /// Each 8 bytes are folded in by the two halves of a full product; not meant to withstand an
-    /// adversary, who gains nothing from two of his own answers having one tag.
+    /// The hash mixes in 8 bytes at a time with a 128-bit multiplication. It isn't cryptographic, because an attacker
+    /// gains nothing from a collision between their own responses.
     package init(of body: ByteBuffer) {
         var state = UInt64(body.readableBytes) ^ 0x9E37_79B9_7F4A_7C15
         body.withUnsafeReadableBytes { bytes in
@@ -37,10 +37,10 @@ package struct EntityTag: Equatable, Sendable {
         return product.high ^ product.low ^ (state << 23 | state >> 41)
     }
 
-    /// The tag as the header has it, with its quotes.
+    /// The tag as it appears in the header, including the quotes.
     package var text: String { text(isCompressed: false) }
 
-    /// The compressed form is another representation, and so has a tag of its own.
+    /// Returns the header value; the gzip form is a different representation, and so has its own tag.
     package func text(isCompressed: Bool) -> String {
         var buffer = ByteBuffer()
         write(into: &buffer, isCompressed: isCompressed)
@@ -55,18 +55,18 @@ package struct EntityTag: Equatable, Sendable {
         buffer.writeInteger(UInt8(ascii: "\""))
     }
 
-    /// A representation that a client has.
+    /// The representation that a client has cached.
     package enum Match: Equatable {
         case plain
         case compressed
-        /// `*`: whichever there is.
+        /// The wildcard `*`, which matches any representation.
         case any
     }
 
-    /// Which of both forms an `If-None-Match` names, in a list, weakly or not (RFC 9110, 13.1.2); nil when
-    /// it names neither.
+    /// Returns which representation an `If-None-Match` list names, weakly or strongly (RFC 9110, 13.1.2), or nil.
     ///
-    /// Whoever has either form has what there is to know, so the answer names the one that was asked about.
+    /// Both representations have the same content, so either one counts as a match, and the response repeats the
+    /// client's tag.
     package func match(ifNoneMatch field: String) -> Match? {
         let plain = text(isCompressed: false)
         let compressed = text(isCompressed: true)

@@ -2,11 +2,11 @@ import CZlib
 package import NIOCore
 import Synchronization
 
-/// Compression of bodies (RFC 1952), fast rather than small: a page of JSON shrinks to a fifth either way.
+/// Gzip compression of bodies (RFC 1952), tuned for speed, because JSON shrinks to about a fifth at any level.
 package enum Gzip {
-    /// The same body compressed, or nil when zlib has no memory for it.
+    /// Returns the compressed body, or nil if zlib runs out of memory.
     ///
-    /// Equal bodies give equal bytes: the format's own time is left at zero.
+    /// Equal bodies give equal bytes, because the gzip timestamp is left at zero.
     package static func compress(_ body: ByteBuffer) -> ByteBuffer? {
         var stream = z_stream()
         let windowBits: Int32 = 15
@@ -29,14 +29,14 @@ package enum Gzip {
         var compressed = ByteBuffer()
         let isWhole = body.withUnsafeReadableBytes { input in
             compressed.writeWithUnsafeMutableBytes(minimumWritableBytes: bound) { output in
-                // zlib's older interface takes its input as mutable, and never writes to it.
+                // zlib declares its input as mutable, but never writes to it.
                 stream.next_in = UnsafeMutablePointer(
                     mutating: input.bindMemory(to: UInt8.self).baseAddress
                 )
                 stream.avail_in = UInt32(input.count)
                 stream.next_out = output.bindMemory(to: UInt8.self).baseAddress
                 stream.avail_out = UInt32(output.count)
-                // In one call, since the output has room for the worst case.
+                // One call is enough, because the output buffer is sized for the worst case.
                 guard deflate(&stream, Z_FINISH) == Z_STREAM_END else { return 0 }
                 return output.count - Int(stream.avail_out)
             } > 0
@@ -44,7 +44,7 @@ package enum Gzip {
         return isWhole ? compressed : nil
     }
 
-    /// Whether an `Accept-Encoding` asks for it (RFC 9110, 12.5.3).
+    /// Returns whether an `Accept-Encoding` header accepts gzip (RFC 9110, 12.5.3).
     package static func isAccepted(_ field: String) -> Bool {
         var others: Bool?
         for part in field.split(separator: ",") {
@@ -57,7 +57,7 @@ package enum Gzip {
         return others ?? false
     }
 
-    /// The number in `q=0.5`; 1 for what is none.
+    /// Returns the number in a parameter such as `q=0.5`, or 1 if the parameter isn't a valid weight.
     private static func weight(_ parameter: Substring) -> Double {
         let text = parameter.trimmed.lowercased()
         guard text.hasPrefix("q=") else { return 1 }
@@ -66,7 +66,7 @@ package enum Gzip {
 }
 
 extension Substring {
-    /// Without blanks at its ends.
+    /// The text without leading and trailing spaces and tabs.
     fileprivate var trimmed: Substring {
         let start = drop { $0 == " " || $0 == "\t" }
         let length = start.reversed().drop { $0 == " " || $0 == "\t" }.count

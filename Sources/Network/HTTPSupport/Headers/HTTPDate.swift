@@ -4,14 +4,14 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// Formats the `Date` header (RFC 9110, 5.6.7), once a second.
+/// Formats the `Date` header (RFC 9110, 5.6.7), and caches it for the current second.
 package struct HTTPDate {
     private var second: Int64 = -1
     private var cached = ""
 
     package init() {}
 
-    /// Now, by the system's clock: only for the header, no decision hangs on it.
+    /// Returns the header value for the system clock's current time, on which no decision depends.
     package mutating func now() -> String {
         let current = Int64(Date().timeIntervalSince1970)
         if current != second {
@@ -21,7 +21,7 @@ package struct HTTPDate {
         return cached
     }
 
-    /// The form of `Sun, 06 Nov 1994 08:49:37 GMT`; the calendar is Howard Hinnant's `civil_from_days`.
+    /// Formats a time like `Sun, 06 Nov 1994 08:49:37 GMT`, using Howard Hinnant's `civil_from_days` algorithm.
     static func text(secondsSince1970 seconds: Int64) -> String {
         let days = Int((Double(seconds) / 86_400).rounded(.down))
         let secondOfDay = Int(seconds) - days * 86_400

@@ -1,8 +1,8 @@
-/// Walks a query string pair by pair, decoding names and values.
+/// Iterates over the decoded name and value pairs of a query string.
 ///
-/// `+` stands for itself: nothing that may be asked for here holds a space, and SKUs may hold `+`.
+/// `+` is a literal plus sign rather than a space, because SKUs may contain `+`.
 package struct QueryParameters: Sequence, IteratorProtocol {
-    /// One `name=value`; a part is nil when its percent-encoding is broken or it isn't UTF-8.
+    /// One `name=value` pair; a part is nil if its percent-encoding is invalid or it isn't UTF-8.
     package struct Pair: Equatable {
         package var name: String?
         package var value: String?
@@ -35,8 +35,7 @@ package struct QueryParameters: Sequence, IteratorProtocol {
 
 /// Percent-encoding (RFC 3986, 2.1).
 package enum PercentEncoding {
-    /// The text that was encoded, or nil when a `%` isn't followed by two hexadecimal digits, or
-    /// the bytes aren't UTF-8.
+    /// Decodes the bytes, or returns nil if a `%` isn't followed by two hexadecimal digits or the result isn't UTF-8.
     package static func decode(_ bytes: ArraySlice<UInt8>) -> String? {
         guard bytes.contains(UInt8(ascii: "%")) else {
             return String(validating: bytes, as: UTF8.self)

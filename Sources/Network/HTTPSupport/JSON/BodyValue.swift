@@ -4,7 +4,7 @@ package enum BodyValue: Equatable {
     case list([BodyValue])
     case text(String)
     case integer(Int64)
-    /// A number that isn't a whole one, or is too great.
+    /// A number that isn't an integer, or is too large to represent exactly.
     case fraction
     case bool(Bool)
     case null

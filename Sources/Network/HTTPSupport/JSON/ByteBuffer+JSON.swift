@@ -3,8 +3,7 @@ public import NIOCore
 
 /// Writers of JSON values, inlinable because the bodies on the hot read path are written in other modules.
 extension ByteBuffer {
-    /// A JSON string with its quotes (RFC 8259, 7): quotes, backslashes and controls are escaped,
-    /// the rest is UTF-8 as it is.
+    /// Writes a quoted JSON string (RFC 8259, 7), escaping only quotes, backslashes and control characters.
     @inlinable
     package mutating func writeJSONString(_ text: String) {
         writeInteger(UInt8(ascii: "\""))
@@ -31,14 +30,12 @@ extension ByteBuffer {
         }
     }
 
-    /// A signed integer in decimal.
     @inlinable
     package mutating func writeDecimal(_ value: Int64) {
         if value < 0 { writeInteger(UInt8(ascii: "-")) }
         writeDecimal(value.magnitude)
     }
 
-    /// An unsigned integer in decimal.
     @inlinable
     package mutating func writeDecimal(_ value: UInt64) {
         var count = 1
@@ -60,23 +57,22 @@ extension ByteBuffer {
         }
     }
 
-    /// `true` or `false`.
     @inlinable
     package mutating func writeJSONBool(_ value: Bool) {
         if value { writeStaticString("true") } else { writeStaticString("false") }
     }
 
-    /// 64 bits as 16 hexadecimal digits.
+    /// Writes a number as 16 hexadecimal digits.
     mutating func writeHex(_ value: UInt64) { writeDigits(16, of: value, radix: 16) }
 
-    /// A name with what stands before it, and a string or null.
+    /// Writes the literal prefix `name`, which includes its punctuation, followed by a JSON string or `null`.
     @inlinable
     package mutating func writeText(_ name: StaticString, _ text: String?) {
         writeStaticString(name)
         if let text { writeJSONString(text) } else { writeStaticString("null") }
     }
 
-    /// A further member that is a number.
+    /// Writes a comma followed by an object member with a numeric value.
     @inlinable
     package mutating func writeNumber(_ name: StaticString, _ value: Int64) {
         writeStaticString(",\"")
@@ -100,7 +96,7 @@ extension ByteBuffer {
         writeStaticString("]")
     }
 
-    /// Writes the document, without spaces.
+    /// Writes a JSON value without whitespace.
     package mutating func writeJSON(_ value: JSONValue) {
         switch value {
         case .string(let text): writeJSONString(text)

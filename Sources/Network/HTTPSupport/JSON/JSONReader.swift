@@ -4,17 +4,17 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// Reads JSON in one pass over its bytes.
+/// Parses JSON in one pass over its bytes.
 ///
-/// Beyond RFC 8259 it takes a comma behind the last element, a byte order mark, UTF-16 and UTF-32. Of two members with
-/// one name the first counts.
+/// Beyond RFC 8259, it accepts a trailing comma, a byte order mark, UTF-16 and UTF-32. If a member name is repeated,
+/// the first value wins.
 package struct JSONReader {
-    /// Why bytes are no JSON object.
+    /// The reason why the bytes aren't a valid JSON object.
     package struct Failure: Error, CustomStringConvertible {
         package let description: String
     }
 
-    /// Objects and lists inside each other; no request needs half as many.
+    /// The maximum nesting of objects and arrays, which is more than twice what any request needs.
     static let depthMax = 16
 
     private let bytes: [UInt8]
@@ -29,7 +29,7 @@ package struct JSONReader {
         return value
     }
 
-    /// An encoding is known by the first character, which is a mark or ASCII.
+    /// Converts UTF-16 or UTF-32 to UTF-8, detecting the encoding from the first character, which is a BOM or ASCII.
     private static func inUTF8(_ bytes: [UInt8]) -> [UInt8] {
         let encoding: String.Encoding
         guard bytes.count >= 4 else { return bytes }
@@ -85,7 +85,7 @@ package struct JSONReader {
         return value
     }
 
-    /// `2.0` and `2e3` are whole numbers too: some languages write all numbers so.
+    /// Parses a number; `2.0` and `2e3` count as integers, because some languages write all numbers that way.
     private mutating func number() throws(Failure) -> BodyValue {
         let start = index
         skip("-")
@@ -98,7 +98,7 @@ package struct JSONReader {
         }
         let text = String(decoding: bytes[start..<index], as: UTF8.self)
         guard index > wholeEnd else { return Int64(text).map(BodyValue.integer) ?? .fraction }
-        // From there on a Double rounds whole numbers.
+        // From 2^53 upwards, a `Double` can't represent every integer.
         guard let number = Double(text), abs(number) < 0x1p53 else { return .fraction }
         return Int64(exactly: number).map(BodyValue.integer) ?? .fraction
     }
@@ -109,7 +109,7 @@ package struct JSONReader {
         guard index > start else { throw unexpected }
     }
 
-    // MARK: Texts
+    // MARK: Strings
 
     private mutating func text() throws(Failure) -> String {
         guard take("\"") else { throw unexpected }
@@ -129,7 +129,7 @@ package struct JSONReader {
             index += 1
         }
         let plain = bytes[start..<index]
-        // Validating takes many times as long.
+        // Take a fast path for ASCII, because UTF-8 validation is many times slower.
         if plain.allSatisfy(UTF8.isASCII) { return String(decoding: plain, as: UTF8.self) }
         guard let text = String(validating: plain, as: UTF8.self) else {
             index = start
@@ -156,7 +156,7 @@ package struct JSONReader {
         ("b", "\u{8}"), ("f", "\u{C}"),
     ]
 
-    /// `u` and four hexadecimal digits.
+    /// Parses `u` followed by four hexadecimal digits.
     private mutating func codeUnit() throws(Failure) -> UInt32 {
         guard skip("u") else { throw unexpected }
         var code: UInt32 = 0
@@ -173,16 +173,16 @@ package struct JSONReader {
 
     private var here: UInt8? { index < bytes.count ? bytes[index] : nil }
 
-    /// Goes to the next byte that is no white space.
+    /// Skips whitespace, and returns the next byte without consuming it.
     private mutating func next() -> UInt8? {
         while skip(" ") || skip("\n") || skip("\r") || skip("\t") {}
         return here
     }
 
-    /// Goes behind a sign, if it is the next but for white space.
+    /// Skips whitespace, and then consumes `sign` if it is the next character.
     private mutating func take(_ sign: Unicode.Scalar) -> Bool { next() != nil && skip(sign) }
 
-    /// Goes behind a sign, if it is right here.
+    /// Consumes `sign` if it is the current character.
     @discardableResult
     private mutating func skip(_ sign: Unicode.Scalar) -> Bool {
         guard here == UInt8(ascii: sign) else { return false }

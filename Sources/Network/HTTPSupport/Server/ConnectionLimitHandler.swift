@@ -8,7 +8,7 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
     package typealias OutboundIn = HTTPServerResponsePart
 
     private static let retryDelay = TimeAmount.milliseconds(100)
-    /// `TCP_USER_TIMEOUT` of Linux.
+    /// Linux's `TCP_USER_TIMEOUT` socket option.
     private static let userTimeoutOption = NIOBSDSocket.Option(rawValue: 18)
 
     private let limiter: ConnectionLimiter
@@ -18,7 +18,7 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
     private var isReceiving = false
     private var retryTimer: Scheduled<Void>?
 
-    /// The connection ends when its peer has taken no byte of an answer for the time of `sendTimeout`.
+    /// Creates the handler; the connection is closed if its peer accepts no response bytes for `sendTimeout`.
     package init(
         for channel: any Channel,
         limiter: ConnectionLimiter,
@@ -29,7 +29,7 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
         connection = TrackedConnection(channel)
         share = BufferShare(of: buffers, for: connection)
         #if os(Linux)
-        // The idle timeout doesn't run during a response. A socket that refuses this has ended.
+        // This is needed because the idle timeout doesn't run during a response. It fails only on a closed socket.
         try? channel.syncOptions?.setOption(
             .tcpOption(Self.userTimeoutOption),
             value: SocketOptionValue(clamping: sendTimeout.nanoseconds / 1_000_000)
@@ -41,7 +41,7 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
 
     package func handlerRemoved(context: ChannelHandlerContext) { retryTimer?.cancel() }
 
-    /// It is served without one too; but the server accepts nobody else until another has left.
+    /// Retries until it gets a slot; meanwhile this connection is served, but the listener accepts no others.
     private func acquireSlot() {
         guard !limiter.acquireHTTPSlot(connection) else { return }
         retryTimer = connection.channel.eventLoop.assumeIsolated().scheduleTask(in: Self.retryDelay)
@@ -68,7 +68,7 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
         switch unwrapOutboundIn(data) {
         case .head: break
         case .body(let body): promise.setOrCascade(to: share.promise(ifLong: body.readableBytes))
-        // What can't be parsed is answered too.
+        // Clamp at zero, because a request that can't be parsed gets a response without having been counted.
         case .end: note(unanswered: max(unanswered - 1, 0), isReceiving: isReceiving)
         }
         context.write(data, promise: promise)

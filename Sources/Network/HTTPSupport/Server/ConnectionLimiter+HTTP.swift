@@ -2,7 +2,7 @@ import NIOCore
 package import NetSupport
 
 extension ConnectionLimiter {
-    /// A connection of HTTP gives way as it does when its server stops: at once, or behind its answer.
+    /// Acquires a slot for an HTTP connection, which on eviction closes as in a shutdown: now, or after its response.
     package func acquireHTTPSlot(_ connection: TrackedConnection) -> Bool {
         acquireSlot(connection) {
             connection.channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())

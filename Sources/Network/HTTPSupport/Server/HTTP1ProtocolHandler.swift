@@ -34,7 +34,7 @@ package final class HTTP1ProtocolHandler: ChannelDuplexHandler {
         guard case .head(var head) = unwrapOutboundIn(data), let request = unanswered.popFirst(),
             request.endsConnection
         else { return context.write(data, promise: promise) }
-        // By this the encoder knows who can't read chunks.
+        // The encoder uses the version to avoid chunked encoding for HTTP/1.0 clients.
         head.version = request.version
         head.headers.replaceOrAdd(name: "connection", value: "close")
         context.write(wrapOutboundOut(.head(head)), promise: promise)
@@ -42,11 +42,12 @@ package final class HTTP1ProtocolHandler: ChannelDuplexHandler {
 }
 
 extension HTTPRequestHead {
-    /// The client waits for a word before it sends the body; HTTP/1.0 has none.
+    /// Whether the client waits for `100 Continue` before it sends the body, which HTTP/1.0 doesn't support.
     package var expectsContinue: Bool {
         version == .http1_1 && headers.first(name: "expect")?.lowercased() == "100-continue"
     }
 
-    /// Clients of HTTP/1.0 wait for the connection's end unless they are told otherwise, whatever they asked for.
+    /// Whether to close the connection after the response; always for HTTP/1.0, whose clients wait for the close by
+    /// default.
     package var endsConnection: Bool { version == .http1_0 || !isKeepAlive }
 }

@@ -2,7 +2,7 @@ package import NIOCore
 import NIOPosix
 import ServiceLifecycle
 
-/// Runs on a new connection's loop, before anything is read.
+/// Sets up a new connection on its event loop, before anything is read.
 package typealias ChannelPreparation = @Sendable (any Channel) throws -> Void
 
 /// A listening socket and the connections that it has accepted.
@@ -55,7 +55,7 @@ package struct HTTPListener: Sendable {
             }
             .bind(host: host, port: port).get()
         if let address = listener.localAddress { await onListening(address) }
-        // This also ends when the task is cancelled.
+        // This wait also ends when the task is cancelled.
         try? await gracefulShutdown()
 
         let connections = try await listener.eventLoop.submit {
@@ -81,7 +81,7 @@ private final class OpenConnections: ChannelDuplexHandler {
 
     private(set) var channels: [ObjectIdentifier: any Channel] = [:]
     private let limit: Int
-    /// The context of an accept that waits for a connection to close.
+    /// The context in which to resume accepting once a connection closes; nil unless accepting is paused.
     private var pausedAccept: ChannelHandlerContext?
 
     init(limit: Int) { self.limit = limit }

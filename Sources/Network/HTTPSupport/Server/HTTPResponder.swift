@@ -1,7 +1,7 @@
 package import NIOCore
 package import NIOHTTP1
 
-/// Answers requests, each in a task of its own.
+/// Answers HTTP requests, each in a task of its own.
 package protocol HTTPResponder: Sendable {
     /// Returns the response. An error becomes an empty response with status 500.
     func respond(to request: HTTPRequest) async throws -> HTTPResponse
@@ -10,33 +10,27 @@ package protocol HTTPResponder: Sendable {
 /// A request whose body may still be arriving.
 package struct HTTPRequest: Sendable {
     package let head: HTTPRequestHead
-    /// The connection on which it arrived.
+    /// The connection on which the request arrived.
     package let channel: any Channel
-    /// Returns the next chunk of the body, or nil at its end.
-    ///
-    /// It throws if the client breaks off.
+    /// Returns the next chunk of the body, or nil at its end, and throws if the client disconnects.
     package let nextBodyChunk: @Sendable () async throws -> ByteBuffer?
 
     package var method: HTTPMethod { head.method }
 
-    /// The value of a header.
-    ///
-    /// Repeated headers are joined with commas.
+    /// The value of a header, with repeated headers joined by commas.
     package subscript(header name: String) -> String? {
         let values = head.headers[name]
         return values.isEmpty ? nil : values.joined(separator: ", ")
     }
 }
 
-/// A response.
-///
-/// Its body is left out if the request's method was `HEAD`.
+/// An HTTP response, whose body is omitted if the request's method was `HEAD`.
 package struct HTTPResponse: Sendable {
     package typealias Send = @Sendable (ByteBuffer) async throws -> Void
 
     package enum Body: Sendable {
         case bytes(ByteBuffer)
-        /// Sends chunks until it returns or throws. It is cancelled when the connection has to end.
+        /// A closure that sends chunks until it returns or throws, and is cancelled when the connection must close.
         case stream(@Sendable (Send) async throws -> Void)
     }
 
@@ -50,7 +44,7 @@ package struct HTTPResponse: Sendable {
         self.body = body
     }
 
-    /// The standard text of a status line.
+    /// Returns the standard reason phrase for a status code.
     package static func phrase(_ status: Int) -> StaticString {
         switch status {
         case 200: "OK"

@@ -3,8 +3,8 @@ package import NIOHTTP1
 
 /// The last handler of an HTTP/1 connection, which gives one request at a time to an ``HTTPResponder``.
 ///
-/// Parsed input waits in `inbox` until the responder asks for it, and the socket isn't read meanwhile. So neither a long
-/// upload nor pipelined requests pile up in memory. An idle connection costs no task.
+/// Parsed input waits in `inbox` until the responder asks for it, and the socket isn't read meanwhile. So neither a
+/// long upload nor pipelined requests pile up in memory. An idle connection needs no Swift task.
 package final class ResponderHandler: ChannelDuplexHandler {
     package typealias InboundIn = HTTPServerRequestPart
     package typealias OutboundIn = HTTPServerResponsePart
@@ -21,7 +21,7 @@ package final class ResponderHandler: ChannelDuplexHandler {
     private let idleTimeout: TimeAmount?
     private var context: ChannelHandlerContext?
     private var inbox = CircularBuffer<HTTPServerRequestPart>()
-    /// Why no input will follow that in `inbox`.
+    /// The reason why no more input will follow the parts in `inbox`; nil while the input is open.
     private var inputEnd: (any Error)?
     private var current: Current?
     /// The responder's pending request for the next chunk of the body.
@@ -34,9 +34,7 @@ package final class ResponderHandler: ChannelDuplexHandler {
     private var isQuiescing = false
     private var isClosing = false
 
-    /// `idleTimeout` limits each wait for the client.
-    ///
-    /// It is nil where another handler does that.
+    /// Creates the handler; `idleTimeout` limits each wait for the client, and is nil if another handler does that.
     package init(_ responder: any HTTPResponder, idleTimeout: TimeAmount?) {
         self.responder = responder
         self.idleTimeout = idleTimeout
@@ -103,7 +101,7 @@ package final class ResponderHandler: ChannelDuplexHandler {
         resumeReading(context)
     }
 
-    /// Returns false if the part has to wait.
+    /// Processes one part of a request, or returns false if the responder isn't ready for it yet.
     private func consume(_ part: HTTPServerRequestPart, _ context: ChannelHandlerContext) -> Bool {
         switch part {
         case .head(let head):
@@ -177,7 +175,7 @@ package final class ResponderHandler: ChannelDuplexHandler {
         }
     }
 
-    /// Without a length, the encoder sends the body in chunks.
+    /// Writes the response head; if `length` is nil, the body is sent with chunked encoding.
     private func writeHead(
         of response: HTTPResponse,
         length: Int?,
@@ -195,7 +193,7 @@ package final class ResponderHandler: ChannelDuplexHandler {
     private func endResponse() {
         streaming = nil
         guard let context else { return }
-        // This write can make the next request arrive at once. That waits, since this one is still current.
+        // This write can deliver the next request synchronously. That request waits, because this one is still current.
         lastWrite = context.writeAndFlush(wrapOutboundOut(.end(nil)))
         current?.isAnswered = true
         if isQuiescing { return context.close(promise: nil) }
@@ -213,7 +211,8 @@ package final class ResponderHandler: ChannelDuplexHandler {
         lastWrite = context.writeAndFlush(wrapOutboundOut(.end(nil)))
     }
 
-    /// Closes only our side while the client may still be sending, because a reset could destroy the response.
+    /// Closes after the last write, but only the output if the client may still send, because a reset could lose the
+    /// response.
     private func closeAfterLastWrite(_ context: ChannelHandlerContext) {
         isClosing = true
         inbox.removeAll()

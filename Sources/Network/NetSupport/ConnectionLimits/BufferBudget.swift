@@ -1,31 +1,31 @@
 import NIOCore
 import Synchronization
 
-/// The memory in which all connections of a server keep answers that aren't taken yet, and requests that aren't whole.
+/// The memory limit that all of a server's connections share for unsent responses and incomplete requests.
 ///
-/// Beyond its bound, connections are cut off from the middle of their order. Those whose bytes have waited longest keep
-/// half of it, or slow clients that ask again would push each other out for ever; and whoever takes answers at once
-/// is among the youngest, however many others have stopped.
+/// Over the limit, connections are closed in order of how long their bytes have waited, except that the oldest keep
+/// half of the budget. Otherwise slow clients that retry would evict each other forever. A client that reads promptly
+/// is always among the newest, so it is closed last, however many others have stalled.
 package final class BufferBudget: Sendable {
     private struct Holder {
         let channel: any Channel
         var bytes: Int
-        /// Lower for those who have waited longer.
+        /// The connection's place in the waiting order; a lower number has waited longer.
         var turn: UInt64
-        /// What is left of the bytes that it had when it got its turn.
+        /// The bytes still buffered from when `turn` was assigned; once they drain, the connection gets a new turn.
         var old: Int
     }
 
     private struct State {
         var holders: [ObjectIdentifier: Holder] = [:]
-        /// Cut off and not closed yet: they count no more.
+        /// The connections that were evicted but haven't closed yet, whose bytes are no longer counted.
         var leaving: Set<ObjectIdentifier> = []
         var bytes = 0
         var lastTurn: UInt64 = 0
         var cutOff: UInt64 = 0
     }
 
-    /// As much as one gRPC connection may keep, in both directions.
+    /// The default budget, which equals one gRPC connection's input and output limits together.
     package static let usualBytes = 128 << 20
 
     private let bytesMax: Int
@@ -33,12 +33,12 @@ package final class BufferBudget: Sendable {
 
     package init(bytesMax: Int) { self.bytesMax = bytesMax }
 
-    /// What is kept now.
+    /// The number of bytes currently buffered.
     package var bytes: Int { state.withLock { $0.bytes } }
-    /// Connections that were cut off so far.
+    /// The number of connections closed so far for exceeding the budget.
     package var cutOff: UInt64 { state.withLock { $0.cutOff } }
 
-    /// Says how much a connection keeps now.
+    /// Records how many bytes a connection has buffered, and closes connections if the budget is exceeded.
     func set(_ bytes: Int, for channel: any Channel) {
         let key = ObjectIdentifier(channel)
         let victims: [any Channel] = state.withLock { state in
@@ -65,9 +65,9 @@ package final class BufferBudget: Sendable {
         }
     }
 
-    /// A sixteenth more than is needed, so that they aren't sorted for each answer.
+    /// Picks connections to close until a sixteenth of the budget is free, so that not every response causes a sort.
     ///
-    /// The last one stays, or an answer longer than the bound could never be had.
+    /// The newest connection is never closed, or a response larger than the budget could never be sent.
     private func evictOverBudget(in state: inout State) -> [any Channel] {
         var victims: [any Channel] = []
         var forOldest = bytesMax / 2

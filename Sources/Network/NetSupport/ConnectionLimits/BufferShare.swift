@@ -1,19 +1,20 @@
 package import NIOCore
 
-/// What one connection keeps of a ``BufferBudget``, until it closes; confined to its event loop.
+/// One connection's usage of a ``BufferBudget``, until it closes; confined to the connection's event loop.
 package final class BufferShare {
-    /// Bytes are counted in such steps, and not at all up to the first, so that few calls take a lock.
+    /// Usage is rounded up to multiples of this, and ignored up to the first multiple, so that few calls take the lock.
     package static let stepBytes = 16 << 10
 
-    /// `TCP_NOTSENT_LOWAT` of Linux.
+    /// Linux's `TCP_NOTSENT_LOWAT` socket option.
     private static let unsentOption = NIOBSDSocket.Option(rawValue: 25)
-    /// The kernel would take megabytes for each who doesn't read, until it has none left for a node's peers.
+    /// The limit on unsent bytes in the kernel's socket buffer, which doesn't limit the bytes in flight.
     ///
-    /// What is on its way to a reader isn't bounded by this.
+    /// Without it, the kernel would buffer megabytes for each stalled client, until it had no memory left for the
+    /// node's peers.
     private static let unsentBytes: SocketOptionValue = 64 << 10
 
     private let budget: BufferBudget
-    /// Nil once it has closed.
+    /// The connection; nil once it has closed.
     private var tracked: TrackedConnection?
     private var bytes = 0
 
@@ -22,7 +23,7 @@ package final class BufferShare {
         self.tracked = tracked
         let channel = tracked.channel
         #if os(Linux)
-        // A socket that refuses it has ended.
+        // Setting the option fails only on a closed socket.
         try? channel.syncOptions?.setOption(.tcpOption(Self.unsentOption), value: Self.unsentBytes)
         #endif
         channel.closeFuture.assumeIsolated().whenComplete { _ in
@@ -31,7 +32,7 @@ package final class BufferShare {
         }
     }
 
-    /// The connection keeps so many bytes more, or fewer.
+    /// Adds to the connection's count of buffered bytes; `more` may be negative.
     package func add(_ more: Int) {
         let before = counted
         bytes += more
@@ -44,9 +45,9 @@ package final class BufferShare {
         bytes > Self.stepBytes ? (bytes + Self.stepBytes - 1) / Self.stepBytes * Self.stepBytes : 0
     }
 
-    /// Counts bytes until the write that is given this promise is through.
+    /// Returns a promise for a write, and counts `bytes` as buffered until that write completes.
     ///
-    /// All of them until then: the last piece of a buffer keeps the whole.
+    /// All bytes count until then, because a buffer's memory is retained until its last byte is sent.
     package func promise(buffering bytes: Int) -> EventLoopPromise<Void>? {
         guard let eventLoop = tracked?.channel.eventLoop else { return nil }
         let promise = eventLoop.makePromise(of: Void.self)
@@ -55,7 +56,8 @@ package final class BufferShare {
         return promise
     }
 
-    /// Short answers aren't counted: few of them make the channel unwritable, and then no more are made.
+    /// Counts only a long response, because a few short ones already make the channel unwritable, which stops further
+    /// ones.
     package func promise(ifLong bytes: Int) -> EventLoopPromise<Void>? {
         bytes > Self.stepBytes ? promise(buffering: bytes) : nil
     }

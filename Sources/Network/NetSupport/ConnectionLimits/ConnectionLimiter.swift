@@ -12,35 +12,37 @@ package final class ConnectionLimiter: Sendable {
 
     private struct State {
         var taken: [ObjectIdentifier: Slot] = [:]
-        /// Who was idle at the last look, the longest so last; some have worked or gone since.
+        /// The connections that were idle at the last scan, with the longest idle last; some may be busy or closed by
+        /// now.
         var idle: [(since: NIODeadline, key: ObjectIdentifier)] = []
-        /// Nobody else can have been idle for long enough before this.
+        /// The earliest time at which a connection that isn't in `idle` could have been idle for long enough.
         var nextScan = NIODeadline.distantPast
         var replaced: UInt64 = 0
     }
 
-    /// Longer than a client takes between a connection and its first request, or between the steps of one job.
+    /// The default idle time before eviction, which is longer than a client's usual pause before or between requests.
     package static let defaultEvictionIdleTime = TimeAmount.seconds(1)
 
     private let countMax: Int
     private let timeout: TimeAmount
     private let state = Mutex(State())
 
-    /// Who has been idle for less than `timeout` stays.
+    /// Creates a limiter that evicts only connections that have been idle for at least `timeout`.
     package init(countMax: Int, timeout: TimeAmount) {
         self.countMax = countMax
         self.timeout = timeout
     }
 
-    /// How many are taken.
+    /// The number of slots in use.
     package var count: Int { state.withLock { $0.taken.count } }
-    /// Connections that have given way so far.
+    /// The number of connections evicted so far.
     package var replaced: UInt64 { state.withLock { $0.replaced } }
 
-    /// Gives a connection a place until it closes, if one is free or may be had by `replacing`; on its loop.
+    /// Gives a connection a slot until it closes, evicting an idle connection if necessary and if `replacing` is true.
     ///
-    /// `onEviction` is called there when it is to give way, and then it is closed. One that has got work just then
-    /// isn't: `onEviction` must make it end behind that.
+    /// Call this on the connection's event loop. If this connection is later evicted, `onEviction` runs there, and the
+    /// connection is then closed. If it has just become busy, it stays open, and `onEviction` must close it when its
+    /// work is done.
     package func acquireSlot(
         _ tracked: TrackedConnection,
         replacing: Bool = true,
@@ -68,9 +70,9 @@ package final class ConnectionLimiter: Sendable {
         return isAdmitted
     }
 
-    /// The connection has a place no more, though it may be open still.
+    /// Releases a connection's slot, even if the connection is still open.
     package func free(_ channel: any Channel) {
-        // Let go of outside the lock.
+        // Return the slot from the closure, so that it is deallocated outside the lock.
         _ = state.withLock { $0.taken.removeValue(forKey: ObjectIdentifier(channel)) }
     }
 

@@ -5,7 +5,7 @@ final class ForcedCloseHandler: ChannelOutboundHandler {
     typealias OutboundIn = NIOAny
 
     static func close(_ channel: any Channel) {
-        // It fails only where the channel is closed already.
+        // This fails only if the channel is already closed.
         try? channel.pipeline.syncOperations.addHandler(ForcedCloseHandler(), position: .first)
     }
 

@@ -9,7 +9,7 @@ package final class TrackedConnection {
     final class IdleSince: Sendable {
         private let nanoseconds = Atomic<UInt64>(0)
 
-        /// The distant future while it is at work.
+        /// The start of the idle period, or the distant future while the connection is busy.
         var since: NIODeadline {
             get { .uptimeNanoseconds(nanoseconds.load(ordering: .relaxed)) }
             set { nanoseconds.store(newValue.uptimeNanoseconds, ordering: .relaxed) }
@@ -19,12 +19,12 @@ package final class TrackedConnection {
     package let channel: any Channel
     let idleSince = IdleSince()
 
-    /// Between the head of a request and the end of its answer.
+    /// Whether the connection is between a request's head and the end of its response.
     package var isServingRequest = false { didSet { changed() } }
-    /// Its ``BufferShare`` isn't empty.
+    /// Whether the connection's ``BufferShare`` holds any bytes.
     var hasBufferedBytes = false { didSet { changed() } }
 
-    /// Idle from now on: who never says a word is so from the start.
+    /// Starts tracking a connection, which counts as idle until its first request.
     package init(_ channel: any Channel) {
         self.channel = channel
         changed()

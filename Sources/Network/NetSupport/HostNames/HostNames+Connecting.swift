@@ -3,14 +3,14 @@ package import NIOCore
 package import NIOPosix
 
 extension HostNames {
-    /// For one connection to a host, within a time that includes the lookup of its name.
+    /// Returns a bootstrap for one connection to `host`, with a timeout that includes the DNS lookup.
     package func bootstrap(
         to host: String,
         on loop: any EventLoop,
         within timeout: TimeAmount
     ) -> ClientBootstrap {
         let bootstrap = ClientBootstrap(group: loop).connectTimeout(timeout)
-        // A little earlier, so that the failure says that it was the name.
+        // Time the lookup out slightly earlier, so that the error names DNS rather than the connection.
         let found = addresses(
             of: host,
             on: loop,
@@ -19,7 +19,7 @@ extension HostNames {
         return bootstrap.resolver(Found(addresses: found))
     }
 
-    /// Why no connection came about, in the system's words where there are some.
+    /// Returns a readable reason for a failed connection, using the operating system's message if there is one.
     package static func reason(of error: any Error) -> String {
         var cause = error
         if let attempts = error as? NIOConnectionError {
@@ -28,7 +28,7 @@ extension HostNames {
         return (cause as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(cause)"
     }
 
-    /// Fails with a ``NameFailure``; the addresses have no port.
+    /// Resolves a host to addresses without ports; the future fails with a ``NameFailure``.
     package func addresses(
         of host: String,
         on loop: any EventLoop,
@@ -39,12 +39,12 @@ extension HostNames {
         }
         let promise = loop.makePromise(of: [SocketAddress].self)
         let timer = loop.scheduleTask(deadline: min(find(host, promise) ?? deadline, deadline)) {}
-        // Also when the loop ends before.
+        // This also runs if the event loop shuts down before the timer fires.
         timer.futureResult.whenComplete { [self] _ in settle(promise, for: host) }
         return promise.futureResult.always { _ in timer.cancel() }
     }
 
-    /// NIO asks for each family by itself; one of them tells the failure.
+    /// Adapts one lookup to NIO's separate IPv4 and IPv6 queries; only the IPv4 query reports a failure.
     private struct Found: Resolver, Sendable {
         let addresses: EventLoopFuture<[SocketAddress]>
 

@@ -2,28 +2,29 @@ import Dispatch
 package import NIOCore
 import Synchronization
 
-/// The addresses of the names that this process connects to, whatever state its name servers are in.
+/// A DNS resolver with a cache, which keeps connections working while name servers are down.
 ///
-/// The system's lookup takes five seconds for each server that is gone, which is longer than a connection is waited for. So each
-/// name has one lookup at a time, on a thread of its own, and what that finds serves the next attempt if this one is over.
+/// The system's resolver waits five seconds for each unreachable server, which exceeds the connection timeout. So each
+/// name has at most one lookup in flight, on its own thread, and a late result serves the next connection attempt.
 package final class HostNames: Sendable {
-    /// Blocks; the addresses have no port.
+    /// A blocking lookup, which returns addresses without ports.
     package typealias LookUp = @Sendable (String) -> Result<[SocketAddress], NameFailure>
 
     private struct Name {
-        /// What the servers said last; it stands until they say something else.
+        /// The last definite result, which is used until a name server gives a different one.
         var lastResult: Result<[SocketAddress], NameFailure>
-        /// Of the lookup that is under way.
+        /// The start time of the lookup in flight; nil if there is none.
         var begunAt: NIODeadline?
         var waiters: [ObjectIdentifier: EventLoopPromise<[SocketAddress]>] = [:]
     }
 
     package static let system = HostNames(lookUp: SystemNames.lookUp)
-    /// Beyond so many they are forgotten: peers name their own addresses.
+    /// The cache is cleared above this many names, because peers can announce arbitrary addresses.
     private static let namesMax = 1_024
 
     private let lookUp: LookUp
-    /// So long a lookup is waited for although addresses are known: a node that has moved is found at the first attempt.
+    /// The time to wait for a fresh lookup before using cached addresses, so that a moved node is found at the first
+    /// attempt.
     private let grace: TimeAmount
     private let names = Mutex<[String: Name]>([:])
 
@@ -31,9 +32,9 @@ package final class HostNames: Sendable {
         (self.grace, self.lookUp) = (grace, lookUp)
     }
 
-    /// Completes `promise` with addresses or a ``NameFailure``; whoever calls ``settle(_:for:)`` earlier ends the waiting.
+    /// Starts or joins a lookup that completes `promise`, unless ``settle(_:for:)`` completes it first.
     ///
-    /// Gives the time from which waiting is of no use, if there is one.
+    /// If addresses are cached, returns the time at which the caller should stop waiting and use them.
     func find(_ host: String, _ promise: EventLoopPromise<[SocketAddress]>) -> NIODeadline? {
         let (isNew, enough) = names.withLock { names in
             var name = names[host] ?? Name(lastResult: .failure(.unanswered(host)))
@@ -47,7 +48,7 @@ package final class HostNames: Sendable {
         return enough
     }
 
-    /// Completes it with what is known, unless the lookup has done so.
+    /// Completes `promise` with the cached result, unless the lookup has already completed it.
     func settle(_ promise: EventLoopPromise<[SocketAddress]>, for host: String) {
         let name = names.withLock { names in
             names[host]?.waiters.removeValue(forKey: ObjectIdentifier(promise.futureResult))
@@ -68,7 +69,7 @@ package final class HostNames: Sendable {
     }
 }
 
-/// Why a name has no address.
+/// The reason why a host name couldn't be resolved.
 package enum NameFailure: Error, Equatable, CustomStringConvertible {
     case unanswered(String)
     case unknown(String)

@@ -1,9 +1,9 @@
 import Glibc
 import NIOCore
 
-/// What `/etc/hosts` and the name servers say.
+/// Name resolution by the operating system, which uses `/etc/hosts` and DNS.
 enum SystemNames {
-    /// Blocks.
+    /// Resolves a host name, blocking the calling thread.
     static func lookUp(_ host: String) -> Result<[SocketAddress], NameFailure> {
         var hints = addrinfo()
         hints.ai_socktype = CInt(SOCK_STREAM.rawValue)
