@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 struct ArrivalTests {
-    /// Passes nothing on from the mark on, like TLS amid a record.
+    /// Withholds all input once it sees the marker, as TLS does in the middle of a record.
     private final class Withholder: ChannelInboundHandler {
         typealias InboundIn = ByteBuffer
         private var isWithholding = false
@@ -24,7 +24,9 @@ struct ArrivalTests {
 
     private static let mark = [UInt8]("withhold this".utf8)
 
-    @Test func `bytes count as a sign of life before TLS passes them on`() async throws {
+    @Test func `received bytes reset a connection's silence even before TLS delivers them`()
+        async throws
+    {
         try await EchoServer.run { server, _ in
             let client = try await GRPCClientConnection.connect(
                 host: "127.0.0.1",
@@ -34,10 +36,12 @@ struct ArrivalTests {
                     try $0.pipeline.syncOperations.addHandler(Withholder(), position: .first)
                 }
             )
-            try await eventually("it is quiet") { await client.silence() > .milliseconds(200) }
+            try await eventually("the connection is silent") {
+                await client.silence() > .milliseconds(200)
+            }
             let requested = NIODeadline.now()
             _ = client.unary(EchoServer.unary, ByteBuffer(bytes: Self.mark))
-            try await eventually("the answer's bytes are heard") {
+            try await eventually("the response's bytes arrive") {
                 await client.silence() < .now() - requested
             }
             await client.close()

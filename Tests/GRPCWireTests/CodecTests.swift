@@ -13,12 +13,12 @@ struct CodecTests {
             ("0n", 0),
         ] as [(String, Int64)]
     )
-    func `a timeout is read in every unit`(text: String, nanoseconds: Int64) {
+    func `a grpc-timeout value is parsed in every unit`(text: String, nanoseconds: Int64) {
         #expect(GRPCTimeout.parse(text) == .nanoseconds(nanoseconds))
     }
 
     @Test(arguments: ["", "S", "1", "123456789S", "-1S", "1s", "1 S", "+1S", "1.5S"])
-    func `what is no timeout is refused`(text: String) {
+    func `a malformed grpc-timeout value is rejected`(text: String) {
         #expect(GRPCTimeout.parse(text) == nil)
     }
 
@@ -30,7 +30,7 @@ struct CodecTests {
             (.max, "31536000S"),
         ] as [(Int64, String)]
     )
-    func `a timeout is written in the finest unit that fits, never shortened`(
+    func `a timeout is formatted in the finest unit that fits, and rounded up`(
         nanoseconds: Int64,
         text: String
     ) {
@@ -38,7 +38,7 @@ struct CodecTests {
     }
 
     @Test(arguments: 0...20)
-    func `base64 comes back, with padding and without`(count: Int) {
+    func `base64 round-trips with and without padding`(count: Int) {
         let bytes = (0..<count).map { UInt8(truncatingIfNeeded: $0 &* 97 &+ 250) }
         let text = Base64.encode(bytes)
         #expect(!text.contains("="))
@@ -48,25 +48,25 @@ struct CodecTests {
     }
 
     @Test(arguments: ["a", "abcde", "ab c", "ab=c", "====", "ab==="])
-    func `what is no base64 is refused`(text: String) {
+    func `invalid base64 is rejected`(text: String) {
         #expect(Base64.decode(text) == nil)
     }
 
     @Test(arguments: ["", "plain", "100% sure", "não há\n", "日本", "%", "%4", "%zz"])
-    func `a status message comes back`(text: String) {
+    func `a status message round-trips through percent-encoding`(text: String) {
         let encoded = PercentEncoding.encode(text, bytesMax: 1_024)
         #expect(encoded.utf8.allSatisfy { $0 >= 0x20 && $0 <= 0x7E })
         #expect(PercentEncoding.decode(encoded) == text)
     }
 
     @Test
-    func `a status message that is too long is cut between characters`() {
+    func `a long status message is truncated at a character boundary`() {
         #expect(PercentEncoding.encode("ééé", bytesMax: 5) == "%C3%A9%C3%A9")
         #expect(PercentEncoding.decode("a%4") == "a%4")
     }
 
     @Test(arguments: 1...12)
-    func `messages are found wherever the bytes are cut`(chunkBytes: Int) throws {
+    func `messages are reassembled however the bytes are split`(chunkBytes: Int) throws {
         let messages: [[UInt8]] = [[], [1], Array(1...7), [], Array(repeating: 9, count: 300)]
         var stream: [UInt8] = []
         for message in messages {
@@ -85,14 +85,14 @@ struct CodecTests {
     }
 
     @Test
-    func `a length over the limit is refused before its bytes are here`() {
+    func `a message length over the limit is rejected before the payload arrives`() {
         var deframer = MessageDeframer(messageBytesMax: 300)
         deframer.append(ByteBuffer(bytes: [0, 0, 0, 1, 45]))
         #expect(throws: MessageDeframer.Fault.self) { try deframer.next() }
     }
 
     @Test
-    func `a bucket allows its burst, then its rate`() {
+    func `a token bucket allows its burst, and then its steady rate`() {
         let start = NIODeadline.uptimeNanoseconds(1_000_000_000)
         var bucket = TokenBucket(burst: 3, perSecond: 2, now: start)
         let atOnce = (0..<4).map { _ in bucket.take(now: start) }

@@ -2,7 +2,7 @@ import GRPCWire
 import NIOCore
 import NIOPosix
 
-/// A server on loopback with one method of each shape, for tests of whole calls.
+/// A loopback server with a method of each kind, for end-to-end tests of calls.
 enum EchoServer {
     static let unary = "/test.Echo/Unary"
     static let fail = "/test.Echo/Fail"
@@ -43,7 +43,7 @@ enum EchoServer {
         return router
     }
 
-    /// Starts the server, connects to it, and ends both afterwards.
+    /// Starts the server, connects a client, runs `body`, and closes both.
     static func run(
         limits: GRPCLimits = GRPCLimits(),
         clientLimits: GRPCLimits = GRPCLimits(),

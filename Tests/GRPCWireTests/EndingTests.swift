@@ -5,12 +5,12 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// Deadlines, cancellation, lost connections and shutdown.
+/// Tests of deadlines, cancellation, lost connections and shutdown.
 @Suite
 struct EndingTests {
     typealias Seen = StreamingTests.Seen
 
-    /// A method that never answers and notes how its calls begin and end.
+    /// Returns a router with a method that never responds, and records its calls' arrivals and cancellations.
     private func waiting(
         _ cancellations: Probe<StatusCode>,
         arrivals: Probe<Bool>? = nil
@@ -26,21 +26,21 @@ struct EndingTests {
     }
 
     @Test
-    func `a deadline ends a call on both sides`() async throws {
+    func `a deadline ends a call on both the client and the server`() async throws {
         let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { _, client in
             let end = await #expect(throws: GRPCCallEnd.self) {
                 try await client.call("/test.W/Wait", ByteBuffer(), deadline: .now() + .seconds(1))
             }
             #expect(end?.status.code == .deadlineExceeded)
-            // Whichever side's clock fires first, the handler hears of the end exactly once.
+            // Whichever side's timer fires first, the handler is notified exactly once.
             let seen = try await cancellations.wait { !$0.isEmpty }
             #expect(seen == [.deadlineExceeded] || seen == [.cancelled])
         }
     }
 
     @Test
-    func `the server itself answers DEADLINE_EXCEEDED to a client that only waits`() async throws {
+    func `the server sends DEADLINE_EXCEEDED even if the client never cancels`() async throws {
         let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { server, _ in
             let peer = try await RawPeer.connect(to: server)
@@ -60,7 +60,7 @@ struct EndingTests {
     }
 
     @Test
-    func `many deadlines end at their own times`() async throws {
+    func `calls with different deadlines end in deadline order`() async throws {
         try await EchoServer.run { _, client in
             let ends = Probe<Int>()
             try await client.eventLoop.submit {
@@ -100,7 +100,7 @@ struct EndingTests {
     }
 
     @Test
-    func `a connection that is out of streams' numbers answers what it has begun, and closes`()
+    func `a connection that runs out of stream ids finishes its open calls, and then closes`()
         async throws
     {
         var limits = GRPCLimits()
@@ -124,11 +124,11 @@ struct EndingTests {
     }
 
     @Test
-    func `a lost connection ends its calls on both sides`() async throws {
+    func `a lost connection ends its calls on both the client and the server`() async throws {
         let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { server, client in
             let reply = client.unary("/test.W/Wait", ByteBuffer())
-            // Behind it on the same connection, so that the first one is surely there.
+            // A second call on the same connection proves that the first has arrived.
             _ = try await client.call(EchoServer.unary, ByteBuffer())
             await client.close()
             let end = await #expect(throws: GRPCCallEnd.self) { try await reply.get() }
@@ -143,7 +143,7 @@ struct EndingTests {
     }
 
     @Test
-    func `shutdown lets open calls end and refuses new ones`() async throws {
+    func `shutdown lets open calls finish, and refuses new ones`() async throws {
         let open = Mutex<GRPCServerCallHandle?>(nil)
         let drained = Probe<Bool>()
         var router = EchoServer.router
@@ -186,7 +186,9 @@ struct EndingTests {
     }
 
     @Test
-    func `a call that crosses with the announced end harms nobody`() async throws {
+    func `a call that races with the server's GOAWAY is served, and other calls are unaffected`()
+        async throws
+    {
         let open = Mutex<GRPCServerCallHandle?>(nil)
         let drained = Probe<Bool>()
         var router = EchoServer.router
@@ -206,12 +208,12 @@ struct EndingTests {
             #expect(first?.payload == [0x7F, 0xFF, 0xFF, 0xFF, 0, 0, 0, 0])
             #expect(drained.elements == [true])
 
-            // It left before its sender knew: it is served.
+            // This call was sent before the client saw the GOAWAY, so it is served.
             peer.send(RawPeer.headers(3) + RawPeer.message(3, [42]))
             let served = try await peer.frame { $0.type == Frame.data && $0.streamID == 3 }
             #expect(served?.payload == [0, 0, 0, 0, 1, 42])
 
-            // From here on the sender knows.
+            // Acknowledging the PING proves that the client has seen the GOAWAY.
             let ping = try await peer.frame { $0.type == Frame.ping && $0.flags == 0 }
             peer.send(RawPeer.frame(Frame.ping, 1, 0, ping?.payload ?? []))
             let last = try await peer.frame { $0.type == Frame.goAway && $0.payload[0] == 0 }
@@ -220,7 +222,7 @@ struct EndingTests {
             let refused = try await peer.frame { $0.type == Frame.reset && $0.streamID == 5 }
             #expect(refused?.errorCode == 7)
 
-            // What had begun ends in peace.
+            // The call that was already open finishes normally.
             open.withLock { $0 }?.respond(ByteBuffer(bytes: [9]))
             let answer = try await peer.frame { $0.type == Frame.data && $0.streamID == 1 }
             #expect(answer?.payload == [0, 0, 0, 0, 1, 9])
@@ -230,7 +232,7 @@ struct EndingTests {
     }
 
     @Test
-    func `a shutdown in the middle of a storm loses no call that has begun`() async throws {
+    func `a shutdown under heavy load loses no call that has started`() async throws {
         let group = MultiThreadedEventLoopGroup.singleton
         let server = try await GRPCServer.start(
             on: group,
@@ -266,7 +268,7 @@ struct EndingTests {
     }
 
     @Test
-    func `shutdown cuts off what does not end in its grace`() async throws {
+    func `shutdown aborts the calls that outlast the grace period`() async throws {
         let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { server, client in
             let reply = client.unary("/test.W/Wait", ByteBuffer())
@@ -279,7 +281,7 @@ struct EndingTests {
     }
 
     @Test
-    func `nobody listening is UNAVAILABLE`() async throws {
+    func `connecting to a closed port fails with UNAVAILABLE`() async throws {
         let group = MultiThreadedEventLoopGroup.singleton
         let server = try await GRPCServer.start(
             on: group,

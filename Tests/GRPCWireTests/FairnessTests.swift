@@ -6,12 +6,12 @@ import NIOPosix
 import NetSupport
 import Testing
 
-/// What shares a loop takes turns, however much one of them has to say.
+/// Tests that connections on one event loop take turns, however much one of them sends.
 @Suite
 struct FairnessTests {
     private static let calls = 400
 
-    /// All calls of one connection in one piece, as a client in a hurry sends them.
+    /// Returns all of a connection's calls as one block of bytes, as a fast client would send them.
     private func burst(_ path: String) -> [UInt8] {
         let fields = RawPeer.requestHeaders.map { ($0.0, $0.0 == ":path" ? path : $0.1) }
         return (0..<Self.calls).flatMap { number in
@@ -21,9 +21,9 @@ struct FairnessTests {
         }
     }
 
-    /// HTTP/2's tables close the oldest stream at once, and any other in a step for each that is open.
+    /// Order matters because NIO closes the oldest stream in constant time, and any other in linear time.
     @Test
-    func `calls that are made and answered in one go end in their order, at both ends`()
+    func `calls that are sent in one batch are handled and answered in order`()
         async throws
     {
         let handled = Probe<Int?>()
@@ -48,7 +48,8 @@ struct FairnessTests {
     }
 
     @Test
-    func `connections with many calls take turns, a little of each at a time`() async throws {
+    func `connections with many queued calls are served in short, alternating turns`() async throws
+    {
         let handled = Probe<String>()
         var router = GRPCRouter()
         let paths = ["/test.Turns/A", "/test.Turns/B"]
@@ -66,12 +67,12 @@ struct FairnessTests {
                 run = index > 0 && order[index - 1] == path ? run + 1 : 1
                 longest = max(longest, run)
             }
-            // A call has some 250 bytes here; a quarter of a burst is more than a turn may take.
+            // A call is about 250 bytes here, so one turn must be much less than a quarter of a burst.
             #expect(longest < Self.calls / 4, "\(longest) calls of one connection in a row")
         }
     }
 
-    @Test func `the loop looks at its sockets again before it has served all that it found`()
+    @Test func `the event loop polls its sockets again before it has served all buffered calls`()
         async throws
     {
         let (handled, atLook) = (Probe<Void>(), Probe<Int>())
@@ -81,17 +82,17 @@ struct FairnessTests {
             call.respond(request)
             guard handled.elements.count == 1 else { return }
             RunQueue.of(call.eventLoop).afterNextPoll { atLook.note(handled.elements.count) }
-            // Uses up the budget of the connections that were idle.
+            // Use up the time budget of the group for idle connections.
             usleep(UInt32(RunQueue.budget.nanoseconds / 1_000) + 1)
         }
         try await withBursts(to: Array(repeating: EchoServer.unary, count: 30), router) {
             let counts = try await atLook.wait { !$0.isEmpty }
-            // A connection's burst has 400 calls, and there are 30 of them.
+            // There are 30 connections, each with a burst of 400 calls.
             #expect(counts[0] < 2 * Self.calls)
         }
     }
 
-    /// Has a connection send a burst to each path; the server looks up only when all lie before it.
+    /// Sends a burst to each path on its own connection, while the server's loop is blocked until all are sent.
     private func withBursts(
         to paths: [String],
         _ router: GRPCRouter,
@@ -110,7 +111,7 @@ struct FairnessTests {
             peer.send(RawPeer.preface)
             _ = try await peer.frame { $0.type == RawPeer.Frame.settings && $0.flags == 0 }
             peer.send(RawPeer.frame(RawPeer.Frame.settings, 1, 0, []))
-            // The whole burst must fit the window, and the acknowledgement be read by then.
+            // Wait until the window can hold the whole burst, and the server has read the settings acknowledgement.
             _ = try await peer.frame {
                 $0.type == RawPeer.Frame.windowUpdate && $0.streamID == 0
             }

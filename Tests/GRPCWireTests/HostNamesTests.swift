@@ -6,7 +6,7 @@ import Testing
 import Threads
 
 struct HostNamesTests {
-    /// Name servers that answer when they are told to.
+    /// Fake name servers that answer only when the test tells them to.
     private struct Servers {
         let names: HostNames
         let requested = Monitor<[String]>([])
@@ -36,7 +36,7 @@ struct HostNamesTests {
 
     @Test
     func
-        `a lookup that outlasts its attempts is made once, holds up no other, and serves the next`()
+        `a slow DNS lookup runs once, blocks no other name, and serves the next attempt`()
         async throws
     {
         let servers = Servers(grace: .zero)
@@ -48,11 +48,11 @@ struct HostNamesTests {
         try servers.answer("quick", .success("10.0.0.2"))
         #expect(try await servers.find("quick") == "10.0.0.2")
         #expect(try await servers.find("::1") == "::1")
-        try await eventually("both were asked for") { servers.requested.current.count >= 2 }
+        try await eventually("both names were looked up") { servers.requested.current.count >= 2 }
         #expect(servers.requested.current.sorted() == ["quick", "slow"])
 
         try servers.answer("slow", .success("10.0.0.1"))
-        // Only an attempt behind the first lookup's end begins another, which nobody answers.
+        // A second lookup starts only after the first has finished, and nothing answers it yet.
         try await eventually("the next lookup has begun") {
             _ = try? await servers.find("slow", within: .zero)
             return servers.requested.current.count == 3
@@ -61,7 +61,9 @@ struct HostNamesTests {
         try servers.answer("slow", .failure(.unknown("slow")))
     }
 
-    @Test func `an address stands in for silent servers, until they name another or none`()
+    @Test
+    func
+        `a cached address is used while name servers are silent, until they give a different result`()
         async throws
     {
         let servers = Servers(grace: .seconds(120))
@@ -74,7 +76,7 @@ struct HostNamesTests {
             try servers.answer("node", step.said)
             #expect(await (try? servers.find("node")) == step.found)
         }
-        // An attempt that has no time left tells the same cause as those before it.
+        // An attempt with no time left reports the same error as the earlier attempts.
         await #expect(throws: NameFailure.unknown("node")) {
             try await servers.find("node", within: .zero)
         }

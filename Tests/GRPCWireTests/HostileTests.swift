@@ -3,7 +3,7 @@ import Testing
 
 @testable import GRPCWire
 
-/// Peers that break the rules: each is dealt with, and nobody else notices.
+/// Tests that peers which violate the protocol are handled without affecting other connections.
 @Suite
 struct HostileTests {
     typealias Frame = RawPeer.Frame
@@ -33,7 +33,7 @@ struct HostileTests {
         RawPeer.preface + RawPeer.frame(Frame.windowUpdate, 0, 0, [0, 0, 0, 0]),
         RawPeer.preface + RawPeer.frame(9, 4, 1, [1]),
     ])
-    func `a connection that talks nonsense is closed`(bytes: [UInt8]) async throws {
+    func `a connection that sends invalid HTTP/2 is closed`(bytes: [UInt8]) async throws {
         try await run { peer in
             peer.send(bytes)
             try await peer.closed()
@@ -41,18 +41,18 @@ struct HostileTests {
     }
 
     @Test
-    func `a connection that says nothing is closed`() async throws {
+    func `a connection that sends no preface is closed`() async throws {
         var limits = GRPCLimits()
         limits.handshakeTimeout = .seconds(1)
         try await run(limits: limits) { peer in try await peer.closed() }
     }
 
     @Test
-    func `a peer that answers no ping is closed`() async throws {
+    func `a connection whose peer doesn't answer pings is closed`() async throws {
         var limits = GRPCLimits()
         limits.keepaliveInterval = .milliseconds(50)
         limits.keepaliveTimeout = .milliseconds(50)
-        // Not `run`: with so short a patience the innocent connection might be closed as well.
+        // Don't use `run`, because such short timeouts might close its well-behaved connection too.
         try await EchoServer.run(limits: limits) { server, _ in
             let peer = try await RawPeer.connect(to: server)
             peer.send(RawPeer.preface)
@@ -62,7 +62,7 @@ struct HostileTests {
     }
 
     @Test
-    func `a connection without calls is let go after the idle time`() async throws {
+    func `a connection without calls is closed after the idle timeout`() async throws {
         var limits = GRPCLimits()
         limits.idleTimeout = .milliseconds(50)
         try await EchoServer.run(limits: limits) { server, _ in
@@ -77,7 +77,7 @@ struct HostileTests {
     }
 
     @Test
-    func `a flood of pings is told to be calm`() async throws {
+    func `a flood of pings closes the connection with ENHANCE_YOUR_CALM`() async throws {
         try await run { peer in
             let ping = RawPeer.frame(Frame.ping, 0, 0, Array(repeating: 0, count: 8))
             peer.send(RawPeer.preface + Array(repeatElement(ping, count: 3_000).joined()))
@@ -87,9 +87,9 @@ struct HostileTests {
         }
     }
 
-    /// As Go's client does all the time.
+    /// Go's gRPC client sends such pings routinely.
     @Test
-    func `a ping for each answer is no flood`() async throws {
+    func `one ping after each response doesn't count as a flood`() async throws {
         var limits = GRPCLimits()
         limits.controlFrameBurst = 10
         limits.controlFramesPerSecond = 1
@@ -105,7 +105,7 @@ struct HostileTests {
                 #expect(end?.type == Frame.headers)
                 peer.send(ping)
             }
-            // Without an answer in between it is one.
+            // Pings without responses in between do count as a flood.
             peer.send(Array(repeatElement(ping, count: 20).joined()))
             let goAway = try await peer.frame { $0.type == Frame.goAway }
             #expect(goAway?.errorCode == 11)
@@ -113,7 +113,7 @@ struct HostileTests {
     }
 
     @Test
-    func `rapid reset is told to be calm`() async throws {
+    func `a rapid reset attack closes the connection with ENHANCE_YOUR_CALM`() async throws {
         var limits = GRPCLimits()
         limits.resetBurst = 100
         limits.resetsPerSecond = 1
@@ -131,7 +131,7 @@ struct HostileTests {
     }
 
     @Test
-    func `headers over the limit end the connection`() async throws {
+    func `headers over the size limit close the connection`() async throws {
         try await run { peer in
             let fields = (0..<200).map { ("x-\($0)", String(repeating: "v", count: 100)) }
             peer.send(RawPeer.preface + RawPeer.headers(1, RawPeer.requestHeaders + fields))
@@ -163,7 +163,9 @@ struct HostileTests {
             grpcStatus: nil
         ),
     ])
-    func `a request that is not gRPC is refused in HTTP's terms`(request: BadRequest) async throws {
+    func `a request with invalid gRPC headers is refused with the matching HTTP status`(
+        request: BadRequest
+    ) async throws {
         try await run { peer in
             var fields = RawPeer.requestHeaders.filter { $0.0 != request.change.0 }
             if let value = request.change.1 {
@@ -182,7 +184,8 @@ struct HostileTests {
     @Test(arguments: [
         [(":path", "/a")], [("TE", "trailers")], [("connection", "close")], [(":status", "200")],
     ])
-    func `a malformed request is reset`(extra: [(String, String)]) async throws {
+    func `the stream of a malformed HTTP/2 request is reset`(extra: [(String, String)]) async throws
+    {
         try await run { peer in
             peer.send(RawPeer.preface + RawPeer.headers(1, RawPeer.requestHeaders + extra))
             let reset = try await peer.frame { $0.type == Frame.reset }
@@ -208,12 +211,12 @@ struct HostileTests {
             status: "12"
         ),
     ])
-    func `a broken message ends its call alone`(body: BadBody) async throws {
+    func `a malformed message fails only its own call`(body: BadBody) async throws {
         try await run { peer in
             peer.send(RawPeer.preface + RawPeer.headers(1) + body.bytes)
             let headers = try peer.decode(try await peer.frame { $0.type == Frame.headers })
             #expect(headers["grpc-status"] == body.status)
-            // The same connection goes on.
+            // The same connection still works.
             peer.send(RawPeer.headers(3) + RawPeer.message(3, [42]))
             let answer = try await peer.frame { $0.type == Frame.data && $0.streamID == 3 }
             #expect(answer?.payload == [0, 0, 0, 0, 1, 42])
@@ -221,9 +224,12 @@ struct HostileTests {
     }
 
     @Test
-    func `padding counts for credit, so that a padded stream never stalls`() async throws {
+    func `flow control credit is returned for padding, so a padded stream never stalls`()
+        async throws
+    {
         try await run { peer in
-            // Each frame carries 1 byte of a message and 201 of padding; together they exceed the stream's window four times.
+            // Each frame has 1 byte of the message and 201 of padding; in total they are four times the stream's
+            // window.
             let length = 10_400
             let settingsAck = RawPeer.frame(Frame.settings, 1, 0, [])
             peer.send(RawPeer.preface + settingsAck + RawPeer.headers(1))

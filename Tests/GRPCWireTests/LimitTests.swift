@@ -21,7 +21,7 @@ struct LimitTests {
     }
 
     @Test
-    func `thousands of calls at once are all answered over few streams`() async throws {
+    func `thousands of concurrent calls are all answered over a few streams`() async throws {
         var limits = GRPCLimits()
         limits.concurrentStreamsMax = 20
         try await EchoServer.run(limits: limits) { _, client in
@@ -36,7 +36,9 @@ struct LimitTests {
     }
 
     @Test
-    func `calls beyond the client's queue are refused, and surely did not run`() async throws {
+    func `a call over the client's queue limit is refused, and is reported as not having run`()
+        async throws
+    {
         var limits = GRPCLimits()
         limits.concurrentStreamsMax = 2
         limits.queuedCallsMax = 3
@@ -75,7 +77,9 @@ struct LimitTests {
     }
 
     @Test
-    func `connections beyond the limit are closed, those before live on`() async throws {
+    func `a connection over the limit is closed, and existing connections keep working`()
+        async throws
+    {
         var limits = GRPCLimits()
         limits.connectionsMax = 1
         limits.overflowConnectionsMax = 0
@@ -95,7 +99,9 @@ struct LimitTests {
     }
 
     @Test
-    func `some connections beyond the limit are told why, and then closed`() async throws {
+    func `an overflow connection gets the server-full error for its calls, and is then closed`()
+        async throws
+    {
         var limits = GRPCLimits()
         limits.connectionsMax = 1
         limits.evictionIdleTime = .hours(1)
@@ -116,14 +122,17 @@ struct LimitTests {
                 await end(of: late, EchoServer.unary, ByteBuffer())?.status.message == "next door"
             )
             await #expect(throws: GRPCStatus.self) { try await connect() }
-            try await eventually("the first of them is closed") { (try? await connect()) != nil }
+            try await eventually("the overflow connection is closed") {
+                (try? await connect()) != nil
+            }
             #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
             #expect(server.connectionCount == 1)
         }
     }
 
     @Test
-    func `an idle connection gives way to a new one with a call, and a busy one stays`()
+    func
+        `a full server evicts an idle connection for a new one that makes a call, but never a busy one`()
         async throws
     {
         var limits = GRPCLimits()
@@ -145,22 +154,25 @@ struct LimitTests {
             #expect(await end(of: idle, EchoServer.unary, ByteBuffer()) == nil)
             let late = try await connect()
             #expect(await end(of: idle, EchoServer.unary, ByteBuffer()) == nil)
-            try await eventually("the third has a place") {
+            try await eventually("the third connection has a slot") {
                 await end(of: late, EchoServer.unary, ByteBuffer()) == nil
             }
-            try await eventually("the idle one is told") {
+            try await eventually("the idle connection is evicted") {
                 await end(of: idle, EchoServer.unary, ByteBuffer())?.mayHaveRun == false
             }
             #expect(await end(of: busy, EchoServer.unary, ByteBuffer()) == nil)
             #expect(server.connectionCount == 2)
-            // It has left its place beyond the limit to the next.
+            // The late connection has freed its overflow slot for the next one.
             try await connect().close()
             await late.close()
         }
     }
 
     @Test
-    func `strangers give way, the longest there first, and who is known stays`() async throws {
+    func
+        `a full server evicts the oldest unauthenticated connection, and keeps authenticated ones`()
+        async throws
+    {
         var limits = GRPCLimits()
         limits.connectionsMax = 3
         limits.overflowConnectionsMax = 0
@@ -193,14 +205,14 @@ struct LimitTests {
             #expect(await isServed(third))
             #expect(await !isServed(first))
             #expect(await isServed(known))
-            // Nobody is left who would have to go.
+            // All remaining connections are authenticated, so none can be evicted.
             await #expect(throws: GRPCStatus.self) { try await connect(to: server) }
             for client in [first, second, third] { await client.close() }
         }
     }
 
     @Test
-    func `a client that does not read its answers is cut off`() async throws {
+    func `a client that doesn't read its responses is disconnected`() async throws {
         var limits = GRPCLimits()
         limits.pendingOutputBytesMax = 1_000_000
         var router = EchoServer.router
@@ -224,7 +236,7 @@ struct LimitTests {
     }
 
     @Test
-    func `an answer that is too long fails its call, and no other`() async throws {
+    func `an oversized response fails only its own call`() async throws {
         var limits = GRPCLimits()
         limits.pendingOutputBytesMax = 1_000_000
         var router = EchoServer.router
@@ -245,7 +257,7 @@ struct LimitTests {
         ([400_000, 400_000, 400_000, 400_000], 3, .unavailable),
     ])
     func
-        `long messages arrive as far as they have room, and the connection stays`(
+        `a stream fails when its large messages overflow the buffer, but the connection survives`(
             lengths: [Int],
             arriving: Int,
             code: StatusCode
@@ -274,9 +286,11 @@ struct LimitTests {
         }
     }
 
-    /// A message of 12,000 bytes is whole, but its call isn't.
+    /// With a length of 12,000 the message is complete, but its call hasn't ended, so it still counts.
     @Test(arguments: [1_000_000, 12_000] as [UInt32])
-    func `unfinished requests of many streams are bounded together`(length: UInt32) async throws {
+    func `incomplete requests on many streams share one limit for the connection`(
+        length: UInt32
+    ) async throws {
         var limits = GRPCLimits()
         limits.bufferedInputBytesMax = 50_000
         try await EchoServer.run(limits: limits) { server, _ in

@@ -3,7 +3,7 @@ import GRPCWire
 import NIOCore
 import Testing
 
-/// All calls of a process share the thread that these tests hold up.
+/// The suite is serialized because its tests block the single offload thread that the whole process shares.
 @Suite(.serialized)
 struct OffloadedWorkTests {
     private static let path = "/test.Aside/Chat"
@@ -11,7 +11,7 @@ struct OffloadedWorkTests {
     private let happened = Probe<String>()
     private let gate = DispatchSemaphore(value: 0)
 
-    /// Echoes messages; one that begins with "aside" takes until the gate is opened.
+    /// A router that echoes messages, and offloads those that begin with "aside" until `gate` is signalled.
     private var router: GRPCRouter {
         var router = EchoServer.router
         router.streaming(Self.path) { call in
@@ -49,7 +49,11 @@ struct OffloadedWorkTests {
         return call
     }
 
-    @Test func `other calls go on meanwhile, and later messages of its own wait`() async throws {
+    @Test
+    func
+        `while a message is offloaded, other calls continue and its own call's later messages wait`()
+        async throws
+    {
         try await EchoServer.run(router: router) { _, client in
             try await chat("first", "aside 1", "between", "aside 2", on: client)
             try await happened.wait { $0.contains("working on aside 1") }
@@ -63,7 +67,7 @@ struct OffloadedWorkTests {
         }
     }
 
-    @Test func `nothing more is done for a call that has ended`() async throws {
+    @Test func `offloaded work and its completion are dropped when the call ends`() async throws {
         try await EchoServer.run(router: router) { _, client in
             let begun = try await chat("aside 1", on: client)
             try await happened.wait { $0.contains("working on aside 1") }
@@ -80,7 +84,9 @@ struct OffloadedWorkTests {
         }
     }
 
-    @Test func `messages that wait count as unread, until they are done`() async throws {
+    @Test func `offloaded messages count towards the input limit until their work is done`()
+        async throws
+    {
         var limits = GRPCLimits()
         limits.bufferedInputBytesMax = 25_000
         let long = "aside" + String(repeating: " ", count: 10_000)

@@ -1,7 +1,7 @@
 import Synchronization
 import Testing
 
-/// Gathers what callbacks on event loops saw, and lets a test wait for it.
+/// Collects values from callbacks on event loops, and lets a test wait for them.
 final class Probe<Element: Sendable>: Sendable {
     private let seen = Mutex<[Element]>([])
 
@@ -11,7 +11,7 @@ final class Probe<Element: Sendable>: Sendable {
 
     var elements: [Element] { seen.withLock { $0 } }
 
-    /// Returns what was seen once `condition` holds for it; fails the test if that takes longer than `limit`.
+    /// Returns the collected values once `condition` holds, or fails the test after `limit`.
     @discardableResult
     func wait(
         upTo limit: Duration = .seconds(60),
@@ -24,7 +24,7 @@ final class Probe<Element: Sendable>: Sendable {
             let now = elements
             if condition(now) { return now }
             if clock.now >= end {
-                Issue.record("waited in vain; seen: \(now)", sourceLocation: sourceLocation)
+                Issue.record("timed out; seen: \(now)", sourceLocation: sourceLocation)
                 return now
             }
             try await clock.sleep(for: .milliseconds(2))

@@ -6,7 +6,7 @@ import Testing
 
 @testable import GRPCWire
 
-/// A peer that speaks HTTP/2 frame by frame, so that it can also speak it badly.
+/// A client that writes raw HTTP/2 frames, so that tests can violate the protocol.
 final class RawPeer: Sendable {
     struct Frame: Sendable {
         var type: UInt8
@@ -23,7 +23,7 @@ final class RawPeer: Sendable {
         static let windowUpdate: UInt8 = 8
 
         var isEndStream: Bool { flags & 1 != 0 }
-        /// The last four bytes of a RST_STREAM or GOAWAY's fixed part.
+        /// The low byte of the error code of a RST_STREAM or GOAWAY frame.
         var errorCode: UInt8 { type == Self.goAway ? payload[7] : payload[3] }
     }
 
@@ -70,7 +70,7 @@ final class RawPeer: Sendable {
             + [24, 16, 8, 0].map { UInt8(streamID >> $0 & 0xFF) } + payload
     }
 
-    /// A HEADERS frame, complete, without Huffman codes or the dynamic table.
+    /// Returns a complete HEADERS frame, encoded without Huffman codes or the dynamic table.
     static func headers(
         _ streamID: UInt32,
         _ fields: [(String, String)] = requestHeaders,
@@ -92,7 +92,7 @@ final class RawPeer: Sendable {
         return frame(Frame.headers, 4 | (endStream ? 1 : 0), streamID, block)
     }
 
-    /// A DATA frame with the prefix of a message, which need not be true, and what follows it.
+    /// Returns a DATA frame with a gRPC message, whose length prefix may be wrong on purpose.
     static func message(
         _ streamID: UInt32,
         claimedLength: UInt32? = nil,
@@ -109,7 +109,7 @@ final class RawPeer: Sendable {
         channel.writeAndFlush(ByteBuffer(bytes: bytes), promise: nil)
     }
 
-    /// Sends, and returns when the kernel has all of it.
+    /// Sends bytes, and returns once the kernel has accepted them all.
     func sendWhole(_ bytes: [UInt8]) async throws {
         try await channel.writeAndFlush(ByteBuffer(bytes: bytes)).get()
     }
@@ -118,7 +118,7 @@ final class RawPeer: Sendable {
         try? await channel.close().get()
     }
 
-    /// Waits for the first frame that fits.
+    /// Waits for the first frame that matches.
     func frame(
         sourceLocation: SourceLocation = #_sourceLocation,
         where fits: (Frame) -> Bool
@@ -131,7 +131,7 @@ final class RawPeer: Sendable {
         return find(seen)
     }
 
-    /// The credit that the server has returned to a stream so far.
+    /// Returns the flow control credit that the server has returned to a stream so far.
     func credit(for streamID: UInt32) -> Int {
         sights.elements.reduce(0) { sum, sight in
             guard case .frame(let frame) = sight, frame.type == Frame.windowUpdate,
@@ -148,7 +148,7 @@ final class RawPeer: Sendable {
         }
     }
 
-    /// Decodes a header block; blocks must be decoded in the order in which they came.
+    /// Decodes a header block; blocks must be decoded in order of arrival.
     func decode(_ frame: Frame?) throws -> [String: String] {
         var block = ByteBuffer(bytes: frame?.payload ?? [])
         let headers = try decoder.withLock { try $0.decodeHeaders(from: &block) }

@@ -13,7 +13,10 @@ struct ServiceTests {
     }
 
     @Test
-    func `health answers for each service, and tells watchers of changes in order`() async throws {
+    func
+        `the health service reports each service's status, and notifies watchers of changes in order`()
+        async throws
+    {
         let health = GRPCHealthService()
         var router = GRPCRouter()
         health.register(in: &router)
@@ -49,12 +52,13 @@ struct ServiceTests {
     }
 
     @Test
-    func `health takes a watcher for every connection that a server holds`() async throws {
+    func `the health service accepts as many watchers as the server has connections`() async throws
+    {
         var router = GRPCRouter()
         GRPCHealthService().register(in: &router)
         var limits = GRPCLimits()
         let count = limits.connectionsMax
-        // One connection stands in for all of them.
+        // One connection with many streams stands in for many connections.
         limits.concurrentStreamsMax = count + 1
         try await EchoServer.run(limits: limits, clientLimits: limits, router: router) {
             _,
@@ -84,8 +88,10 @@ struct ServiceTests {
         }
     }
 
-    /// Two files, `a.proto` (package p, message Outer { message Inner; enum E { V } field f }, service S { rpc M }) that imports
-    /// `b.proto` (no package, enum Top { W }).
+    /// A descriptor set in which `a.proto` imports `b.proto`.
+    ///
+    /// `a.proto` has package p, `message Outer { message Inner; enum E { V }; field f }` and `service S { rpc M }`.
+    /// `b.proto` has no package, and `enum Top { W }`.
     private var descriptors: ByteBuffer {
         func named(_ name: String, _ parts: [(UInt64, ByteBuffer)] = []) -> ByteBuffer {
             var writer = ProtobufWriter()
@@ -115,8 +121,10 @@ struct ServiceTests {
         ("p.Outer", 2), ("p.Outer.f", 2), ("p.Outer.Inner", 2), ("p.Outer.E", 2), ("p.Outer.V", 2),
         ("p.S", 2), ("p.S.M", 2), (".p.S", 2), ("Top", 1), ("W", 1), ("p.Top", 0), ("", 0),
     ])
-    func `a symbol is found with the files that its own imports`(symbol: String, count: Int) throws
-    {
+    func `looking up a symbol returns its file together with that file's imports`(
+        symbol: String,
+        count: Int
+    ) throws {
         let index = try DescriptorIndex(fileDescriptorSet: descriptors)
         #expect(index.files(defining: symbol)?.count ?? 0 == count)
     }
@@ -124,14 +132,14 @@ struct ServiceTests {
     @Test(
         arguments: [[0x0A], [0x0A, 5, 1], [0x0B], [0xFF, 0xFF], [0x0A, 2, 0x0A, 9]] as [[UInt8]]
     )
-    func `what is no descriptor set is refused`(bytes: [UInt8]) {
+    func `a malformed descriptor set is rejected`(bytes: [UInt8]) {
         #expect(throws: GRPCReflectionService.MalformedDescriptors.self) {
             try GRPCReflectionService(fileDescriptorSet: ByteBuffer(bytes: bytes))
         }
     }
 
     @Test
-    func `reflection lists services and gives files, in both versions`() async throws {
+    func `reflection v1 and v1alpha list services and return file descriptors`() async throws {
         var router = EchoServer.router
         try GRPCReflectionService(fileDescriptorSet: descriptors).register(in: &router)
         try await EchoServer.run(router: router) { _, client in
@@ -157,7 +165,7 @@ struct ServiceTests {
                     while let field = try reader.next() { fields.append(field.number) }
                     return fields
                 }
-                // original_request, then list_services, file_descriptor or error.
+                // Each response has `original_request`, followed by the service list, the file descriptor or an error.
                 #expect(kinds == [[2, 6], [2, 4], [2, 7]])
                 call.run { $0.cancel() }
             }
@@ -165,7 +173,7 @@ struct ServiceTests {
     }
 
     @Test
-    func `admission sees every call first`() async throws {
+    func `the admission check runs before every handler, and can reject the call`() async throws {
         var router = EchoServer.router
         router.admission = { call in
             call.metadata["x-key"] == "open"

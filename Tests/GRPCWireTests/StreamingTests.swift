@@ -10,7 +10,7 @@ struct StreamingTests {
         case end(StatusCode)
     }
 
-    /// Begins a call whose messages and end are noted.
+    /// Starts a call, and records its messages and its end in `probe`.
     static func start(
         _ path: String,
         on client: GRPCClientConnection,
@@ -28,8 +28,9 @@ struct StreamingTests {
         }.get()
     }
 
-    /// Expects a sender of messages of 16 KiB to get as far as the stream's window (512 KiB) and its own high water (256 KiB),
-    /// and not much farther, however long the connection stays busy.
+    /// Expects a sender of 16 KiB messages to stall soon after it has filled its buffers, while other calls continue.
+    ///
+    /// The buffers are the stream's window (512 KiB) and the sender's high-water mark (256 KiB).
     static func expectStall(
         of sent: () -> Int,
         from least: Int = 48,
@@ -45,7 +46,7 @@ struct StreamingTests {
     }
 
     @Test
-    func `a stream of answers comes whole and in order`() async throws {
+    func `a stream of responses arrives complete and in order`() async throws {
         try await EchoServer.run { _, client in
             let probe = Probe<Seen>()
             let call = try await Self.start(EchoServer.count, on: client, noting: probe)
@@ -56,7 +57,7 @@ struct StreamingTests {
     }
 
     @Test
-    func `a conversation is answered message by message and ends when its client ends it`()
+    func `a bidirectional stream answers each message, and ends when the client closes its side`()
         async throws
     {
         try await EchoServer.run { _, client in
@@ -72,7 +73,8 @@ struct StreamingTests {
     }
 
     @Test
-    func `a client that pauses stops a server that heeds isWritable, and gets everything later`()
+    func
+        `a paused client applies backpressure to the server, and receives everything after resuming`()
         async throws
     {
         let sent = Mutex(0)
@@ -102,7 +104,8 @@ struct StreamingTests {
                 call.send(ByteBuffer(), end: true)
                 return call.handle
             }.get()
-            // A server's socket takes a part at a time, and the stream isn't writable again above half of its high water.
+            // The server may stall earlier: its socket drains in parts, and writing resumes only below half the
+            // high-water mark.
             try await Self.expectStall(of: { sent.withLock { $0 } }, from: 40, on: client)
             #expect(bytes.elements.isEmpty)
             call.run { $0.resumeReading() }
@@ -112,7 +115,7 @@ struct StreamingTests {
     }
 
     @Test
-    func `a server that pauses stops a client that heeds isWritable`() async throws {
+    func `a paused server applies backpressure to the client`() async throws {
         let serverCall = Mutex<GRPCServerCallHandle?>(nil)
         let received = Mutex(0)
         var router = GRPCRouter()
@@ -161,7 +164,7 @@ struct StreamingTests {
     }
 
     @Test
-    func `a server may answer before its client has finished`() async throws {
+    func `a server can end a call while the client is still sending`() async throws {
         var router = GRPCRouter()
         router.streaming("/test.S/Enough") { call in
             call.onEvent = { [unowned call] event in
@@ -174,7 +177,7 @@ struct StreamingTests {
             call.run { $0.send(ByteBuffer(string: "1")) }
             try await probe.wait { $0 == [.end(.alreadyExists)] }
             call.run { $0.send(ByteBuffer(string: "2")) }
-            // The connection has taken no harm, and no stream is left over.
+            // The connection still works.
             let end = await #expect(throws: GRPCCallEnd.self) {
                 try await client.call("/test.S/None", ByteBuffer())
             }

@@ -5,7 +5,7 @@ import Testing
 @Suite
 struct UnaryTests {
     @Test(arguments: [0, 1, 100, 16_384, 16_385, 300_000, 4_194_304])
-    func `a message comes back as it went, whatever its size`(size: Int) async throws {
+    func `a message of any size up to the limit is echoed unchanged`(size: Int) async throws {
         try await EchoServer.run { _, client in
             let message = ByteBuffer(bytes: (0..<size).map { UInt8(truncatingIfNeeded: $0 &* 31) })
             let reply = try await client.call(EchoServer.unary, message)
@@ -14,7 +14,7 @@ struct UnaryTests {
     }
 
     @Test
-    func `metadata travels both ways, text and bytes`() async throws {
+    func `text and binary metadata are sent in both directions`() async throws {
         try await EchoServer.run { _, client in
             var metadata: GRPCMetadata = ["x-text": "some text"]
             metadata.add([0, 255, 7], for: "x-data-bin")
@@ -26,7 +26,7 @@ struct UnaryTests {
     }
 
     @Test
-    func `an error brings its code, message, details and trailers`() async throws {
+    func `an error reaches the client with its code, message, details and trailers`() async throws {
         try await EchoServer.run { _, client in
             let end = await #expect(throws: GRPCCallEnd.self) {
                 try await client.call(EchoServer.fail, ByteBuffer(string: "x"))

@@ -9,13 +9,13 @@ import Testing
 @Suite(.timeLimit(.minutes(5))) struct WaitingInputTests {
     private static let piece = 4 << 10
 
-    /// Connections without sockets, on a real loop that takes one chunk for each group after each poll.
+    /// Fake connections on a real event loop, which processes one chunk for each group after each poll.
     private final class Connections {
         let groups: WaitingInput.Groups
         var channels: [String: EmbeddedChannel] = [:]
         var pieces: [(name: String, bytes: ByteBuffer)] = []
         var onPiece: () -> Void = {}
-        /// How often a socket was asked for more.
+        /// The number of reads requested from the sockets.
         var reads = 0
 
         init(on loop: any EventLoop) { groups = WaitingInput.Groups(on: loop, budget: .zero) }
@@ -29,7 +29,7 @@ import Testing
                     Socket(all: self), WaitingInput(in: groups), Taker(name: name, all: self),
                 ])
             channels[name] = channel
-            // As a socket's channel does.
+            // Fire the same events as a socket's channel does.
             channel.pipeline.syncOperations.fireChannelRead(NIOAny(ByteBuffer(bytes: bytes)))
             channel.pipeline.syncOperations.fireChannelReadComplete()
             channel.read()
@@ -66,7 +66,7 @@ import Testing
         func channelReadComplete(context: ChannelHandlerContext) { all.onPiece() }
     }
 
-    /// Begins something, and looks at what has come of it once `isOver`.
+    /// Runs `begin` on an event loop, waits until `isOver`, and returns the result of `look`.
     private func play<Result: Sendable>(
         _ begin: @escaping @Sendable (Connections) -> Void,
         until isOver: @escaping @Sendable (Connections) -> Bool,
@@ -87,11 +87,13 @@ import Testing
         return try await result.futureResult.get()
     }
 
-    @Test func `one short call doesn't wait for a round of busy connections`() async throws {
+    @Test func `a short call on an idle connection doesn't wait behind all the busy connections`()
+        async throws
+    {
         let order = try await play { all in
             for number in 0..<20 { all.receive(4 * Self.piece, at: "busy-\(number)") }
             all.onPiece = { [unowned all] in
-                // Each has had a turn before this one, so none is fresh.
+                // Wait until every busy connection has had a turn, so that none is left in the idle group.
                 guard Set(all.order.dropLast()).count == 20, all.channels["till"] == nil
                 else { return }
                 all.receive(100, at: "till")
@@ -107,7 +109,9 @@ import Testing
         #expect(try #require(order.firstIndex(of: "till")) <= lastBegun + 3)
     }
 
-    @Test func `a busy connection doesn't wait for a round of short calls`() async throws {
+    @Test func `a busy connection doesn't wait behind many short calls on other connections`()
+        async throws
+    {
         let order = try await play { all in
             all.receive(2 * Self.piece, at: "shop")
             for number in 0..<200 { all.receive(100, at: "till-\(number)") }
@@ -119,7 +123,8 @@ import Testing
         #expect(order.lastIndex(of: "shop") == 1)
     }
 
-    @Test func `bytes keep their order, and a socket is left alone while many wait`() async throws {
+    @Test func `input keeps its order, and reading pauses while too much is buffered`() async throws
+    {
         let bytes = (0..<40_000).map { UInt8($0 % 251) }
         let (taken, reads) = try await play { all in
             for start in stride(from: 0, to: bytes.count, by: 8_000) {
@@ -135,7 +140,7 @@ import Testing
         #expect(reads == 4)
     }
 
-    @Test func `what a connection that has ended left behind is not worked on`() async throws {
+    @Test func `the buffered input of a closed connection is discarded`() async throws {
         let order = try await play { all in
             all.receive(3 * Self.piece, at: "gone")
             all.receive(3 * Self.piece, at: "stays")

@@ -25,21 +25,27 @@ import Testing
         }
     }
 
-    /// Room for three parts and a half.
+    /// A budget of three and a half times `part`.
     private let budget = BufferBudget(bytesMax: 7 * part / 2)
 
     private func connections(_ count: Int) throws -> [Connection] {
         try (0..<count).map { _ in try Connection(budget, buffering: Self.part) }
     }
 
-    @Test func `the oldest and the youngest stay, and no more go than make room`() throws {
+    @Test
+    func
+        `over the budget, the oldest and newest connections stay, and no more are closed than necessary`()
+        throws
+    {
         let all = try connections(5)
         #expect(all.map(\.isOpen) == [true, false, false, true, true])
         #expect(budget.bytes == 3 * Self.part)
         #expect(budget.cutOff == 2)
     }
 
-    @Test func `who has taken all that was old waits anew, who has taken some of it doesn't`()
+    @Test
+    func
+        `a connection moves to the back of the waiting order only when all its old bytes have drained`()
         throws
     {
         let all = try connections(3)
@@ -52,7 +58,7 @@ import Testing
         #expect((all + late).map(\.isOpen) == [true, true, false, true])
     }
 
-    @Test func `too many slow clients that ask again at once all get through`() throws {
+    @Test func `slow clients that retry immediately after eviction all finish eventually`() throws {
         let (count, rounds) = (10, 5)
         var waiting = try connections(count).map { (connection: $0, roundsLeft: rounds) }
         for _ in 0..<count * (rounds + 1) {
@@ -68,14 +74,21 @@ import Testing
         #expect(waiting.isEmpty)
     }
 
-    @Test func `one connection may keep more than all, and the quiet ones stay`() throws {
+    @Test
+    func
+        `a single connection may exceed the whole budget, without closing connections that buffer little`()
+        throws
+    {
         let quiet = try Connection(budget, buffering: BufferShare.stepBytes)
         let large = try Connection(budget, buffering: 10 * Self.part)
         #expect(quiet.isOpen && large.isOpen)
         #expect(budget.bytes == 10 * Self.part)
     }
 
-    @Test func `who was cut off counts no more, whatever it says until it is closed`() throws {
+    @Test
+    func `an evicted connection's bytes aren't counted, even if it buffers more before it closes`()
+        throws
+    {
         let all = try connections(4)
         all[1].share.add(Self.part)
         #expect(all.map(\.isOpen) == [true, false, true, true])
@@ -83,7 +96,7 @@ import Testing
         #expect(budget.bytes == 3 * Self.part)
     }
 
-    @Test func `a write counts until it is through or has failed`() throws {
+    @Test func `a write counts against the budget until it completes or fails`() throws {
         let connection = try Connection(budget, buffering: 0)
         let writes = (0..<2).map { _ in connection.share.promise(buffering: Self.part) }
         #expect(budget.bytes == 2 * Self.part)
@@ -93,7 +106,9 @@ import Testing
         #expect(budget.bytes == 0)
     }
 
-    @Test func `a handler that waits for the peer's goodbye doesn't hold the end up`() throws {
+    @Test func `eviction closes a connection even if a handler would wait for the peer's close`()
+        throws
+    {
         final class Polite: ChannelOutboundHandler {
             typealias OutboundIn = NIOAny
 
@@ -112,7 +127,11 @@ import Testing
     }
 
     @Test(arguments: 1...5 as ClosedRange<UInt64>)
-    func `the count is what the open connections keep, and within the bound`(seed: UInt64) throws {
+    func
+        `under random use, the total equals the open connections' bytes and stays within the budget`(
+            seed: UInt64
+        ) throws
+    {
         var chance = SplitMix(seed: seed)
         var all: [(connection: Connection, bytes: Int)] = []
         for _ in 0..<500 {

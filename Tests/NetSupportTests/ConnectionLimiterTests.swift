@@ -36,7 +36,7 @@ import Testing
 
     private func connect() throws -> Connection { try Connection(in: limiter, on: loop) }
 
-    /// A second apart; the last has been there for a second too.
+    /// Fills the limiter with three connections, advancing the clock by one second after each.
     private func fill() throws -> [Connection] {
         try (0..<3).map { _ in
             defer { loop.advanceTime(by: .seconds(1)) }
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `who has been idle for longest gives way, and only one`() throws {
+    @Test func `a full limiter evicts only the connection that has been idle longest`() throws {
         let all = try fill()
         all[0].work()
         loop.advanceTime(by: .seconds(60))
@@ -55,7 +55,8 @@ import Testing
         #expect((limiter.count, limiter.replaced) == (3, 1))
     }
 
-    @Test func `nobody gives way before its time, or while a place is free`() throws {
+    @Test func `no connection is evicted before the idle timeout, or while a slot is free`() throws
+    {
         let all = try fill()
         loop.advanceTime(by: .milliseconds(6_999))
         #expect(try !connect().isAdmitted)
@@ -70,7 +71,9 @@ import Testing
         #expect(all.map(\.evictions) == [1, 0, 0])
     }
 
-    @Test func `an exchange is work, and so is an answer that isn't taken`() throws {
+    @Test func `a connection with a request in progress or an unsent response isn't evicted`()
+        throws
+    {
         let all = try fill()
         all[0].tracked.isServingRequest = true
         let share = BufferShare(of: BufferBudget(bytesMax: 1 << 20), for: all[1].tracked)
@@ -84,7 +87,7 @@ import Testing
         #expect(all.map(\.isOpen) == [true, false, true])
     }
 
-    @Test func `who gets work while it is sent away is left to finish`() throws {
+    @Test func `a connection that becomes busy during its eviction stays open to finish`() throws {
         let all = try fill()
         loop.advanceTime(by: .seconds(60))
         let late = try connect()
@@ -94,7 +97,9 @@ import Testing
     }
 
     @Test(arguments: 1...20 as ClosedRange<UInt64>)
-    func `the choice is that of one who looks at everybody each time`(seed: UInt64) throws {
+    func `under random use, the limiter evicts the same connections as a full scan would`(
+        seed: UInt64
+    ) throws {
         var random = SplitMix(seed: seed)
         var admitted: [(connection: Connection, since: NIODeadline)] = []
         for _ in 0..<200 {

@@ -14,7 +14,8 @@ import Testing
         }
     }
 
-    @Test func `each poll reads what has arrived, although tasks keep the loop busy`() async throws
+    @Test func `each poll reads newly arrived bytes, even while tasks keep the event loop busy`()
+        async throws
     {
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         var ends: [Int32] = [-1, -1]
@@ -30,7 +31,8 @@ import Testing
                 guard counts.count < 5 else { return heard.succeed(counts) }
                 queue.afterNextPoll { slice(counts + [listener.byteCount]) }
                 channel.writeAndFlush(ByteBuffer(bytes: [1]), promise: nil)
-                // A timer would be due by the end of this task, and go before the sockets.
+                // If a timer were used instead of a pipe, it would be due after this task and run before the sockets
+                // are read.
                 loop.execute { usleep(1_000) }
             }
             slice([])
@@ -56,7 +58,9 @@ import Testing
         return try await done.futureResult.get()
     }
 
-    @Test func `a group that has used its budget waits for a poll, and others go on`() async throws
+    @Test
+    func `a group that has used its budget waits for the next poll, while other groups continue`()
+        async throws
     {
         let order = try await records(5) { loop, record in
             let (slow, quick) = (
@@ -88,7 +92,7 @@ import Testing
         #expect(order == ["first", "long", "short", "long", "short", "after long"])
     }
 
-    @Test func `work that is out of budget is not run`() async throws {
+    @Test func `runNow skips its work while the group has no budget left`() async throws {
         let order = try await records(3) { loop, record in
             let group = SchedulingGroup(on: loop, budget: .zero)
             for _ in 0..<2 { record("\(group.runNow { _ in usleep(1) })") }

@@ -8,7 +8,7 @@ import Raft
 import Replica
 import Testing
 
-/// An admin's calls: what the node is asked, and what the caller is told.
+/// Tests of the admin's gRPC calls: the request that reaches the node, and the reply that reaches the caller.
 @Suite struct ClusterCallTests {
     static let changes: [(MemberChange, Position?, AdminRequest)] = [
         (
@@ -29,7 +29,7 @@ import Testing
     ]
 
     @Test(arguments: changes)
-    func `a change is handed to the node, and its place in the log comes back`(
+    func `a membership change reaches the node, and its log position is returned`(
         change: MemberChange,
         expecting: Position?,
         request: AdminRequest
@@ -44,7 +44,9 @@ import Testing
     }
 
     @Test(arguments: [nil, "n3"])
-    func `leadership goes to whom the leader says`(target: String?) async throws {
+    func `a leadership transfer returns the target that the leader chose`(
+        target: String?
+    ) async throws {
         let node = FakeNode()
         node.with { $0.result = .transferring(to: "n3") }
         try await serving(node) { client in
@@ -67,7 +69,7 @@ import Testing
         (.replace("n2", with: "n2", at: "h:1"), ["new_node_id"]),
         (.replace("n2", with: "n4", at: nil), ["new_peer_address"]),
     ])
-    func `what is malformed is named by its fields, and nobody is asked`(
+    func `an invalid membership change names its bad fields, and never reaches the node`(
         change: MemberChange,
         fields: [String]
     ) async throws {
@@ -84,7 +86,9 @@ import Testing
         }
     }
 
-    @Test func `a learner takes a voter's place without an address`() async throws {
+    @Test func `a voter can be replaced by an existing learner without giving its address`()
+        async throws
+    {
         let node = FakeNode()
         node.with { state in
             state.result = .accepted(LogIndex(12))
@@ -109,14 +113,14 @@ import Testing
     }
 
     @Test(arguments: AdminRefusal.Reason.allCases)
-    func `a refusal comes with its reason, its words and its place`(
+    func `a refused membership change returns its reason, message and configuration position`(
         reason: AdminRefusal.Reason
     ) async throws {
         let node = FakeNode()
         node.with {
             $0.result = .refused(AdminRefusal(reason, "why", configuration: LogIndex(12)))
         }
-        // What passes by itself is asked for again; a short while will do here.
+        // The client retries temporary refusals until its timeout, so keep that short.
         try await serving(node, timeout: .milliseconds(300)) { client in
             let error = await #expect(throws: EstoqueError.self) {
                 try await client.change(.remove("n2"))
@@ -132,7 +136,10 @@ import Testing
         }
     }
 
-    @Test func `no leader is said in time, and the change can be asked for again`() async throws {
+    @Test
+    func `without a leader, a membership change fails as retryable before the caller's deadline`()
+        async throws
+    {
         let node = FakeNode()
         try await serving(node, timeout: .milliseconds(400)) { client in
             let error = await #expect(throws: EstoqueError.self) {
@@ -141,7 +148,7 @@ import Testing
             #expect(error?.code == .unavailable)
             #expect(error?.reason == .notLeader)
             #expect(error?.isOutcomeUnknown == false)
-            // The node has less time than the caller waits.
+            // The node's deadline is earlier than the caller's.
             let left = try #require(node.with { $0.timeLeft.first })
             #expect(left <= .milliseconds(300))
         }
@@ -150,7 +157,7 @@ import Testing
     @Test(arguments: [
         (true, 3, "was removed"), (true, 0, "was removed"), (false, 0, "waits to be added"),
     ])
-    func `a node outside the cluster says so`(
+    func `the no-leader error says if the node was removed or hasn't been added yet`(
         isRemoved: Bool,
         members: Int,
         words: String
@@ -179,7 +186,11 @@ import Testing
         }
     }
 
-    @Test func `an unknown outcome ends it, with what the leader shows`() async throws {
+    @Test
+    func
+        `a membership change with an unknown outcome isn't retried, and reports whether the leader shows it`()
+        async throws
+    {
         let node = FakeNode()
         node.with { state in
             state.result = .unknown
@@ -207,7 +218,10 @@ import Testing
         }
     }
 
-    @Test func `an unknown outcome says so when no leader tells anything`() async throws {
+    @Test
+    func `an unknown outcome has no change_seen metadata if the leader's status is unavailable`()
+        async throws
+    {
         let node = FakeNode()
         node.with { $0.result = .unknown }
         try await serving(node, timeout: .milliseconds(300)) { client in

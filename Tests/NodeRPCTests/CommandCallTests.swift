@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-/// Every command through gRPC, over the production rules.
+/// Tests of every command through gRPC, against the production ledger rules.
 @Suite struct `Commands through gRPC` {
     private func check(_ error: EstoqueError?, _ row: Refused) {
         #expect(error?.code == row.code)
@@ -15,7 +15,7 @@ import Testing
         }
     }
 
-    @Test func `every refusal has its code, its reason and its details`() async throws {
+    @Test func `every refusal has its gRPC code, its reason and its details`() async throws {
         try await withShop { client, _ in
             for row in Refused.all {
                 let error = await #expect(throws: EstoqueError.self, "\(row.testDescription)") {
@@ -26,7 +26,7 @@ import Testing
         }
     }
 
-    @Test func `asking what would be gives the same refusals, and leaves nothing behind`()
+    @Test func `a dry run gives the same refusals as a real request, and changes nothing`()
         async throws
     {
         try await withShop { client, node in
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `in a batch every refusal is named with its index, and nothing is done`()
+    @Test func `a refusal in an atomic batch reports the command's index, and nothing is applied`()
         async throws
     {
         try await withShop { client, _ in
@@ -72,7 +72,7 @@ import Testing
         }
     }
 
-    @Test func `what is only asked is answered as if it were done, and then can be done`()
+    @Test func `a dry run predicts the real answer, and doesn't use up the request id`()
         async throws
     {
         try await withShop { client, node in
@@ -93,7 +93,7 @@ import Testing
         }
     }
 
-    @Test func `goods go out, come back, move and are counted`() async throws {
+    @Test func `returns, transfers, counts and offers work through gRPC`() async throws {
         try await withShop { client, _ in
             let back = try await client.returnGoods(
                 ReturnGoods(
@@ -145,7 +145,7 @@ import Testing
         }
     }
 
-    @Test func `a batch that goes through says what each command did`() async throws {
+    @Test func `a successful atomic batch returns the outcome of each command`() async throws {
         try await withShop { client, _ in
             let done = try await client.together([
                 .receive(Receive(lines: [Shop.line(Shop.mug, Shop.store, 5)])),
@@ -166,7 +166,10 @@ import Testing
         (ServicePath.getSale, Reason.saleNotFound), (ServicePath.getTransfer, .transferNotFound),
         (ServicePath.getOffer, .offerNotFound),
     ])
-    func `what isn't there is not found`(path: String, reason: Reason) async throws {
+    func `reading a missing sale, transfer or offer fails with NOT_FOUND`(
+        path: String,
+        reason: Reason
+    ) async throws {
         try await withShop { client, _ in
             let error = await #expect(throws: EstoqueError.self) {
                 switch reason {

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerAPI
 
-/// What commands about reservations, returns, transfers and batches are refused for.
+/// The expected refusals of commands about reservations, returns and transfers.
 extension Refused {
     static let reservations: [Refused] =
         [
@@ -241,6 +241,6 @@ extension Refused {
         ),
     ]
 
-    /// What must be said of each command alone, and in a batch behind one that would go through.
+    /// All cases, each of which is tested alone and in a batch after a valid command.
     static let all = catalogue + stock + reservations + returns + transfers
 }

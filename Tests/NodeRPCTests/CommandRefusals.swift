@@ -2,7 +2,7 @@ import Ledger
 import LedgerAPI
 import Testing
 
-/// A shop with one of everything that a command can be refused for.
+/// A test shop with one example of every condition for which a command can be refused.
 enum Shop {
     static let tea = SKU(unchecked: "tea")
     static let mug = SKU(unchecked: "mug")
@@ -35,8 +35,9 @@ enum Shop {
         .reserve(Reserve(reservation: id, owner: owner, lines: lines, ttl: ttl))
     }
 
-    /// What there is: 10 tea in the store, of which 1 is held and 2 are unavailable; a sale of 2; a
-    /// transfer under way with 3 of 5 shipped.
+    /// The commands that set up the shop.
+    ///
+    /// They leave 9 units of tea in the store (1 held, 2 unavailable), a sale of 2, and a transfer with 3 of 5 shipped.
     static let stocking: [Command] = [
         .upsertItem(UpsertItem(sku: tea, title: "Tea")),
         .upsertItem(UpsertItem(sku: mug, title: "Mug")),
@@ -75,7 +76,7 @@ enum Shop {
     ]
 }
 
-/// A command that is refused, and what a client must be told.
+/// A command that is refused, and the error that the client must receive.
 struct Refused: Sendable, CustomTestStringConvertible {
     var command: Command
     var code: StatusCode
@@ -95,7 +96,7 @@ struct Refused: Sendable, CustomTestStringConvertible {
         [Shortage(sku: sku, location: location, requested: requested, available: available)]
     }
 
-    /// The refusals that every command with lines of stock shares.
+    /// Returns the refusals that all commands with stock lines share.
     private static func ofLines(
         _ make: ([StockLine]) -> Command,
         isClosedToo: Bool = true

@@ -11,12 +11,12 @@ import Raft
 import Replica
 import Synchronization
 
-/// A node that does what a test tells it when an admin asks, and remembers what was asked.
+/// A fake node that records admin requests, and answers them with a result that the test sets.
 final class FakeNode: LedgerNode {
     struct State: Sendable {
         var result = AdminResult.noLeader
         var asked: [AdminRequest] = []
-        /// How much time was left when it was asked.
+        /// The time left until each admin request's deadline when it arrived.
         var timeLeft: [TimeAmount] = []
         var status = NodeStatus.sample
         var leaderStatus: NodeStatus?
@@ -58,7 +58,7 @@ final class FakeNode: LedgerNode {
         completion(nil)
     }
 
-    // MARK: - What no test here asks for
+    // MARK: - Unused by these tests
 
     func submit(
         _ requests: [Request],
@@ -108,7 +108,7 @@ final class FakeNode: LedgerNode {
 }
 
 extension NodeStatus {
-    /// A leader of three.
+    /// The status of a healthy leader.
     static var sample: NodeStatus {
         NodeStatus(
             id: "n1",
@@ -128,7 +128,7 @@ extension NodeStatus {
     }
 }
 
-/// Serves a node's services, and gives `body` a client of them.
+/// Serves a node's gRPC services, and passes `body` a client that is connected to them.
 func serving(
     _ node: any LedgerNode,
     books: (any LedgerQueryService)? = nil,

@@ -8,7 +8,7 @@ import NodeInterface
 
 @testable import LedgerQueries
 
-/// The books of a node that keeps its ledger in memory: its journal, and what tests put in the lists.
+/// The queries of an in-memory node, which are answered from its journal and from the lists that tests set.
 extension LedgerBackedNode: LedgerQueryService {
     func history(
         _ query: HistoryQuery,
@@ -77,7 +77,7 @@ extension LedgerBackedNode: LedgerQueryService {
         completion(.success(found))
     }
 
-    /// Nothing more ever changes, as whoever waits is told soon.
+    /// Returns the changes after the cursor, or an empty batch after 10 ms if there are none.
     func changes(
         after cursor: ChangeCursor,
         of location: LocationID?,
@@ -106,7 +106,7 @@ extension LedgerBackedNode: LedgerQueryService {
         eventLoop.scheduleTask(in: .milliseconds(10)) { completion(.success(batch)) }
     }
 
-    // MARK: - What no test here asks for
+    // MARK: - Unused by these tests
 
     func levels(
         _ sku: SKU,
@@ -147,11 +147,11 @@ extension LedgerBackedNode: LedgerQueryService {
         _ consistency: Consistency,
         deadline: NIODeadline,
         report: @escaping @Sendable (BackupEvent) -> Void
-    ) -> any BackupRun { preconditionFailure("no test asks it") }
+    ) -> any BackupRun { preconditionFailure("no test uses this") }
 }
 
 extension InMemoryLedgerState {
-    /// A row with the names of what it moved.
+    /// Returns a journal row with the SKUs and location ids of its movements.
     fileprivate func entry(_ row: JournalRow) -> HistoryEntry {
         let movements = row.movements.compactMap { movement -> NamedMovement? in
             guard let sku = item(movement.key.item)?.sku,

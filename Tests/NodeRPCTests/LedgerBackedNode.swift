@@ -11,7 +11,7 @@ import Raft
 import Replica
 import Synchronization
 
-/// A node that is alone and keeps its ledger in memory: the production rules behind the services.
+/// A single node that keeps its ledger in memory, and applies the production rules.
 final class LedgerBackedNode: LedgerNode {
     private struct State {
         var ledger = InMemoryLedgerState()
@@ -28,10 +28,10 @@ final class LedgerBackedNode: LedgerNode {
 
     var status: NodeStatus { .sample }
     var metrics: NodeMetrics { NodeMetrics(samples: []) }
-    /// How many entries the log has, so to say.
+    /// The position of the last applied request.
     var position: Position { state.withLock { $0.ledger.header.position } }
 
-    /// How many it was given.
+    /// The number of background tasks that the node has been given.
     var chores: Int { state.withLock { $0.chores } }
 
     func runBackgroundTask(_ work: @escaping @Sendable () -> Void) {
@@ -39,7 +39,7 @@ final class LedgerBackedNode: LedgerNode {
         work()
     }
 
-    /// Lets time pass.
+    /// Advances the node's clock.
     func advance(by duration: Milliseconds) {
         state.withLock { $0.clock += duration.rawValue * 1_000 }
     }
@@ -47,7 +47,7 @@ final class LedgerBackedNode: LedgerNode {
     /// The log time of the last entry.
     var logTime: LogTime { state.withLock { $0.ledger.header.logTime } }
 
-    /// Changes a level past the rules, to what would take millions of commands.
+    /// Edits a stock level directly, bypassing the rules, to reach a value that would take millions of commands.
     func rewrite(_ sku: SKU, at location: LocationID, _ body: (inout StockLevel) -> Void) {
         state.withLock { state in
             guard let item = state.ledger.itemKey(sku),
@@ -60,25 +60,25 @@ final class LedgerBackedNode: LedgerNode {
         }
     }
 
-    /// Answers all further facts as overloaded.
+    /// Makes the node refuse all further submissions of facts as overloaded.
     func refuseFacts() { state.withLock { $0.refusesFacts = true } }
 
     var lastSubmission: (options: SubmitOptions, deadline: NIODeadline)? {
         state.withLock { $0.lastSubmission }
     }
 
-    /// What the ledger holds.
+    /// Runs `body` with the ledger's state.
     func reading<Value: Sendable>(_ body: (inout InMemoryLedgerState) -> Value) -> Value {
         state.withLock { body(&$0.ledger) }
     }
 
-    /// The lists of stores by what is asked.
+    /// The results that the node returns for store list queries, by table.
     var lists: [StoreTable: StoreList] {
         get { state.withLock { $0.lists } }
         set { state.withLock { $0.lists = newValue } }
     }
 
-    /// Has something done first by whichever thread submits.
+    /// Sets a closure that runs at the start of each `submit`, on the calling thread.
     func onSubmit(_ work: @escaping @Sendable () -> Void) { state.withLock { $0.onSubmit = work } }
 
     func submit(
@@ -159,7 +159,7 @@ final class LedgerBackedNode: LedgerNode {
         }
     }
 
-    // MARK: - What no test here asks for
+    // MARK: - Unused by these tests
 
     func items(
         _ skus: [SKU],
@@ -205,7 +205,7 @@ final class LedgerBackedNode: LedgerNode {
     }
 }
 
-/// Serves a shop over the production rules, and gives `body` a client of it.
+/// Serves the test shop with the production rules, and passes `body` a client and the node.
 func withShop(
     limits: LedgerServiceLimits = LedgerServiceLimits(),
     _ body: (EstoqueClient, LedgerBackedNode) async throws -> Void
@@ -214,7 +214,7 @@ func withShop(
     try await serving(node, books: node, limits: limits) { client in
         for command in Shop.stocking {
             _ = try await client.send(command)
-            // Holds of a millisecond are over by then.
+            // Let the hold with a lifetime of one millisecond expire.
             node.advance(by: Milliseconds(2))
         }
         try await body(client, node)

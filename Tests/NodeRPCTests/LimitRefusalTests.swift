@@ -6,7 +6,7 @@ import Node
 import NodeInterface
 import Testing
 
-/// Refusals that need more than one of everything: much time, much stock, many holds, a name used twice.
+/// Tests of the refusals that need a lot of time, a lot of stock, many holds, or a reused request id.
 @Suite struct `Refusals at the limits, through gRPC` {
     private static let tooMuch: [Command] = [
         .receive(Receive(lines: [Shop.line(Shop.mug, Shop.store, 11)])),
@@ -34,13 +34,13 @@ import Testing
         .sell(Sell(lines: [Shop.line(Shop.tea, Shop.store, quantity)]))
     }
 
-    @Test func `MAX_TTL_REACHED: a hold can be extended for a week and not longer`() async throws {
+    @Test func `MAX_TTL_REACHED: a hold can't be extended beyond one week`() async throws {
         try await withShop { client, node in
             let day = LedgerLimits.ttlMax
             let extend = Command.extend(Extend(reservation: Shop.held, ttl: day))
             let latest = try await client.reservation(Shop.held).value.maxExpireTime
             let step = Milliseconds(day.rawValue * 3 / 4)
-            // As long as a step later it may still be extended by a day.
+            // Keep extending while another one-day extension would still be within the limit.
             repeat {
                 _ = try await client.send(extend)
                 node.advance(by: step)
@@ -59,7 +59,9 @@ import Testing
     }
 
     @Test(arguments: tooMuch)
-    func `QUANTITY_OVERFLOW: no bucket goes beyond its limit`(command: Command) async throws {
+    func `QUANTITY_OVERFLOW: a command can't raise a stock quantity above its limit`(
+        command: Command
+    ) async throws {
         try await withShop { client, node in
             node.rewrite(Shop.mug, at: Shop.store) { $0.onHand = LedgerLimits.bucketMax - 10 }
             let position = node.position
@@ -69,7 +71,7 @@ import Testing
             #expect(error?.problem.metadata["sku"] == "mug")
             #expect(error?.problem.metadata["location_id"] == "store")
             #expect(node.position > position, "a refusal is an answer, and remembered")
-            // Up to the limit it goes.
+            // A receipt that reaches the limit exactly succeeds.
             let last = Command.receive(Receive(lines: [Shop.line(Shop.mug, Shop.store, 10)]))
             guard case .levels(let levels) = try await client.send(last).outcome else {
                 Issue.record("no levels")
@@ -79,11 +81,13 @@ import Testing
         }
     }
 
-    @Test func `HOLD_QUOTA_EXCEEDED: an owner has so many open holds and no more`() async throws {
+    @Test func `HOLD_QUOTA_EXCEEDED: an owner can't exceed the maximum number of open holds`()
+        async throws
+    {
         try await withShop { client, node in
             let crowd = LedgerLimits.openHoldsPerOwnerMax
             node.rewrite(Shop.mug, at: Shop.store) { $0.onHand = Quantity(crowd) + 1 }
-            // The shop has one hold of this owner already.
+            // The test shop already has one hold of this owner.
             let requests = (1..<crowd).map {
                 Request(id: .mint(), actor: client.actor, command: Self.hold($0))
             }
@@ -106,7 +110,9 @@ import Testing
         }
     }
 
-    @Test func `IDEMPOTENCY_KEY_REUSED: a request's name is for one request`() async throws {
+    @Test func `IDEMPOTENCY_KEY_REUSED: a request id can't be reused for a different command`()
+        async throws
+    {
         try await withShop { client, node in
             let id = RequestID.mint()
             let first = try await client.send(

@@ -8,11 +8,11 @@ import NIOPosix
 import NodeRPC
 import Testing
 
-/// Messages that are too long to be read on the node's loop.
+/// Tests of messages that are too long to be decoded on the node's loop.
 @Suite(.serialized) struct LongMessageTests {
     private let node = LedgerBackedNode()
 
-    /// Each renames one item, so that its version tells in which order they were done.
+    /// Returns a request that renames one item, so that the item's version shows the order of execution.
     private func renaming(_ number: Int, isValid: Bool = true) -> Request {
         let title = String(repeating: "x", count: isValid ? 400 : 600) + "\(number)"
         let command = Command.upsertItem(UpsertItem(sku: Shop.tea, title: title))
@@ -40,7 +40,8 @@ import Testing
         await server.shutdown(within: .zero)
     }
 
-    /// What became of each command, by tag, and how the session ended.
+    /// Runs a session, and returns each command's result in tag order, the final status and the longest response's
+    /// size.
     private func session(
         _ messages: [ByteBuffer],
         ends: Bool = true,
@@ -66,7 +67,7 @@ import Testing
     }
 
     @Test(arguments: [(10, true), (200, false)])
-    func `a batch is answered in its order, and only a short one is read on the loop`(
+    func `a batch is answered in order, and is decoded on the event loop only if it is short`(
         count: Int,
         isOnLoop: Bool
     ) async throws {
@@ -83,7 +84,10 @@ import Testing
         }
     }
 
-    @Test func `answers that a batch has no room for are had by asking again`() async throws {
+    @Test
+    func `answers that don't fit in a batch's response can be fetched by retrying those requests`()
+        async throws
+    {
         var limits = LedgerServiceLimits()
         limits.batchAnswerBytesMax = 200
         let requests = (0..<30).map { renaming($0) }
@@ -107,7 +111,8 @@ import Testing
         }
     }
 
-    @Test func `a session's answers of one turn leave in several messages where they are long`()
+    @Test
+    func `a session splits one turn's answers into several messages if they exceed the size limit`()
         async throws
     {
         var limits = LedgerServiceLimits()
@@ -120,7 +125,7 @@ import Testing
         }
     }
 
-    @Test func `a short message of a session overtakes no long one`() async throws {
+    @Test func `a short session message never overtakes an earlier long one`() async throws {
         let messages = [0..<200, 200..<201, 201..<400, 400..<401].map(sessionMessage)
         try await connected { _, client in
             let (words, end, _) = await session(messages, on: client)
@@ -129,7 +134,9 @@ import Testing
         }
     }
 
-    @Test func `what a session has no room for is refused, and the room is free again`()
+    @Test
+    func
+        `a session refuses commands over its in-flight limit, and accepts more once they are answered`()
         async throws
     {
         var limits = LedgerServiceLimits()
@@ -142,7 +149,9 @@ import Testing
         }
     }
 
-    @Test func `a server that shuts down answers what it is taking in`() async throws {
+    @Test func `a server that shuts down still answers the session message that it is submitting`()
+        async throws
+    {
         let (submitting, begun) = AsyncStream<Void>.makeStream()
         let gate = DispatchSemaphore(value: 0)
         node.onSubmit {
@@ -154,7 +163,7 @@ import Testing
             async let answered = session([message], ends: false, on: client)
             for await _ in submitting {}
             async let down: Void = server.shutdown(within: .seconds(30))
-            // The session has been told by the time that new calls are turned away.
+            // Once new calls are refused, the session has been notified of the shutdown.
             while (try? await client.call("/estoque.v1.ClusterService/GetStatus", ByteBuffer()))
                 != nil
             {}
@@ -167,7 +176,8 @@ import Testing
     }
 
     @Test(arguments: [ServicePath.batch, ServicePath.getItem, CommandMethod.sell.path])
-    func `long bytes that are no message are refused as short ones are`(path: String) async throws {
+    func `an undecodable long message gets the same error as a short one`(path: String) async throws
+    {
         try await connected { _, client in
             var statuses: [GRPCStatus?] = []
             for count in [10, 100_000] {
@@ -183,7 +193,7 @@ import Testing
 }
 
 extension TaggedResult {
-    /// The item's version, or the reason why there is none.
+    /// The item's new version, or the reason why the command failed.
     fileprivate var word: String {
         switch result {
         case .failed(let problem): problem.reason.rawValue.lowercased()

@@ -2,11 +2,11 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// A store's chain of facts as its agent keeps it.
+/// A store's hash chain of facts, built as its agent would build it.
 struct Outbox {
     var location: LocationID
     var epoch: UInt32 = 1
-    /// The last fact that was written, and its link.
+    /// The sequence number of the last fact written.
     private(set) var sequence: UInt64 = 0
     private(set) var hash = FactHash.start
 
@@ -15,7 +15,7 @@ struct Outbox {
         self.epoch = epoch
     }
 
-    /// Writes facts, and gives the submission that tells of them.
+    /// Appends facts to the chain, and returns the submission that carries them.
     mutating func write(_ facts: [WrittenFact]) -> FactSubmission {
         let submission = FactSubmission(
             location: location,
@@ -38,7 +38,7 @@ struct Outbox {
         return submission
     }
 
-    /// Says only how things stand.
+    /// Returns a submission without facts.
     func heartbeat() -> FactSubmission {
         FactSubmission(
             location: location,
@@ -51,7 +51,7 @@ struct Outbox {
 }
 
 extension WrittenFact {
-    /// Now, by the store's clock.
+    /// The fixed time that the store's clock shows in tests.
     static let time = LogTime(microseconds: 1_690_000_000_000_000)
 
     init(_ fact: Fact) {
@@ -64,7 +64,7 @@ extension WrittenFact {
         )
     }
 
-    /// Units were sold.
+    /// Returns the fact of a sale.
     static func sale(
         _ name: String,
         _ sku: SKU,
@@ -80,7 +80,7 @@ extension WrittenFact {
         )
     }
 
-    /// What no node can read.
+    /// A fact of an unknown kind, which no node can decode.
     static let unreadable = WrittenFact(
         claimedTime: time,
         kind: 99,

@@ -9,7 +9,10 @@ import Testing
         ("host", false), ("host:0", false), ("host:65536", false), (":1", false),
         ("ho st:1", false), (String(repeating: "h", count: 254) + ":1", false),
     ])
-    func `a peer's address can be dialled`(text: String, isAddress: Bool) {
+    func `a peer address must be HOST:PORT with a valid, nonzero port`(
+        text: String,
+        isAddress: Bool
+    ) {
         #expect(AdminRequest.isPeerAddress(text) == isAddress)
     }
 }

@@ -9,14 +9,14 @@ import Testing
 
 @testable import NodeRPC
 
-/// What the standard health service says of a node's services.
+/// Tests of the statuses that the standard health service reports for a node's services.
 @Suite struct ServiceHealthTests {
     private static let names = [
         "", "estoque.v1.StockService", "estoque.v1.BookService", "estoque.v1.LedgerService",
         "estoque.v1.StoreService", "estoque.v1.ClusterService", "grpc.health.v1.Health",
     ]
 
-    /// Which of them serve, by the node's state at a time.
+    /// Refreshes the health at `seconds` from now, and returns whether each service in `names` is serving.
     private func serving(_ health: ServiceHealth, after seconds: Int64) -> [Bool] {
         health.refresh(now: .now() + .seconds(seconds))
         return Self.names.map { health.health.status(of: $0) == .serving }
@@ -37,7 +37,7 @@ import Testing
     private static let reading = [true, true, true, false, false, true, true]
     private static let alive = [false, false, false, false, false, true, true]
 
-    @Test func `a service says whether the node can do what it is for`() {
+    @Test func `each service's health reflects whether the node can read and write`() {
         let node = FakeNode()
         let health = health(of: node)
         #expect(serving(health, after: 0) == Self.all)
@@ -54,7 +54,10 @@ import Testing
         #expect(serving(health, after: 0) == Self.names.map { _ in false })
     }
 
-    @Test func `an election is no reason to go elsewhere, a lost quorum is`() {
+    @Test
+    func
+        `write services stay healthy during an election, but not after two seconds without a leader`()
+    {
         let node = FakeNode()
         let health = health(of: node)
         #expect(serving(health, after: 10) == Self.all)
@@ -65,7 +68,7 @@ import Testing
         #expect(serving(health, after: 13) == Self.all)
     }
 
-    @Test func `who is refused for want of room is told which disk it is`() {
+    @Test func `an OVERLOADED error names the full disk that caused it`() {
         let node = FakeNode()
         let services = LedgerServices(node: node, queries: nil)
         func message() -> String? {

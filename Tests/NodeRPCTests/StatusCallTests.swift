@@ -7,9 +7,9 @@ import NodeInterface
 import Raft
 import Testing
 
-/// The status of a node, and that of the leader through any node.
+/// Tests of fetching a node's own status, and the leader's status through any node.
 @Suite struct StatusCallTests {
-    @Test func `the leader's status has everything that an admin must see`() async throws {
+    @Test func `the leader's status reaches the client with all membership details`() async throws {
         let node = FakeNode()
         node.with { state in
             var leader = NodeStatus.sample
@@ -55,7 +55,7 @@ import Testing
             let status = try await client.leaderStatus()
             #expect(status.nodeID == "n1")
             #expect(status.role == .leader)
-            // It has been on its way since the leader said 2.
+            // The leader reported 2 ms, and the time in transit is added to that.
             #expect(status.stalenessMs > 2)
             #expect(status.clusterID == "f5c1b9473947f379c5ccc1e6ca6178a5")
             #expect(status.configurationPosition == 6)
@@ -82,7 +82,9 @@ import Testing
         }
     }
 
-    @Test func `without a leader there is no leader's status, but the node's own`() async throws {
+    @Test func `without a leader, the leader's status fails but the node's own status works`()
+        async throws
+    {
         let node = FakeNode()
         node.with { $0.status.isRemoved = true }
         try await serving(node, timeout: .milliseconds(300)) { client in

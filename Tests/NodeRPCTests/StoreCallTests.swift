@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-/// Commands about stores through gRPC, over the production rules.
+/// Tests of the commands about stores through gRPC, against the production ledger rules.
 @Suite struct `Stores through gRPC` {
     private func check(_ error: EstoqueError?, _ row: Refused) {
         #expect(error?.code == row.code, "\(row.testDescription)")
@@ -14,7 +14,9 @@ import Testing
         }
     }
 
-    @Test func `every refusal has its code, its reason and its details`() async throws {
+    @Test func `every refusal of a store command has its gRPC code, its reason and its details`()
+        async throws
+    {
         try await withShop { client, _ in
             try await StoreShop.open(client)
             for row in Refused.stores {
@@ -26,7 +28,7 @@ import Testing
         }
     }
 
-    @Test func `asking what would be gives the same refusals, and leaves nothing behind`()
+    @Test func `a dry run of a store command gives the same refusals, and changes nothing`()
         async throws
     {
         try await withShop { client, node in
@@ -43,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func `facts are taken in once, however often they are sent`() async throws {
+    @Test func `facts are booked once, however often they are sent`() async throws {
         try await withShop { client, node in
             _ = try await client.registerStore(
                 RegisterStore(location: Shop.store, instance: StoreShop.agent)
@@ -57,7 +59,7 @@ import Testing
             let first = try await client.submitFacts(submission, id: id)
             #expect(first.value.receipt.fates == [[.overdrawn], [.quarantined], [.overdrawn]])
             #expect(first.value.receipt.lastSequence == 3)
-            // The node has made the same links of the bytes that it got.
+            // The node computed the same hash chain from the bytes that it received.
             #expect(first.value.receipt.lastHash == outbox.hash)
             #expect(first.value.credit == 64)
             let sold = node.reading { $0.journal.filter { $0.kind == .sell }.count }
@@ -69,7 +71,7 @@ import Testing
             #expect(!anew.isReplay)
             #expect(anew.value.receipt == first.value.receipt)
             #expect(node.reading { $0.journal.filter { $0.kind == .sell }.count } == sold)
-            // What goes on goes on from there.
+            // The next submission continues the same chain.
             let more = try await client.submitFacts(
                 outbox.write([.sale("s-3", Shop.tea, 1, at: Shop.store)])
             )
@@ -80,7 +82,9 @@ import Testing
         }
     }
 
-    @Test func `a store gets less credit for as long as its facts end holds`() async throws {
+    @Test func `a store may send fewer facts at once while its facts are cancelling holds`()
+        async throws
+    {
         try await withShop { client, _ in
             _ = try await client.send(StoreShop.register(Shop.store))
             let there = try await client.stockLevel(Shop.tea, at: Shop.store, .linearizable)
@@ -94,7 +98,7 @@ import Testing
                 _ = try await client.send(.reserve(hold))
             }
             var outbox = Outbox(Shop.store)
-            // The first two sales end a hold each.
+            // Each of the first two sales cancels a hold.
             for (sales, credit) in [(["s-1"], 16), (["s-2", "s-3", "s-4"], 32), (["s-5"], 64)] {
                 let facts = outbox.write(sales.map { .sale($0, Shop.tea, 1, at: Shop.store) })
                 #expect(try await client.submitFacts(facts).value.credit == credit)
@@ -102,8 +106,7 @@ import Testing
         }
     }
 
-    @Test func `a fork freezes the store, until an operator lets an agent take over`() async throws
-    {
+    @Test func `a forked hash chain freezes the store until a new agent takes over`() async throws {
         try await withShop { client, node in
             _ = try await client.send(StoreShop.register(Shop.store))
             var outbox = Outbox(Shop.store)
@@ -112,7 +115,7 @@ import Testing
                 outbox.write([.sale("s-1", Shop.tea, 1, at: Shop.store)])
             )
             let other = clone.write([.sale("s-2", Shop.tea, 1, at: Shop.store)])
-            // Asking does no harm.
+            // A dry run detects the fork without freezing the store.
             let position = node.position
             let command = Command.submitFacts(
                 SubmitFacts(
@@ -161,7 +164,7 @@ import Testing
         }
     }
 
-    @Test func `rights are granted, asked back, revoked and freed`() async throws {
+    @Test func `an allotment can be granted, recalled and revoked`() async throws {
         try await withShop { client, _ in
             _ = try await client.registerStore(
                 RegisterStore(location: Shop.store, instance: StoreShop.agent)
@@ -192,7 +195,9 @@ import Testing
         }
     }
 
-    @Test func `what can't be read waits, and can be thrown away once`() async throws {
+    @Test func `an unreadable fact stays quarantined, and can be dropped exactly once`()
+        async throws
+    {
         try await withShop { client, _ in
             try await StoreShop.open(client)
             let unreadable = await #expect(throws: EstoqueError.self) {
@@ -233,7 +238,9 @@ import Testing
         }
     }
 
-    @Test func `what an old disk has told is booked by an admin's word, once`() async throws {
+    @Test func `a fact salvaged from an old agent's disk is booked once when an admin replays it`()
+        async throws
+    {
         try await withShop { client, node in
             _ = try await client.send(StoreShop.register(Shop.store))
             _ = try await client.send(
@@ -262,7 +269,9 @@ import Testing
         }
     }
 
-    @Test func `a price that both sides have changed is a conflict, and a person decides`()
+    @Test
+    func
+        `a price changed by both the store and the cluster is a conflict that an operator resolves`()
         async throws
     {
         try await withShop { client, _ in
@@ -297,7 +306,7 @@ import Testing
         }
     }
 
-    @Test func `no command about stores is sent in a session or a batch`() async throws {
+    @Test func `store commands are rejected in sessions and batches`() async throws {
         try await withShop { client, _ in
             let command = StoreShop.register(Shop.store)
             let request = Request(id: .mint(), actor: client.actor, command: command)

@@ -8,7 +8,7 @@ import Testing
 
 @testable import LedgerQueries
 
-/// What is known of stores, and what changes at one, through gRPC.
+/// Tests of the lists about stores, and of one store's change stream, through gRPC.
 @Suite struct `Lists of stores through gRPC` {
     private static let agent: StoreAgent = {
         var agent = StoreAgent(
@@ -37,7 +37,9 @@ import Testing
         return conflict
     }()
 
-    @Test func `each list comes as it is, with the token of its next page`() async throws {
+    @Test func `each store list reaches the client unchanged, with its next page token`()
+        async throws
+    {
         try await withShop { client, node in
             let report = LedgerQueries.StoreReport(
                 agent: Self.agent,
@@ -89,7 +91,7 @@ import Testing
         }
     }
 
-    @Test func `what an agent keeps a copy of is listed for one location`() async throws {
+    @Test func `the rows that an agent mirrors can be listed for one location`() async throws {
         try await withShop { client, node in
             var level = StockLevel()
             level.onHand = 4
@@ -123,7 +125,7 @@ import Testing
         }
     }
 
-    /// Everything that is told of a location from the beginning on.
+    /// Returns all changes that a location's stream delivers, from the start of the journal.
     private func changes(
         _ client: EstoqueClient,
         of location: LocationID?
@@ -134,13 +136,15 @@ import Testing
                 told.entries += entries
                 told.position = position
             }
-            // Nothing for a while: that was all.
+            // An empty message means that the stream has caught up.
             return !entries.isEmpty
         }
         return told.withLock { $0 }
     }
 
-    @Test func `a stream that has nothing to tell says how old its node is`() async throws {
+    @Test func `an empty message on a change stream carries the node's staleness bound`()
+        async throws
+    {
         try await withShop { client, _ in
             let told = Mutex<[ProtoWatchChangesResponse]>([])
             try await client.stream(ServicePath.watchChanges, ProtoWatchChangesRequest()) {
@@ -154,7 +158,9 @@ import Testing
         }
     }
 
-    @Test func `news are a chore, and the items that they name come in one answer`()
+    @Test
+    func
+        `changes are delivered as a background task, and several items can be fetched in one call`()
         async throws
     {
         try await withShop { client, node in
@@ -168,7 +174,8 @@ import Testing
         }
     }
 
-    @Test func `an agent hears of its own location and of items, and of nothing else`() async throws
+    @Test func `a location's change stream contains only that location's changes and item edits`()
+        async throws
     {
         try await withShop { client, node in
             try await StoreShop.open(client)
@@ -187,7 +194,7 @@ import Testing
             #expect(depot.position == node.position)
             #expect(
                 depot.entries.map(\.kind) == [
-                    // Three items; the depot itself; goods on their way to it.
+                    // The three items, the depot itself, and the transfers to the depot.
                     "UPSERT_ITEM", "UPSERT_ITEM", "UPSERT_ITEM", "UPSERT_LOCATION",
                     "CREATE_TRANSFER", "SHIP_TRANSFER", "CREATE_TRANSFER", "CANCEL_TRANSFER",
                     "REGISTER_STORE", "REGISTER_STORE", "SELL", "SET_ASIDE_FACT", "SUBMIT_FACTS",
@@ -215,7 +222,9 @@ import Testing
         }
     }
 
-    @Test func `holds that a late fact has taken are told of as cures`() async throws {
+    @Test func `a hold cancelled by a store's late sale appears in the change stream as a cure`()
+        async throws
+    {
         try await withShop { client, _ in
             _ = try await client.send(StoreShop.register(Shop.store))
             var outbox = Outbox(Shop.store)

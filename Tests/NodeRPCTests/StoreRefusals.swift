@@ -3,12 +3,12 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-/// A shop whose store has an agent, and what the commands about it can be refused for.
+/// A test shop whose store has an agent, with builders for the store commands that can be refused.
 enum StoreShop {
     static let agent = Reference(unchecked: "db-1")
     static let other = Reference(unchecked: "db-2")
     static let asideMark = FactMark(location: Shop.depot, epoch: 2, sequence: 2)
-    /// Less than nothing of the mugs is at the depot.
+    /// The key of the open conflict about the depot's negative stock of mugs.
     static let standing = StoreRecordKey.negativeOnHand(
         LevelKey(location: LocationKey(2), item: ItemKey(2))
     )
@@ -80,13 +80,12 @@ enum StoreShop {
         .resolveConflict(ResolveConflict(conflict: key, decision: decision, reason: reason))
     }
 
-    /// As a client says it: the node looks for the fact itself.
+    /// Builds the command as a client does, without the fact's hash and content, which the node looks up.
     static func drop(_ mark: FactMark, reason: Reference? = Shop.why) -> Command {
         .replayFact(ReplayFact(mark: mark, hash: .start, fact: nil, reason: reason))
     }
 
-    /// An agent at the store; at the depot a second one, that has sold a mug too many and told what
-    /// nobody can read.
+    /// Registers agents at the store and the depot; the depot's agent oversells a mug and sends an unreadable fact.
     static func open(_ client: EstoqueClient) async throws {
         _ = try await client.send(register(Shop.store))
         _ = try await client.send(grant(Shop.store))

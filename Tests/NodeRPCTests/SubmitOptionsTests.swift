@@ -7,10 +7,11 @@ import NodeRPC
 import Replica
 import Testing
 
-/// What the services tell the write scheduler, and what they make of its refusals.
+/// Tests of the options that the services pass to the write scheduler, and of how they report its refusals.
 @Suite struct WriteOptionsTests {
     @Test
-    func `facts must start before their agent gives the node up, and are sent back for longer`()
+    func
+        `facts get a start deadline before the agent's timeout, and a long retry delay if refused`()
         async throws
     {
         try await withShop { client, node in
@@ -29,7 +30,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a batch is hurried only if its client says so, and keeps the order of its connection`(
+    func `a batch is hurried only at its client's request, and is ordered by its connection`(
         isHurried: Bool
     ) async throws {
         let node = LedgerBackedNode()
@@ -45,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `facts of too many bytes are malformed`() async throws {
+    @Test func `a submission with too many or too large facts is malformed`() async throws {
         try await withShop { client, _ in
             _ = try await client.send(StoreShop.register(Shop.store))
             var outbox = Outbox(Shop.store)

@@ -10,12 +10,12 @@ import Testing
 @testable import AgentCore
 @testable import NodeRPC
 
-/// An agent in the place of a node.
+/// Tests of `TillNode`, which presents a store's agent as a node.
 @Suite struct TillNodeTests {
     private static let store = LocationID(unchecked: "store-7")
     private static let tea = SKU(unchecked: "TEA-250")
 
-    /// A desk that notes what it is asked and tells always the same.
+    /// A fake `TillService` that records requests and always gives the same answer.
     private final class Desk: TillService {
         let location = TillNodeTests.store
         let settings = AgentSettings()
@@ -112,7 +112,9 @@ import Testing
         lines: []
     )
 
-    @Test func `a sale is the agent's, and is named as the cluster would name it`() async {
+    @Test func `the agent handles a sale itself, and derives the sale id from the request id`()
+        async
+    {
         let desk = Desk(isCutOff: true, answer: .done(Self.receipt))
         let line = StockLine(sku: Self.tea, location: Self.store, quantity: 1)
         let result = await submit(.sell(Sell(lines: [line])), to: desk)
@@ -136,8 +138,9 @@ import Testing
             ReceiveTransfer(transfer: TransferID(unchecked: "gone"), lines: [], document: nil)
         ),
     ])
-    func `what was done is told as done when its document has left the copy`(command: Command) async
-    {
+    func `a completed command still succeeds after its document has left the agent's mirror`(
+        command: Command
+    ) async {
         let result = await submit(command, to: Desk(isCutOff: false, answer: .done(Self.receipt)))
         guard case .answered(let answer) = result else {
             Issue.record("\(result)")
@@ -152,7 +155,7 @@ import Testing
         }
     }
 
-    @Test func `the agent has a batch in its order before any job has run`() {
+    @Test func `the requests of a batch reach the agent in order, before any job runs`() {
         let desk = Desk(isCutOff: true, answer: .done(Self.receipt))
         let node = TillNode(tillService: desk, on: MultiThreadedEventLoopGroup.singleton.next()) {
             _,
@@ -172,7 +175,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `what is the cluster's is sent on, or refused while it is away`(
+    func `the agent forwards a cluster command while online, and refuses it while offline`(
         isCutOff: Bool
     ) async {
         let desk = Desk(isCutOff: isCutOff, answer: .done(Self.receipt))
@@ -188,7 +191,9 @@ import Testing
         #expect(desk.asked.withLock { $0.isEmpty })
     }
 
-    @Test func `a frozen store refuses, and one without a copy is no leader`() async {
+    @Test func `a frozen store refuses commands, and an agent that isn't ready reports no leader`()
+        async
+    {
         let line = StockLine(sku: Self.tea, location: Self.store, quantity: 1)
         let frozen = Desk(isCutOff: true, answer: .unavailable(.frozen(.forked)))
         let result = await submit(.receive(Receive(lines: [line])), to: frozen)

@@ -11,7 +11,7 @@ import Testing
 
 @testable import Node
 
-/// Who waits for the threads that read the database, and what an answer says that took long.
+/// Tests of busy database reader threads: which queries wait, and how waiting affects the staleness bound.
 @Suite(.serialized) struct BusyReaderTests {
     private static let pause = TimeAmount.milliseconds(50)
 
@@ -26,7 +26,7 @@ import Testing
         }
     }
 
-    /// Keeps the thread busy until the gate is opened.
+    /// Blocks the pool's thread until the returned semaphore is signalled.
     private func occupy(_ pool: ReaderPool) async -> DispatchSemaphore {
         let gate = DispatchSemaphore(value: 0)
         await withCheckedContinuation { continuation in
@@ -48,7 +48,10 @@ import Testing
         return try result.get().value.items.map(\.sku.text)
     }
 
-    @Test func `while too many visitors wait, the books are read`() async throws {
+    @Test
+    func `plain item queries still succeed while the reader for shoppers' searches is overloaded`()
+        async throws
+    {
         try await withNode { node in
             var newest = ItemSearch()
             newest.sort = .newest
@@ -64,10 +67,10 @@ import Testing
         }
     }
 
-    @Test func `the time that a question takes is in the age of its answer`() async throws {
+    @Test func `a query's running time is added to its staleness bound`() async throws {
         try await withNode { node in
             let position = node.shared.changes.applied
-            let age = try await eventually("an age") {
+            let age = try await eventually("a staleness bound") {
                 let result: Result<Stamped<Bool>, QueryFailure> = await withCheckedContinuation {
                     continuation in
                     node.read(
@@ -87,7 +90,9 @@ import Testing
     }
 
     @Test(arguments: [Consistency.stale, .bounded(maxStaleness: Self.pause)])
-    func `so is the wait for a search in old rows`(consistency: Consistency) async throws {
+    func `the wait to search for a retired document is added to the staleness bound`(
+        consistency: Consistency
+    ) async throws {
         try await withNode { node in
             let gate = await occupy(node.database.queryReaders)
             let result: Result<Stamped<Sale?>, NodeInterface.ReadFailure> =

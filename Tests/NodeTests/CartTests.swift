@@ -4,7 +4,7 @@ import Testing
 
 @testable import Node
 
-/// Carts that ask a real node for holds over HTTP.
+/// Tests of carts that request holds from a real node over HTTP.
 @Suite(.serialized) struct CartTests {
     private struct Problem: Decodable {
         struct Line: Decodable, Equatable {
@@ -25,8 +25,9 @@ import Testing
             """
     }
 
-    /// What a location that doesn't sell online has is neither shown to carts nor held for them.
-    @Test func `carts get nothing of a location that doesn't sell online`() async throws {
+    @Test func `carts can neither see nor hold the stock of a location that doesn't sell online`()
+        async throws
+    {
         try await NodeCluster.run(1) { cluster in
             let id = cluster.ids[0]
             _ = try await cluster.leader()

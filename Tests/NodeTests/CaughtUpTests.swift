@@ -7,7 +7,7 @@ import Testing
 
 @testable import Node
 
-/// The probe that a rolling update waits for.
+/// Tests of `/readyz/caught-up`, the probe that a rolling update waits for.
 @Suite(.serialized) struct CaughtUpTests {
     private func expectProbes(of node: ReplicaNode, caughtUp expected: Int) async throws {
         try await serving(node) { address in
@@ -18,7 +18,10 @@ import Testing
         }
     }
 
-    @Test func `a restarted node must catch up, and a running one outlasts an outage`() async throws
+    @Test
+    func
+        `the caught-up probe fails after a restart without quorum, but keeps passing on a running node`()
+        async throws
     {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
@@ -45,7 +48,9 @@ import Testing
             try await expectProbes(of: restarted, caughtUp: 503)
 
             try await cluster.start(leader)
-            try await eventually("it catches up with a majority") { restarted.status.hasCaughtUp }
+            try await eventually("the node catches up once there is a majority") {
+                restarted.status.hasCaughtUp
+            }
             try await expectProbes(of: restarted, caughtUp: 200)
         }
     }

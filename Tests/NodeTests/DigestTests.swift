@@ -10,15 +10,17 @@ import Testing
 
 @testable import Node
 
-/// Nobody waits for a digest that will never come.
+/// Tests that no caller waits for a digest that will never be computed.
 struct DigestTests {
-    @Test func `a node says at once that it has no digest of a position behind it`() async throws {
+    @Test func `a request for a digest of a past position fails at once if the node has none`()
+        async throws
+    {
         try await NodeCluster.run(1) { cluster in
             _ = try await cluster.leader()
             let first = try await cluster.digest("n1", at: nil)
             #expect(try await cluster.digest("n1", at: first.position) == first)
 
-            // Asked for before it is reached, and then it is a command.
+            // Request a digest of a future position, which then turns out to be a command rather than a boundary.
             let next = Position(first.position.rawValue + 1)
             async let isLacked = cluster.lacksDigest("n1", at: next)
             try await cluster.fill(3, at: "n1")
@@ -26,7 +28,7 @@ struct DigestTests {
             #expect(try await cluster.lacksDigest("n1", at: next))
 
             let node = try await cluster.node("n1")
-            try await eventually("all is written") { node.status.stored > next }
+            try await eventually("the database has stored everything") { node.status.stored > next }
             await cluster.stop("n1")
             try await cluster.start("n1")
             _ = try await cluster.leader()
@@ -34,7 +36,9 @@ struct DigestTests {
         }
     }
 
-    @Test func `a new position is named only when the digest before it is done`() async throws {
+    @Test func `a new digest boundary is written only after the previous digest has finished`()
+        async throws
+    {
         try await NodeCluster.run(1) {
             $0.limits.databaseStallMilliseconds = 60_000
         } _: { cluster in
@@ -44,7 +48,7 @@ struct DigestTests {
             defer { isOver.signal() }
             node.database.readers.submit { _ in isOver.wait() }
             async let first = cluster.digest("n1", at: nil)
-            try await eventually("its boundary is applied") {
+            try await eventually("the first digest's boundary is applied") {
                 await node.ask { !$0.writeBack.digests.inFlight.isEmpty }
             }
             let second = Mutex<LedgerDigest?>(nil)

@@ -14,9 +14,9 @@ import Testing
 
 @testable import Node
 
-/// Rule 18 with real nodes: disks that stall, and disks that are full.
+/// Tests of rule 18 on real nodes, with stalled and full disks.
 @Suite(.serialized) struct DiskTroubleTests {
-    /// Nodes whose logs are on simulated disks.
+    /// One simulated disk for each node's log.
     private final class Disks: Sendable {
         private let disks = Mutex<[NodeID: FaultyFileSystem]>([:])
 
@@ -39,7 +39,7 @@ import Testing
         settings.limits.database.checkpointMilliseconds = 20
     }
 
-    /// Submits until a node refuses, and gives the number of acknowledged ones.
+    /// Submits writes until the node refuses them, and returns the number that were acknowledged.
     private func fillUntilRefused(_ cluster: NodeCluster, _ id: NodeID) async throws -> Int {
         let begin = ContinuousClock.now
         var acknowledged = 0
@@ -72,7 +72,8 @@ import Testing
         return try #require(items.value.first ?? nil).levels.reduce(0) { $0 + $1.level.onHand }
     }
 
-    @Test func `a leader whose disk stalls leaves the place to others, and comes back`()
+    @Test
+    func `a leader whose log disk stalls loses leadership, and catches up when the disk recovers`()
         async throws
     {
         let disks = Disks()
@@ -83,7 +84,7 @@ import Testing
             let stalled = try await cluster.leader()
             try await cluster.fill(50, at: stalled)
             disks[stalled].stallSyncs(of: ".segment")
-            // Without a write nothing would have to wait for the disk.
+            // The stall is noticed only when a write has to wait for the disk.
             async let lost = cluster.submit(.receive(1, "tea", at: "s1"), at: stalled)
             let others = cluster.ids.filter { $0 != stalled }
             try await eventually("another node leads") {
@@ -92,8 +93,8 @@ import Testing
                 }
                 return false
             }
-            // A status is of the last tick, and a handover takes less.
-            try await eventually("it leads no more") {
+            // The status is published once per tick, so it may lag behind the handover.
+            try await eventually("the stalled node has stepped down") {
                 try await cluster.node(stalled).status.role != .leader
             }
             let next = try #require(others.first)
@@ -108,7 +109,7 @@ import Testing
 
     @Test(arguments: [false, true])
     func
-        `rule 29: a node whose log stalls shows what is committed, and stores it when the log has it`(
+        `rule 29: a node whose log stalls serves committed entries, but stores them only once logged`(
             isStopped: Bool
         ) async throws
     {
@@ -128,11 +129,11 @@ import Testing
             let expected = try await cluster.digest(leader, at: nil)
             try await cluster.catchUp(slow)
             #expect(try await onHand(cluster, slow) == 51)
-            try await eventually("its status is as new") {
+            try await eventually("the status shows the applied position") {
                 node.status.applied >= expected.position
             }
             #expect(node.status.stored < sale.position)
-            // The disk is let go by the loop, so that it has been asked before.
+            // Resume the disk from the node's loop, so that the stop or digest request is processed first.
             if isStopped {
                 let stopped = node.eventLoop.makePromise(of: Void.self)
                 node.onLoop { $0.stop(by: .distantFuture) { stopped.succeed() } }
@@ -155,7 +156,7 @@ import Testing
         }
     }
 
-    @Test func `a log whose disk is full refuses writes, serves reads, and recovers`()
+    @Test func `a node whose log disk is full refuses writes, serves reads, and recovers`()
         async throws
     {
         let disks = Disks()
@@ -172,13 +173,13 @@ import Testing
             #expect(try await onHand(cluster, "n1") >= 50 + acknowledged)
 
             disks["n1"].setCapacity(nil)
-            try await eventually("writes are taken again") {
+            try await eventually("writes are accepted again") {
                 try await cluster.submit(.item("coffee"), at: "n1").answer != nil
             }
-            try await eventually("its status says so") {
+            try await eventually("the status shows no write refusal") {
                 try await cluster.node("n1").status.writeRefusal == nil
             }
-            // What was on its way when the disk was full may have been committed since.
+            // Writes that were in flight when the disk filled up may have been committed since.
             let found = try await onHand(cluster, "n1")
             #expect(found >= 50 + acknowledged)
             let before = try await cluster.digest("n1", at: nil)
@@ -193,7 +194,7 @@ import Testing
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable, "only root can mount a file system"))
-    func `a database whose disk is full refuses writes, serves reads, and recovers`()
+    func `a node whose database disk is full refuses writes, serves reads, and recovers`()
         async throws
     {
         let disk = try SmallDisk(bytes: 6 << 20)
@@ -206,7 +207,7 @@ import Testing
             try await cluster.fill(50, at: "n1")
             try disk.fill()
             var acknowledged = 0
-            // SQLite writes over its log once a checkpoint has emptied it, so the first refusal need not last.
+            // SQLite reuses its WAL after a checkpoint, so the first refusal may be only temporary.
             try await eventually("writes stay refused, and the status says why") {
                 acknowledged += try await fillUntilRefused(cluster, "n1")
                 for _ in 0..<50 {
@@ -218,7 +219,7 @@ import Testing
             }
             #expect(try await onHand(cluster, "n1") >= 50 + acknowledged)
             try disk.free()
-            try await eventually("writes are taken again") {
+            try await eventually("writes are accepted again") {
                 try await cluster.submit(.item("coffee"), at: "n1").answer != nil
             }
             let found = try await onHand(cluster, "n1")
@@ -231,7 +232,9 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(1)), arguments: [false, true])
-    func `a node stops while another process holds its database`(isLetGo: Bool) async throws {
+    func `a node shuts down even while another process locks its database`(
+        isLetGo: Bool
+    ) async throws {
         try await NodeCluster.run(1) {
             Self.small(&$0)
         } _: { cluster in
@@ -243,7 +246,7 @@ import Testing
             )
             try holder.execute("BEGIN IMMEDIATE")
             let before = try await cluster.node("n1").status.applied
-            // Behind the writer's next transaction it waits for a reader, too.
+            // A pending digest makes the writer also wait for a reader after its next transaction.
             async let digest = cluster.digest("n1", at: nil)
             try await eventually("the digest's boundary is applied") {
                 try await cluster.node("n1").status.applied > before
@@ -252,7 +255,7 @@ import Testing
             async let stopped: Void = cluster.stop("n1")
             if isLetGo { try holder.execute("ROLLBACK") }
             await stopped
-            // A few, and more on a busy machine.
+            // Stopping takes a few seconds; the limit allows for a busy machine.
             #expect(ContinuousClock.now - begin < .seconds(20))
             _ = try? await digest
             if !isLetGo { try holder.execute("ROLLBACK") }
@@ -264,7 +267,8 @@ import Testing
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable, "only root can mount a file system"))
-    func `a disk that log and database fill together is survived by both`() async throws {
+    func `a node recovers after a disk that its log and database share has filled up`() async throws
+    {
         let disk = try SmallDisk(bytes: 8 << 20)
         try await NodeCluster.run(1) {
             Self.small(&$0)
@@ -275,7 +279,7 @@ import Testing
                 try disk.fill()
                 _ = try await fillUntilRefused(cluster, "n1")
                 try disk.free()
-                try await eventually("writes are taken again") {
+                try await eventually("writes are accepted again") {
                     try await cluster.submit(.item("coffee"), at: "n1").answer != nil
                 }
             }
@@ -289,7 +293,9 @@ import Testing
         }
     }
 
-    @Test func `a digest that has to wait for another keeps no write waiting`() async throws {
+    @Test func `a digest that is blocked by a busy reader is abandoned and doesn't delay writes`()
+        async throws
+    {
         try await NodeCluster.run(1) {
             Self.small(&$0)
             $0.limits.databaseStallMilliseconds = 50
@@ -301,7 +307,9 @@ import Testing
             #expect(try await cluster.lacksDigest("n1", at: nil))
             try await cluster.fill(10, at: "n1")
             let applied = node.status.applied
-            try await eventually("all is written") { node.status.stored >= applied }
+            try await eventually("the database has stored everything") {
+                node.status.stored >= applied
+            }
             isOver.signal()
             try await cluster.expectEqualDigests()
             #expect(cluster.halts.all.isEmpty)

@@ -12,9 +12,9 @@ import Testing
 
 @testable import Node
 
-/// Clients that follow a node's changes over HTTP while the node's state is replaced by another's.
+/// Tests of clients that poll a node's changes over HTTP while the node installs a snapshot.
 @Suite(.serialized) struct FollowerTests {
-    /// What a poll was answered.
+    /// The response to one poll.
     private struct Answer: Decodable {
         struct Event: Decodable {
             struct Change: Decodable {
@@ -38,12 +38,14 @@ import Testing
         settings.limits.database.checkpointMilliseconds = 20
     }
 
-    /// With `lagMax` the feed follows the journal across the gap, or begins anew and says so.
+    /// Depending on `lagMax`, the feed either follows the journal across the gap, or resets and tells the client.
     @Test(arguments: [(UInt64(131_072), false), (1_000, true)])
-    func `a follower of a node that is brought a state misses nothing, or is told`(
-        lagMax: UInt64,
-        beginsAnew: Bool
-    ) async throws {
+    func
+        `a change feed client either misses nothing across a snapshot install or is told to resynchronize`(
+            lagMax: UInt64,
+            beginsAnew: Bool
+        ) async throws
+    {
         try await NodeCluster.run(change: Self.compactsEarly) { cluster in
             let leader = try await cluster.leader()
             try await cluster.fill(200, at: leader, item: "coffee")
@@ -71,7 +73,7 @@ import Testing
         }
     }
 
-    /// Polls until everything up to a position is told; true when it had to begin anew meanwhile.
+    /// Polls until all changes through `end` have arrived, and returns true if the feed was reset on the way.
     private static func follow(
         _ address: SocketAddress,
         from start: UInt64,
@@ -92,7 +94,7 @@ import Testing
                 continue
             }
             guard status == 200 else {
-                // The state is being exchanged.
+                // The node is installing the snapshot.
                 #expect(status == 503)
                 try await Task.sleep(for: .milliseconds(5))
                 continue
@@ -107,7 +109,7 @@ import Testing
             #expect(answer.next >= previous)
             cursor = answer.next
         }
-        // One edit of the item, one of the location, and the receipts.
+        // The last event must carry the item's current version.
         let (_, body) = try await ask(address, "GET /v1/availability?sku=coffee")
         #expect(body.contains("\"version\":\(version)}"), "\(body)")
         return wasReset

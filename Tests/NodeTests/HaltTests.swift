@@ -26,7 +26,10 @@ import Testing
         (.unreadableEntry(9, "kind 200"), .upgrade),
         (.consensus(.unreadableConfiguration(9)), .upgrade),
     ])
-    func `follows from its reason`(halt: ReplicaHalt, remedy: ReplicaHalt.Remedy) {
+    func `each reason for a halt maps to the right remedy`(
+        halt: ReplicaHalt,
+        remedy: ReplicaHalt.Remedy
+    ) {
         #expect(halt.remedy == remedy)
     }
 
@@ -36,7 +39,7 @@ import Testing
         (.wentBackInTime("an older copy"), "an older copy"),
         (ReplicaHalt(DatabaseError(.io, "read-only")), "the database failed: io: read-only"),
     ])
-    func `is told in words`(halt: ReplicaHalt, beginning: String) {
+    func `each reason for a halt has a readable explanation`(halt: ReplicaHalt, beginning: String) {
         #expect(halt.explanation.hasPrefix(beginning))
     }
 }

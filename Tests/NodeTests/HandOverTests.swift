@@ -11,7 +11,7 @@ import Testing
 
 @testable import Node
 
-/// A leader whose database takes nothing leaves the lead to others, and writes go on.
+/// Tests that a leader whose database accepts no writes hands over leadership, so that writes continue.
 @Suite(.serialized) struct HandOverTests {
     private static func small(_ settings: inout NodeSettings) {
         settings.limits.log = LogLimits(segmentBytes: 32 << 10)
@@ -21,7 +21,7 @@ import Testing
         settings.limits.database.retryMilliseconds = 10
     }
 
-    /// Writes through a node, one after the other, until another one leads; nothing takes long.
+    /// Writes through `old` until another node leads, and expects no gap of two seconds between answers.
     private func writeUntilHandedOver(_ cluster: NodeCluster, from old: NodeID) async throws {
         let begin = ContinuousClock.now
         var answered = begin
@@ -33,8 +33,8 @@ import Testing
                 throw TimedOut("another node leads", after: ContinuousClock.now - begin)
             }
         }
-        // Whoever comes to the old leader is served all the same.
-        try await eventually("a write is taken") {
+        // The old leader still serves clients, by forwarding their writes.
+        try await eventually("a write is accepted") {
             try await cluster.submit(.receive(1, "tea", at: "s1"), at: old).answer != nil
         }
         #expect(try await cluster.leader() != old)
@@ -44,14 +44,16 @@ import Testing
     private func expectWhole(_ cluster: NodeCluster) async throws {
         try await cluster.expectEqualDigests()
         for id in cluster.ids {
-            try await eventually("\(id) takes writes again") {
+            try await eventually("\(id) accepts writes again") {
                 try await cluster.node(id).status.writeRefusal == nil
             }
         }
         #expect(cluster.halts.all.isEmpty)
     }
 
-    @Test func `a leader whose database another process holds hands over`() async throws {
+    @Test func `a leader hands over leadership when another process locks its database`()
+        async throws
+    {
         try await NodeCluster.run(change: Self.small) { cluster in
             let old = try await cluster.leader()
             try await cluster.fill(10, at: old)
@@ -59,7 +61,7 @@ import Testing
             let connection = try Connection(path: database, mode: .write, busyMilliseconds: 10_000)
             try connection.execute("BEGIN IMMEDIATE")
             try await writeUntilHandedOver(cluster, from: old)
-            try await eventually("it says what holds it up") {
+            try await eventually("the status names the blocked database") {
                 try await cluster.node(old).status.writeRefusal?.hasSuffix("(\(database))") == true
             }
             try connection.execute("ROLLBACK")
@@ -67,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func `a few long rows are as much to wait for a database as many short ones`()
+    @Test func `a few large rows fill the database backlog just as many small ones do`()
         async throws
     {
         try await NodeCluster.run(change: Self.small) { cluster in
@@ -89,7 +91,7 @@ import Testing
             for _ in 0..<12 {
                 last = try await cluster.commit(.setOffer(offer), at: leader).position
             }
-            try await eventually("it says what holds it up") {
+            try await eventually("the status names the blocked database") {
                 try await cluster.node(held).status.writeRefusal != nil
             }
             let applied = try await cluster.metric("estoque_applied_position", of: held)
@@ -100,7 +102,7 @@ import Testing
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable, "only root can mount a file system"))
-    func `a leader whose database's disk is full hands over`() async throws {
+    func `a leader hands over leadership when its database disk is full`() async throws {
         let disks = try (0..<3).map { _ in try SmallDisk(bytes: 6 << 20) }
         let logs = (0..<3).map { _ in FaultyFileSystem() }
         let place: @Sendable (NodeID) -> Int = { Int($0.name.dropFirst()).map { $0 - 1 } ?? 0 }
@@ -113,15 +115,15 @@ import Testing
             try await cluster.fill(10, at: old)
             try disks[place(old)].fill()
             try await writeUntilHandedOver(cluster, from: old)
-            try await eventually("it says which disk is full") {
+            try await eventually("the status names the full disk") {
                 try await cluster.node(old).status.writeRefusal?
                     .hasPrefix("the database's disk is full") == true
             }
-            try await eventually("its metrics say so") {
+            try await eventually("the metrics show refused writes") {
                 try await cluster.metric("estoque_writes_refused", of: old) == 1
             }
             try disks[place(old)].free()
-            try await eventually("it takes changes again") {
+            try await eventually("the database accepts writes again") {
                 try await cluster.node(old).status.writeRefusal == nil
             }
             try await expectWhole(cluster)

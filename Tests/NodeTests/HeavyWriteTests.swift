@@ -8,14 +8,14 @@ import Testing
 
 @testable import Node
 
-/// Many callers at once, each with more work than it looks.
+/// Tests of concurrent callers whose requests are expensive.
 @Suite(.timeLimit(.minutes(5))) struct HeavyWriteTests {
     private static let skus = (0..<300).map { SKU(unchecked: "item-\($0)") }
     private static let shop = LocationID(unchecked: "s1")
     private static let lines = skus.map { StockLine(sku: $0, location: shop, quantity: 100) }
 
     @Test(arguments: [false, true])
-    func `only its own actors on its own connection wait behind a batch of two actors`(
+    func `a long batch delays only later requests from the same actor on the same connection`(
         atLeader: Bool
     ) async throws {
         try await NodeCluster.run(3) { cluster in
@@ -43,7 +43,7 @@ import Testing
                 }
             }
             node.onLoop { _ in
-                // Any two objects stand for two connections.
+                // Any two distinct object identifiers can represent two connections.
                 submit("batch", ["office", "warehouse"], 8_000, Int.self)
                 submit("later", ["warehouse"], 1, Int.self)
                 submit("other-actor", ["till"], 1, Int.self)
@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test
-    func `requests that only ask wait up to a bound of bytes, and leave their room to later ones`()
+    func `dry runs over the byte limit are refused, and finished ones free their bytes`()
         async throws
     {
         let request = Request("asks", .receive(Receive(lines: Self.lines)))

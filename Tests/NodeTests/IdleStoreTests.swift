@@ -10,11 +10,11 @@ import Testing
 
 @testable import Node
 
-/// Agents with nothing to tell are heard of on every node, and write nothing.
+/// Tests that idle agents' heartbeats reach every node without being written to the log.
 @Suite(.serialized) struct IdleStoreTests {
     private static let store = LocationID(unchecked: "s1")
 
-    /// Says that there is nothing to tell after `last`; nil when the log has to have it.
+    /// Sends a heartbeat that follows fact number `last`, and returns nil if it must go through the log.
     private func hear(
         _ cluster: NodeCluster,
         _ node: NodeID,
@@ -63,8 +63,9 @@ import Testing
         try await cluster.fill(1, at: leader)
         let registration = RegisterStore(location: Self.store, instance: Reference(unchecked: "a"))
         try await cluster.commit(.registerStore(registration), at: leader)
-        // The heartbeat that connects a store is logged, once the registration has raised the entry level.
-        try await eventually("the level is raised") {
+        // The heartbeat that connects a store is logged, but only after the registration has raised the feature
+        // version.
+        try await eventually("the feature version is raised") {
             try await cluster.node(leader).ask {
                 $0.core.featureVersion >= FeatureVersion.storeLinks.rawValue
             }
@@ -80,7 +81,8 @@ import Testing
         return try await cluster.commit(.submitFacts(heartbeat), at: leader)
     }
 
-    @Test func `what they say needs no entry, and every node knows it`() async throws {
+    @Test func `an idle agent's heartbeat needs no log entry, and reaches every node`() async throws
+    {
         try await NodeCluster.run { cluster in
             let registered = try await register(cluster)
             let leader = try await cluster.leader()
@@ -101,7 +103,7 @@ import Testing
             _ = try #require(try await hear(cluster, requested, completeThrough: heard))
             #expect(try await cluster.node(leader).status.applied == registered.position)
             for id in cluster.ids {
-                try await eventually("\(id) knows it") {
+                try await eventually("\(id) has the heartbeat") {
                     let agent = try await agent(cluster, id)
                     return agent.map { $0.knownThrough == heard && $0.lastSeen >= heard } ?? false
                 }
@@ -109,25 +111,28 @@ import Testing
         }
     }
 
-    @Test func `what may have an effect goes through the log, and now and then all of it`()
+    @Test
+    func
+        `a heartbeat goes through the log if it may have an effect, or if none was logged for a while`()
         async throws
     {
         try await NodeCluster.run(1) {
             $0.limits.contactMilliseconds = 3_000
         } _: { cluster in
             _ = try await register(cluster)
-            // Another chain: its store must be frozen.
+            // The hash belongs to a different chain, so the store must be frozen.
             #expect(try await hear(cluster, "n1", hash: FactHash(words: (7, 7, 7, 7))) == nil)
-            // Facts that the ledger never had.
+            // The heartbeat claims facts that the ledger never received.
             #expect(try await hear(cluster, "n1", last: 4) == nil)
             #expect(try await hear(cluster, "n1") != nil)
-            try await eventually("it is written again") {
+            try await eventually("a heartbeat needs the log again") {
                 try await hear(cluster, "n1") == nil
             }
         }
     }
 
-    @Test func `a reader that lacks what was told doesn't claim to know it`() {
+    @Test
+    func `a heartbeat advances knownThrough only for reads that include its position and epoch`() {
         let contacts = StoreContacts()
         let time = LogTime(microseconds: 5_000_000)
         contacts.record(
@@ -154,7 +159,9 @@ import Testing
         #expect(contacts.refreshed(another, asOf: Position(10)) == another)
     }
 
-    @Test func `contacts come whole, or not at all`() throws {
+    @Test func `a frame of store heartbeats round-trips, and is rejected if truncated or too long`()
+        throws
+    {
         let contact = StoreContacts.Contact(
             epoch: 3,
             position: Position(10),

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Node
 
-/// Items of real nodes as readers see them: out of memory, and fetched when they aren't there.
+/// Tests of item reads on real nodes, both from the view and after a cache miss.
 @Suite(.serialized) struct ItemReadTests {
     private func receive(_ skus: [String]) -> Command {
         .receive(
@@ -24,7 +24,7 @@ import Testing
     }
 
     @Test(arguments: [3, 1_000])
-    func `what memory lacks is fetched in slices, and is of one position all the same`(
+    func `uncached items are fetched in small steps, yet are all read at one position`(
         viewItemsMax: Int
     ) async throws {
         try await NodeCluster.run(1) { settings in
@@ -40,7 +40,7 @@ import Testing
             try await withThrowingTaskGroup { group in
                 group.addTask {
                     for _ in 0..<150 {
-                        // The first and the last item move together, always.
+                        // Each write changes the first and the last item together, so their stock is always equal.
                         try await cluster.commit(receive([names[0], names[39]]), at: id)
                     }
                 }
@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test func `an item is fetched once however many ask for it at the same time`() async throws {
+    @Test func `an uncached item is fetched only once for many concurrent readers`() async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.runQueueBudget = .zero
         } _: { cluster in
@@ -70,7 +70,7 @@ import Testing
             let skus = (0..<50).map { SKU(unchecked: "cold-\($0)") }
             try await withThrowingTaskGroup { group in
                 for start in 0..<200 {
-                    // Each in an order of its own.
+                    // Each reader requests the items in a different order.
                     let requested = Array(skus[(start % 50)...] + skus[..<(start % 50)])
                     group.addTask { _ = try await node.read(requested) }
                 }
@@ -82,7 +82,7 @@ import Testing
         }
     }
 
-    @Test func `the cold items of a page don't drive out its warm ones`() async throws {
+    @Test func `fetching a request's uncached items doesn't evict its cached items`() async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.viewItemsMax = 4
         } _: { cluster in
@@ -94,7 +94,9 @@ import Testing
         }
     }
 
-    @Test func `more readers than may wait for cold items are told so`() async throws {
+    @Test func `reads over the limit on waiting item fetches are refused as overloaded`()
+        async throws
+    {
         try await NodeCluster.run(1) { settings in
             settings.limits.runQueueBudget = .zero
             settings.limits.itemFetchesMax = 4
@@ -117,7 +119,7 @@ import Testing
         }
     }
 
-    @Test func `a page of cold items doesn't wait for a dry run`() async throws {
+    @Test func `a read of uncached items doesn't wait behind queued dry runs`() async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.runQueueBudget = .zero
             settings.limits.itemFetchesMax = 4
@@ -141,7 +143,8 @@ import Testing
         }
     }
 
-    @Test func `a write and a page go between the chores of a chain, and all of those are done`()
+    @Test
+    func `writes and reads overtake a long queue of background tasks, and every task still runs`()
         async throws
     {
         try await NodeCluster.run(3) { settings in
@@ -161,7 +164,7 @@ import Testing
         }
     }
 
-    @Test func `a node hears its peers while it fetches`() async throws {
+    @Test func `a node keeps committing writes during a long item fetch`() async throws {
         try await NodeCluster.run(3) { settings in
             settings.limits.runQueueBudget = .zero
         } _: { cluster in
@@ -174,7 +177,9 @@ import Testing
         }
     }
 
-    @Test func `an item that was asked for in vain appears with its stock`() async throws {
+    @Test func `an item cached as unknown appears in the view with its stock once it is created`()
+        async throws
+    {
         try await NodeCluster.run(1) { cluster in
             let node = try await cluster.node(try await cluster.leader())
             let skus = [SKU(unchecked: "tea")]
@@ -182,7 +187,7 @@ import Testing
             let requests = [Command.item("tea"), .place("s1"), receive(["tea"])].enumerated()
                 .map { Request("together-\($0)", $1) }
             node.submit(requests, deadline: .now() + .minutes(1)) { _, _ in }
-            try await eventually("it is in stock") {
+            try await eventually("the item is in stock") {
                 node.itemsInView(skus)?.value[0]?.levels.map(\.level.onHand) == [1]
             }
             try await cluster.commit(receive(["tea"]), at: cluster.leader())
@@ -190,7 +195,7 @@ import Testing
         }
     }
 
-    @Test func `offers and locations that change are seen in memory at once`() async throws {
+    @Test func `changes to offers and locations appear in the view immediately`() async throws {
         try await NodeCluster.run(1) { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
@@ -209,7 +214,7 @@ import Testing
             }
             let renamed = UpsertLocation(id: LocationID(unchecked: "s1"), name: "Lisbon")
             try await cluster.commit(.upsertLocation(renamed), at: id)
-            // Still in memory: nobody fetches it anew because of a location's name.
+            // The item is still cached, because renaming a location evicts nothing.
             let items = try #require(node.itemsInView([SKU(unchecked: "tea")])).value
             let tea = try #require(items.first.flatMap { $0 })
             #expect(tea.levels.map(\.place.name) == ["Lisbon"])
@@ -218,7 +223,7 @@ import Testing
                 #expect(Availability(tea, at: LocationID(unchecked: place)).price == price)
             }
             #expect(tea.price(at: nil) == nil)
-            // The same, read from the state.
+            // Fetching the item from the state again gives the same result.
             node.shared.view.removeAll(at: Position(0))
             #expect(try await node.read(["tea"]).value == [tea])
         }

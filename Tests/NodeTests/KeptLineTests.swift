@@ -6,7 +6,7 @@ import Testing
 
 @testable import Node
 
-/// When nodes begin to write movements for the lines that a changed cart keeps.
+/// Tests of when nodes start to record movements for the unchanged lines of a replaced hold.
 struct KeptLineTests {
     private static func cart(_ number: Int) -> Command {
         let line = StockLine(
@@ -25,7 +25,9 @@ struct KeptLineTests {
         )
     }
 
-    @Test func `changed carts raise the level only of a ledger that has left the first`()
+    @Test
+    func
+        `replacing a hold raises the feature version only if the ledger is already past the first version`()
         async throws
     {
         try await NodeCluster.run(3) { cluster in

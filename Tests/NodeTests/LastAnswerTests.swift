@@ -9,9 +9,9 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// A leader has committed a follower's write, and gets to apply it only when its successor leads.
+/// Tests of a forwarded write that a leader commits, but applies only after its successor has taken over.
 @Suite struct LastAnswerTests {
-    @Test func `comes from a leader that is no member any more`() async throws {
+    @Test func `a removed leader still answers a forwarded write that it committed`() async throws {
         try await expectAnswer { id in
             .change(.remove(id), expecting: nil)
         } goOn: { old in
@@ -19,7 +19,9 @@ import Testing
         }
     }
 
-    @Test func `comes before that leader stops`() async throws {
+    @Test func `a former leader answers a forwarded write that it committed before it shuts down`()
+        async throws
+    {
         try await expectAnswer { _ in
             .transferLeadership(to: nil)
         } goOn: { old in
@@ -36,7 +38,8 @@ import Testing
         after leaving: (NodeID) -> AdminRequest,
         goOn: (ReplicaNode) async -> Void
     ) async throws {
-        // A former leader is heard out for an election timeout, which no slow machine shall use up.
+        // Followers wait one election timeout for a former leader's answers, so make that long enough for slow
+        // machines.
         try await NodeCluster.run {
             $0.limits.electionTicks = 3_000
         } _: { cluster in
@@ -63,7 +66,7 @@ import Testing
             try await eventually("another node leads") {
                 follower.status.leader.map(others.contains) ?? false
             }
-            // A removal ends connections at the first tick at which it is known to be committed.
+            // A removed node is disconnected at the first tick after its removal is known to be committed.
             try await cluster.catchUp(others[0])
             await follower.ask { $0.connections.dialPeersIfChanged($0.core.raftStatus) }
             await goOn(old)

@@ -9,9 +9,10 @@ import Testing
 
 @testable import Node
 
-/// The connection that brings a leader's answers breaks, while the one to it and its office last.
+/// Tests of a broken connection from the leader to a follower, while the leader stays in office and reachable.
 @Suite struct LostAnswerTests {
-    @Test func `a forwarded write whose answer is lost doesn't wait for its deadline`() async throws
+    @Test func `a forwarded write fails promptly when the connection for its answer breaks`()
+        async throws
     {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
@@ -23,7 +24,7 @@ import Testing
             follower.submit([request], deadline: .now() + .hours(1)) { _, _ in
                 hasEnded.withLock { $0 = true }
             }
-            try await eventually("the caller is told") { hasEnded.withLock { $0 } }
+            try await eventually("the caller gets a result") { hasEnded.withLock { $0 } }
         }
     }
 }

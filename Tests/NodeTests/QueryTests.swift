@@ -12,9 +12,9 @@ import Testing
 
 @testable import Node
 
-/// The books of real nodes: changes, history and levels of the past, wherever they are read.
+/// Tests of changes, history and past stock levels, read from every node of a real cluster.
 @Suite(.serialized) struct QueryTests {
-    /// Nothing stays in memory that the database has.
+    /// Keeps no journal rows in memory once the database has stored them.
     private static func keepsLittle(_ settings: inout NodeSettings) {
         settings.limits.sealMilliseconds = 20
         settings.limits.changeBytesRetained = 0
@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `every node tells the same changes, each current to its last apply`(
+    func `every node returns the same changes, up to its last applied entry`(
         keepsLittle: Bool
     ) async throws {
         try await NodeCluster.run { settings in
@@ -41,7 +41,7 @@ import Testing
                 #expect(batch.entries == Array(expected[351..<356]))
                 #expect(batch.position == expected[355].row.position)
             }
-            // An item that the database doesn't have yet, and what moves of it.
+            // Changes must name a new item correctly even before the database has stored it.
             for round in 0..<20 {
                 let sku = SKU(unchecked: "new-\(round)")
                 try await cluster.commit(.item(sku.text), at: leader)
@@ -57,7 +57,9 @@ import Testing
         }
     }
 
-    @Test func `a cursor beyond what is applied, and a limit out of bounds, are told`() async throws
+    @Test
+    func `a change query fails if its cursor is ahead of the node or its limit is out of range`()
+        async throws
     {
         try await NodeCluster.run(1) { cluster in
             let node = try await cluster.node(cluster.ids[0])
@@ -79,7 +81,7 @@ import Testing
         }
     }
 
-    @Test func `whoever waits for a change is told the next one`() async throws {
+    @Test func `a long poll for changes is answered with the next change`() async throws {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
             try await cluster.fill(5, at: leader)
@@ -99,13 +101,15 @@ import Testing
                 }
                 #expect(told.withLock { $0 } == [])
                 try await cluster.commit(.receive(1, "tea", at: "s1"), at: leader)
-                try await eventually("it is told") { !told.withLock(\.isEmpty) }
+                try await eventually("the poll is answered") { !told.withLock(\.isEmpty) }
                 #expect(told.withLock { $0 } == [[.receive]])
             }
         }
     }
 
-    @Test func `history and levels of the past include a write that was answered`() async throws {
+    @Test func `history and past stock levels on a follower include an acknowledged write`()
+        async throws
+    {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
             let follower = try #require(cluster.ids.first { $0 != leader })
@@ -151,7 +155,7 @@ import Testing
         }
     }
 
-    @Test func `a node verifies its ledger while it takes requests`() async throws {
+    @Test func `a node verifies its ledger while it serves writes`() async throws {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
             try await cluster.fill(1_000, at: leader)
@@ -168,7 +172,7 @@ import Testing
         }
     }
 
-    @Test func `a state that was brought here brings its history`() async throws {
+    @Test func `a node that installs a snapshot has the full history`() async throws {
         try await NodeCluster.run { settings in
             Self.keepsLittle(&settings)
             settings.limits.log = LogLimits(segmentBytes: 64 << 10)

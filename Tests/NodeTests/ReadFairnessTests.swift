@@ -7,12 +7,12 @@ import Testing
 
 @testable import Node
 
-/// Readers who come in thousands wait for each other, and nobody else waits for them.
+/// Tests that a burst of reads delays only other reads.
 @Suite(.timeLimit(.minutes(5))) struct ReadFairnessTests {
     private static let tea = SKU(unchecked: "tea")
 
     @Test(arguments: [Consistency.stale, .linearizable], [false, true])
-    func `a write goes between the reads of a crowd, and each of those is answered`(
+    func `a write overtakes a burst of reads, and every read is still answered`(
         consistency: Consistency,
         ofItems: Bool
     ) async throws {
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `a lookup doesn't wait behind the requests of a dry run`() async throws {
+    @Test func `a lookup doesn't wait behind queued dry runs`() async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.runQueueBudget = .zero
         } _: { cluster in
@@ -68,7 +68,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a bounded read that has grown too old while it waited is refused`(
+    func `a bounded read is refused if it exceeds its staleness bound while queued`(
         forFetch: Bool
     ) async throws {
         try await NodeCluster.run(3) { settings in
@@ -76,7 +76,7 @@ import Testing
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
-            try await eventually("it knows its age") { node.status.staleness != nil }
+            try await eventually("the node has a staleness bound") { node.status.staleness != nil }
             for other: NodeID in ["n1", "n2", "n3"] where other != id { await cluster.stop(other) }
             let failure: NodeInterface.ReadFailure? = await withCheckedContinuation {
                 continuation in
@@ -102,7 +102,7 @@ import Testing
                 }
             }
             guard case .tooStale(staleness: .some) = failure else {
-                Issue.record("it came to \(String(describing: failure))")
+                Issue.record("unexpected result: \(String(describing: failure))")
                 return
             }
         }

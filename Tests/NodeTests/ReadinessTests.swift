@@ -7,9 +7,11 @@ import Testing
 
 @testable import Node
 
-/// An empty node shows nobody an empty catalogue.
+/// Tests that a node with an empty state never shows an empty catalogue.
 @Suite(.serialized) struct ReadinessTests {
-    @Test func `a wiped node that the others refuse is not ready, nor does it answer customers`()
+    @Test
+    func
+        `a wiped node that its peers refuse fails the readiness probe and catalogue reads with 503`()
         async throws
     {
         try await NodeCluster.run { cluster in
@@ -17,7 +19,7 @@ import Testing
             try await cluster.fill(3, at: leader)
             let wiped = try #require(cluster.ids.first { $0 != leader })
             let paths = ["/readyz", "/v1/availability?sku=tea", "/v1/items"]
-            try await eventually("it is ready, and has what there is") {
+            try await eventually("the node is ready and up to date") {
                 let status = try await cluster.node(wiped).status
                 let applied = try await cluster.node(leader).status.applied
                 return status.isReady && status.stored >= applied
@@ -32,7 +34,7 @@ import Testing
             try FileManager.default.removeItem(atPath: cluster.data(wiped))
             try await cluster.start(wiped)
             let node = try await cluster.node(wiped)
-            try await eventually("it halts") { cluster.halts.all.map(\.0) == [wiped] }
+            try await eventually("the wiped node halts") { cluster.halts.all.map(\.0) == [wiped] }
             #expect(!node.status.isReady)
             try await serving(node) { address in
                 for path in paths {

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Node
 
-/// Real nodes recall allotments from an agent that the test plays.
+/// Tests of real nodes that recall allotments from a store agent, whose part the test plays.
 @Suite(.serialized) struct RecallTests {
     private static let store = LocationID(unchecked: "s1")
     private static let tea = SKU(unchecked: "tea")
@@ -32,7 +32,7 @@ import Testing
         return Availability(read.value[0], at: Self.store, watermark: read.stamp.watermark)
     }
 
-    /// Has five teas allotted to a connected agent, and returns a follower.
+    /// Allots five units of tea to a connected agent, and returns a follower.
     private func connect(_ cluster: NodeCluster) async throws -> NodeID {
         let leader = try await cluster.leader()
         try await cluster.fill(5, at: leader)
@@ -68,7 +68,8 @@ import Testing
         }
     }
 
-    @Test func `holds wait for the store, and other requests don't wait behind them`() async throws
+    @Test func `holds wait for a store to return its allotment, without blocking other requests`()
+        async throws
     {
         try await NodeCluster.run {
             $0.limits.recallMilliseconds = 20_000
@@ -99,7 +100,7 @@ import Testing
         }
     }
 
-    @Test func `a store that doesn't answer is named in the refusal, and shown as offline`()
+    @Test func `a store that ignores a recall is named in the refusal, and shown as offline`()
         async throws
     {
         try await NodeCluster.run {
@@ -112,7 +113,7 @@ import Testing
             #expect(answer.outcome == .refused(.insufficientStock([line])))
             for id in cluster.ids {
                 try await cluster.catchUp(id)
-                try await eventually("\(id) shows it") {
+                try await eventually("\(id) shows the store as offline") {
                     try await !shown(cluster, at: id).isConnected
                 }
                 #expect(try await shown(cluster, at: id).available == 5)
@@ -120,7 +121,8 @@ import Testing
         }
     }
 
-    @Test func `the leader disconnects a silent store, also after a restart`() async throws {
+    @Test func `the leader disconnects a silent store, even after a cluster restart`() async throws
+    {
         try await NodeCluster.run {
             $0.limits.storeSilenceMilliseconds = 3_000
         } _: { cluster in
@@ -128,7 +130,7 @@ import Testing
             for id in cluster.ids { await cluster.stop(id) }
             for id in cluster.ids { try await cluster.start(id) }
             try await cluster.catchUp(follower)
-            try await eventually("it is offline") {
+            try await eventually("the store is offline") {
                 try await !shown(cluster, at: follower).isConnected
             }
         }

@@ -9,7 +9,9 @@ import Testing
 @testable import Node
 
 @Suite struct RunQueueBudgetTests {
-    @Test func `the loop polls its sockets while it has many answers to send, and sends each once`()
+    @Test
+    func
+        `the node's loop polls its sockets while it sends many answers, and sends each answer once`()
         async throws
     {
         try await NodeCluster.run(1) { settings in
@@ -34,7 +36,7 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `the loop goes on between requests that take longer than a slice`(
+    func `the node's loop yields between requests that exceed the time budget`(
         onlyAsks: Bool
     )
         async throws

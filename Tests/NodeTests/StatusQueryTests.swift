@@ -8,9 +8,9 @@ import Testing
 
 @testable import Node
 
-/// Nodes that ask each other how they are.
+/// Tests of nodes that query each other's status.
 @Suite(.serialized) struct StatusQueryTests {
-    /// No answer to wait for comes near to it.
+    /// A timeout far longer than any reply should take.
     private static let long = TimeAmount.minutes(5)
 
     private static func ask(
@@ -26,8 +26,7 @@ import Testing
         }
     }
 
-    @Test func `every node is told by every other how it is and how old its state is`() async throws
-    {
+    @Test func `every node can fetch every other node's status and staleness bound`() async throws {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
             try await cluster.fill(10, at: leader)
@@ -35,7 +34,7 @@ import Testing
             for here in cluster.ids {
                 for other in cluster.ids {
                     var found: NodeStatus?
-                    try await eventually("\(other) tells \(here) of all that was done") {
+                    try await eventually("\(here) sees \(other)'s latest status") {
                         found = try await Self.ask(cluster, here, of: other)
                         return (found?.applied ?? Position(0)) >= end && found?.staleness != nil
                     }
@@ -46,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func `a node that is gone, or that never was, is not waited for`() async throws {
+    @Test func `a status query to a stopped or unknown node fails without waiting`() async throws {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
             let others = cluster.ids.filter { $0 != leader }
@@ -54,7 +53,7 @@ import Testing
                 try await Self.ask(cluster, others[0], of: others[1]) != nil
             }
             await cluster.stop(others[1])
-            try await eventually("it has gone") {
+            try await eventually("the stopped node is unreachable") {
                 try await Self.ask(cluster, others[0], of: others[1]) == nil
             }
             let stranger = try await Self.ask(cluster, others[0], of: "n9")
@@ -62,14 +61,14 @@ import Testing
         }
     }
 
-    /// Who is cut off from the leader alone still tells the others, and what they are told is true.
-    @Test func `the age of a node that is cut off from its leader grows for whoever asks it`()
+    /// A node that is cut off only from the leader still replies to the others, with a valid staleness bound.
+    @Test func `a node cut off from its leader reports a growing staleness bound to its peers`()
         async throws
     {
         try await NodeCluster.run { cluster in
             let leader = try await cluster.leader()
             let others = cluster.ids.filter { $0 != leader }
-            try await eventually("the other is fresh") {
+            try await eventually("the other follower has a staleness bound") {
                 try await Self.ask(cluster, others[0], of: others[1])?.staleness != nil
             }
             let away = try await cluster.node(others[1])
@@ -80,7 +79,7 @@ import Testing
                     continuation.resume(returning: NIODeadline.now())
                 }
             }
-            try await eventually("it is half a second old") {
+            try await eventually("the staleness bound exceeds half a second") {
                 let requested = NIODeadline.now()
                 let told = try #require(try await Self.ask(cluster, others[0], of: others[1]))
                 let now = NIODeadline.now()

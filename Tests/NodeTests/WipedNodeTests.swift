@@ -7,9 +7,9 @@ import Testing
 
 @testable import Node
 
-/// Nodes that start on empty directories with their old settings.
+/// Tests of nodes that start with their old settings on empty data directories.
 @Suite(.serialized) struct WipedNodeTests {
-    /// Fills the ledger, waits until all nodes know each other, and returns its identity.
+    /// Writes to the ledger, waits until all nodes know each other, and returns the ledger's identity.
     private func settle(_ cluster: NodeCluster) async throws -> LedgerID {
         try await cluster.fill(3, at: try await cluster.leader())
         try await eventually("every node has received every other node's version") {
@@ -31,7 +31,7 @@ import Testing
         cluster.halts.all.filter { $0.1.explanation.contains("was wiped") }.map(\.0).sorted()
     }
 
-    @Test func `two wiped nodes halt, and the survivor doesn't`() async throws {
+    @Test func `two wiped nodes halt, and the surviving node keeps running`() async throws {
         try await NodeCluster.run { cluster in
             _ = try await settle(cluster)
             try await wipe(["n2", "n3"], of: cluster)
@@ -41,7 +41,7 @@ import Testing
         }
     }
 
-    @Test func `a ledger that wiped nodes began alone halts when the survivor returns`()
+    @Test func `wiped nodes that started a new ledger halt when the surviving node returns`()
         async throws
     {
         try await NodeCluster.run { cluster in
@@ -57,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func `a machine left over from a pilot doesn't stop the ledger that replaced it`()
+    @Test func `a node left over from an old ledger can't halt the cluster that replaced it`()
         async throws
     {
         try await NodeCluster.run { cluster in

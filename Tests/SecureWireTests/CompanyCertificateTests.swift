@@ -5,11 +5,11 @@ import Testing
 
 @testable import SecureWire
 
-/// Certificates that OpenSSL makes, as a company's authority would.
+/// Tests with certificates made by OpenSSL, as a company's own authority would issue them.
 @Suite struct CompanyCertificateTests {
     private static let member = SecureWire.Role.node("n1", hosts: ["db1.example"], hasPeers: true)
 
-    /// Shell commands that spoil the folder `n1`, and words that the explanation must contain.
+    /// Shell commands that break the folder `n1`, each with text that the explanation must contain.
     private static let faults = [
         (
             "usage=serverAuth; issue n1 root",
@@ -45,10 +45,12 @@ import Testing
     ]
 
     @Test(arguments: faults)
-    func `a renewal that peers would reject is explained, and the current certificate stays`(
-        script: String,
-        words: String
-    ) throws {
+    func
+        `a renewed certificate that peers would reject is explained, and the current one stays in use`(
+            script: String,
+            words: String
+        ) throws
+    {
         let company = try Company("issue n1 root; cp -r n1 good")
         let wire = try company.wire("n1")
         try company.run(script)
@@ -70,21 +72,29 @@ import Testing
         "intermediate middle; issue n1 middle; cat middle.pem >>n1/authority.pem",
         "names='DNS:*.example'; issue n1 root",
     ])
-    func `other kinds of keys, signatures and chains pass`(script: String) throws {
+    func `certificates with other key types, signatures and chains are accepted`(
+        script: String
+    ) throws {
         let company = try Company(script)
         #expect(try company.wire("n1").peerRejection(as: "n1", at: ["db1.example"]) == nil)
         let folder = CertificateFolder(path: company.directory.path("n1"))
         #expect(try Credentials(folder.read(), in: folder).chain.first?.commonName == "n1")
     }
 
-    @Test func `a single node accepts a renewal that is for servers only`() throws {
+    @Test func `a node without peers accepts a renewed certificate that is for servers only`()
+        throws
+    {
         let company = try Company("issue n1 root")
         let wire = try company.wire("n1")
         try company.run("usage=serverAuth; issue n1 root")
         #expect(try wire.refresh(as: .node("n1", hosts: [], hasPeers: false)))
     }
 
-    @Test func `an agent rejects a renewal only for what its current certificate can do`() throws {
+    @Test
+    func
+        `an agent rejects a renewed certificate only if it loses a usage that the current one has`()
+        throws
+    {
         let company = try Company("usage=clientAuth; issue faro root")
         let wire = try company.wire("faro")
         try company.run("usage=clientAuth; issue faro root")
@@ -95,9 +105,11 @@ import Testing
     }
 
     @Test(arguments: ["serverAuth,clientAuth", "serverAuth"])
-    func `a node's own folder reaches it at a local address that the certificate does not name`(
-        usage: String
-    ) async throws {
+    func
+        `a client with the node's own certificate can connect at a local address that it doesn't name`(
+            usage: String
+        ) async throws
+    {
         let company = try Company("usage=\(usage); issue n1 root; issue n2 root")
         let echo = try await Echo.start(company.wire("n1"))
         #expect(await echo.refusal(of: try company.wire("n1")) == nil)
@@ -106,7 +118,7 @@ import Testing
         await echo.stop()
     }
 
-    @Test func `a server's certificate without serverAuth is named as the cause`() async throws {
+    @Test func `the error says when the server's certificate lacks serverAuth`() async throws {
         let company = try Company("usage=clientAuth; names=IP:127.0.0.1; issue n1 root")
         let echo = try await Echo.start(company.wire("n1"))
         let refusal = try #require(await echo.refusal(of: try company.wire("n1")))

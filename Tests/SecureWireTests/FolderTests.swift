@@ -6,7 +6,7 @@ import Testing
 @testable import SecureWire
 
 @Suite struct FolderTests {
-    @Test func anAuthorityIsNeverOverwritten() throws {
+    @Test func `an existing authority is never overwritten`() throws {
         let folders = try Folders()
         let key = folders.directory.path("ca/key.pem")
         let before = try Data(contentsOf: URL(filePath: key))
@@ -14,7 +14,7 @@ import Testing
         #expect(try Data(contentsOf: URL(filePath: key)) == before)
     }
 
-    @Test func keysAreTheirOwnersAlone() throws {
+    @Test func `private keys are readable only by their owner`() throws {
         let folders = try Folders()
         try folders.issue("n1", .node("n1", hosts: ["localhost"]))
         for name in ["ca/key.pem", "n1/key.pem"] {
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: ["10.0.0.1:7002", "[::1]", "a,b", "https://db", "shop_db", "são", "a.*.b", ""])
-    func aHostThatNoClientCouldMatchIsRefused(host: String) throws {
+    func `no certificate is issued for a host that no client could match`(host: String) throws {
         let folders = try Folders()
         let problem = #expect(throws: CertificateProblem.self) {
             try folders.issue("n1", .node("n1", hosts: ["localhost", host]))
@@ -35,7 +35,7 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: folders.directory.path("n1")))
     }
 
-    @Test func whatIsMissingIsNamed() throws {
+    @Test func `the error names the file that a certificate folder lacks`() throws {
         let directory = try TemporaryDirectory()
         func problem() -> String {
             do throws(CertificateProblem) {
@@ -60,7 +60,7 @@ import Testing
         #expect(problem().contains("has no key.pem"))
     }
 
-    /// A company's certificate speaks for the node at its address; one that names nodes, for those alone.
+    /// A company's certificate identifies the node at its host; a certificate that names nodes identifies only those.
     @Test(arguments: [
         (CertificateAuthority.Holder.node("n1", hosts: ["db"]), "n1", "elsewhere", true),
         (.node("n1", hosts: ["db"]), "n2", "db", false),
@@ -74,7 +74,7 @@ import Testing
         (.client("x", hosts: ["10.0.0.1"]), "n1", "10.0.0.2", false),
         (.client("x", hosts: ["::1"]), "n1", "::1", true),
     ])
-    func aCertificateSpeaksFor(
+    func `a certificate identifies a node by its node URI, or else by its host`(
         _ holder: CertificateAuthority.Holder,
         _ node: String,
         _ host: String,

@@ -7,7 +7,7 @@ import Testing
 @Suite struct HandshakeTests {
     private static let here = ["localhost", "127.0.0.1"]
 
-    @Test func aClientAndAServerOfOneAuthorityTalk() async throws {
+    @Test func `a client and a server with the same authority can connect`() async throws {
         let folders = try Folders()
         let echo = try await Echo.start(folders.wire("n1", .node("n1", hosts: Self.here)))
         let client = try folders.wire("till", .client("till", hosts: []))
@@ -17,7 +17,7 @@ import Testing
         await echo.stop()
     }
 
-    @Test func aServerIsKnownByItsAddress() async throws {
+    @Test func `a server whose certificate is for another host is rejected`() async throws {
         let folders = try Folders()
         let echo = try await Echo.start(folders.wire("n1", .node("n1", hosts: ["10.1.2.3"])))
         let client = try folders.wire("till", .client("till", hosts: []))
@@ -28,7 +28,7 @@ import Testing
         await echo.stop()
     }
 
-    @Test func anotherAuthoritysServerIsRefused() async throws {
+    @Test func `a server with a certificate from another authority is rejected`() async throws {
         let folders = try Folders()
         try folders.makeAuthority("other")
         let server = try folders.wire("n1", .node("n1", hosts: Self.here), by: "other")
@@ -39,7 +39,7 @@ import Testing
         await echo.stop()
     }
 
-    @Test func anExpiredCertificateIsNamedAsThat() async throws {
+    @Test func `the error says when the server's certificate has expired`() async throws {
         let folders = try Folders()
         let server = try folders.wire("n1", .node("n1", hosts: Self.here), days: -1)
         let echo = try await Echo.start(server)
@@ -49,12 +49,12 @@ import Testing
         await echo.stop()
     }
 
-    @Test func whoShowsACertificateMustHaveAGoodOne() async throws {
+    @Test func `a client certificate from an untrusted authority is rejected`() async throws {
         let folders = try Folders()
         try folders.makeAuthority("other")
         let echo = try await Echo.start(folders.wire("n1", .node("n1", hosts: Self.here)))
         try folders.issue("stranger", .client("till", hosts: []), by: "other")
-        // It trusts the server's authority, and is of another one itself.
+        // The client trusts the server's authority, but its own certificate comes from another authority.
         let trusted = folders.directory.path("ca/authority.pem")
         let text = try String(contentsOfFile: trusted, encoding: .utf8)
         try text.write(
@@ -68,7 +68,7 @@ import Testing
         await echo.stop()
     }
 
-    @Test func plainTextIsLetInOnlyWhileItIsAllowed() async throws {
+    @Test func `a plaintext client is accepted only if plaintext is allowed`() async throws {
         let folders = try Folders()
         let server = try folders.wire(
             "n1",
@@ -88,7 +88,9 @@ import Testing
         await closed.stop()
     }
 
-    @Test func newFilesAreTakenWhileConnectionsGoOn() async throws {
+    @Test func `renewed certificates apply to new connections, and open ones keep working`()
+        async throws
+    {
         let folders = try Folders()
         let server = try folders.wire("n1", .node("n1", hosts: Self.here))
         let client = try folders.wire("till", .client("till", hosts: []))
@@ -96,7 +98,7 @@ import Testing
         let connection = try await echo.connect(client)
         #expect(try server.refresh() == false)
 
-        // A new authority, which this client doesn't know yet.
+        // Switch the server to a new authority, which this client doesn't trust yet.
         try folders.makeAuthority("next")
         try folders.issue("new", .node("n1", hosts: Self.here), by: "next")
         try folders.move("new", to: "n1")
@@ -107,7 +109,7 @@ import Testing
         await echo.stop()
     }
 
-    @Test func certificatesThatAreNotValidReplaceNoneThatAre() throws {
+    @Test func `an expired certificate doesn't replace a valid one`() throws {
         let folders = try Folders()
         let server = try folders.wire("n1", .node("n1", hosts: Self.here))
         let end = server.validUntil
@@ -117,13 +119,13 @@ import Testing
         #expect(problem?.description.contains("expired on 2") == true)
         #expect(server.validUntil == end && server.lapse(at: .now) == nil)
 
-        // By a clock that is far behind none is valid, and the newer files are the better guess.
+        // On a clock that is far behind, neither certificate is valid, and then the newer files are preferred.
         let behind = Date(timeIntervalSince1970: 0)
         #expect(server.lapse(at: behind)?.hasPrefix("are not valid before 2") == true)
         #expect(try server.refresh(at: behind))
     }
 
-    @Test func filesThatMakeNoSenseChangeNothing() async throws {
+    @Test func `a corrupt key file leaves the current certificate in use`() async throws {
         let folders = try Folders()
         let server = try folders.wire("n1", .node("n1", hosts: Self.here))
         let client = try folders.wire("till", .client("till", hosts: []))

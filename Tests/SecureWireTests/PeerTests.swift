@@ -7,11 +7,11 @@ import SecureWire
 import TestSupport
 import Testing
 
-/// Two nodes of a cluster that know each other by their certificates.
+/// Tests of two nodes that identify each other by their certificates.
 @Suite struct PeerTests {
     private static let here = ["127.0.0.1"]
 
-    @Test func nodesWithTheirOwnCertificatesMeet() async throws {
+    @Test func `two nodes connect with their own certificates`() async throws {
         let folders = try Folders()
         let first = try await Peer.start("n1", folders.wire("1", .node("n1", hosts: Self.here)))
         let second = try await Peer.start("n2", folders.wire("2", .node("n2", hosts: Self.here)))
@@ -21,11 +21,11 @@ import Testing
         try await second.stop()
     }
 
-    @Test func aNodeWithAnotherOnesCertificateIsRefused() async throws {
+    @Test func `a node with another node's certificate is refused`() async throws {
         let folders = try Folders()
         let first = try await Peer.start("n1", folders.wire("1", .node("n1", hosts: Self.here)))
         let second = try await Peer.start("n2", folders.wire("2", .node("n3", hosts: Self.here)))
-        // Whoever dials finds out, and so does whoever is dialled.
+        // Both the dialling node and the dialled node detect the wrong certificate.
         for (dialler, other) in [(first, second), (second, first)] {
             try await dialler.dial(other)
             let failure = try await eventually("a refusal") { () -> String? in
@@ -40,7 +40,9 @@ import Testing
         try await second.stop()
     }
 
-    @Test func aHostsCertificateSpeaksOnlyForANodeThatIsKnownToBeThere() async throws {
+    @Test func `a host certificate is accepted only for a node known to be at that host`()
+        async throws
+    {
         let folders = try Folders()
         let node = try await Peer.start("n1", folders.wire("1", .node("n1", hosts: Self.here)))
         let store = try await Peer.start("n9", folders.wire("2", .client("faro", hosts: Self.here)))
@@ -56,7 +58,7 @@ import Testing
         try await store.stop()
     }
 
-    @Test func whileAClusterChangesOverBothKindsMeet() async throws {
+    @Test func `TLS and plaintext nodes connect while a cluster migrates to TLS`() async throws {
         let folders = try Folders()
         let wire = try folders.wire("1", .node("n1", hosts: Self.here), allowsPlaintext: true)
         let first = try await Peer.start("n1", wire)
@@ -70,7 +72,7 @@ import Testing
     }
 }
 
-/// One end of the network between nodes.
+/// One node's end of the peer network.
 private struct Peer {
     let id: NodeID
     let address: PeerAddress
@@ -124,7 +126,7 @@ private struct Peer {
     }
 }
 
-/// Lets everybody in.
+/// A delegate that accepts every peer.
 private final class Anybody: PeerNetworkDelegate {
     func received(kind: UInt8, payload: RawSpan, from peer: NodeID) {}
     func readCompleted() {}

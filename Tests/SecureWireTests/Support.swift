@@ -5,7 +5,7 @@ import NIOPosix
 import SecureWire
 import TestSupport
 
-/// Folders of certificates in a directory of their own.
+/// A temporary directory with a certificate authority and the folders that it issues.
 struct Folders {
     let directory: TemporaryDirectory
 
@@ -18,7 +18,7 @@ struct Folders {
         try CertificateAuthority.make(named: name, in: directory.path(name), days: 1)
     }
 
-    /// Makes a folder, and opens it.
+    /// Issues a certificate folder, and loads it.
     func wire(
         _ name: String,
         _ holder: CertificateAuthority.Holder,
@@ -41,7 +41,7 @@ struct Folders {
             .issue(to: holder, in: directory.path(name), days: days)
     }
 
-    /// Puts the files of one folder in the place of another's.
+    /// Replaces the folder `other` with the folder `name`.
     func move(_ name: String, to other: String) throws {
         try FileManager.default.removeItem(atPath: directory.path(other))
         try FileManager.default.moveItem(
@@ -51,7 +51,7 @@ struct Folders {
     }
 }
 
-/// A gRPC server on loopback that says what it is told.
+/// A gRPC echo server on loopback.
 struct Echo {
     private static let path = "/test.Echo/Say"
 
@@ -70,7 +70,7 @@ struct Echo {
         return Echo(server: server)
     }
 
-    /// A connection, in plain text without a wire.
+    /// Connects to the server, in plaintext if `wire` is nil.
     func connect(
         _ wire: SecureWire?,
         as host: String = "127.0.0.1"
@@ -87,17 +87,18 @@ struct Echo {
         )
     }
 
-    /// What comes back.
+    /// Sends `text`, and returns the echo.
     static func say(_ text: String, on connection: GRPCClientConnection) async throws -> String {
         let reply = try await connection.unary(path, ByteBuffer(string: text)).get()
         return String(buffer: reply.message)
     }
 
-    /// Why there is no connection; nil when there is one.
+    /// Returns the reason why connecting or calling fails, or nil if both work.
     func refusal(of wire: SecureWire?, as host: String = "127.0.0.1") async -> String? {
         do throws(GRPCStatus) {
             let connection = try await connect(wire, as: host)
-            // With TLS 1.3 a client learns late that its certificate isn't wanted.
+            // Make a call too, because with TLS 1.3 a client learns only after the handshake that its certificate was
+            // rejected.
             defer { Task { await connection.close() } }
             return await Self.failure(on: connection)
         } catch {

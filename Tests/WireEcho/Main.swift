@@ -8,9 +8,9 @@ import Glibc
 import Darwin
 #endif
 
-/// A server that answers with what it was asked, to measure the wire and to try other clients against it.
+/// An echo server, for benchmarking `GRPCWire` and for testing other gRPC clients against it.
 ///
-/// Usage: `WireEcho [port] [descriptor set]`; prints the port that it listens on.
+/// Usage: `WireEcho [port] [descriptor set]`. It prints the port that it listens on.
 @main
 enum WireEcho {
     static func main() async throws {
@@ -48,7 +48,7 @@ enum WireEcho {
             call.fail(GRPCStatus(.aborted, "não 100%", details: Array(buffer: request)))
         }
         router.unary("/wire.Echo/Never") { _, _ in }
-        // As many bytes as the request says, in messages of 64 KiB, no faster than they are read.
+        // Send as many bytes as the request says, in messages of 64 KiB, no faster than the client reads them.
         router.serverStreaming("/wire.Echo/Produce") { request, call in
             var bytesLeft = Int(String(buffer: request)) ?? 0
             let produce = { [unowned call] in

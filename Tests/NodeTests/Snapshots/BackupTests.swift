@@ -12,11 +12,11 @@ import Testing
 
 @testable import Node
 
-/// Backups out of real nodes, and new clusters that go on with an old one's ledger.
+/// Tests of backups from real nodes, and of new clusters that continue an old cluster's ledger.
 @Suite(.serialized) struct BackupTests {
     private let address = PeerAddress(host: "127.0.0.1", port: 7001)
 
-    /// What a new cluster's node has of tea at s1, once its files are opened as a start opens them.
+    /// Opens a new cluster's files as at startup, and returns the units of tea on hand at s1.
     private func onHand(_ cluster: ClusterBootstrap, in path: String) throws -> Quantity? {
         var settings = NodeSettings(
             id: cluster.node,
@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test
-    func `a follower gives a backup of all that was acknowledged, out of which a cluster is made`()
+    func `a follower's backup contains every acknowledged write, and can bootstrap a new cluster`()
         async throws
     {
         let place = try TemporaryDirectory()
@@ -64,7 +64,7 @@ import Testing
         #expect(try onHand(cluster, in: directory.path) == 700)
     }
 
-    @Test func `a survivor becomes a cluster with all of its log, what the database lacks too`()
+    @Test func `recovery from a surviving node includes the log entries that its database lacks`()
         async throws
     {
         try await NodeCluster.run { settings in
@@ -89,7 +89,7 @@ import Testing
     }
 }
 
-/// Takes a backup as a client does: one piece after the other.
+/// Receives a backup one chunk at a time, as a client does.
 private final class BackupCollector: Sendable {
     private struct State {
         var description: BackupDescription?

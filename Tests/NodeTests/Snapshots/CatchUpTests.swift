@@ -11,9 +11,9 @@ import Testing
 
 @testable import Node
 
-/// Nodes that were away, or are new, when the others no longer have the log that they lack.
+/// Tests of nodes that need log entries which the other nodes have already compacted.
 @Suite(.serialized) struct CatchUpTests {
-    /// Small segments, frequent checkpoints, and little log kept.
+    /// Configures small segments, frequent checkpoints and little retained log.
     private static func compactsEarly(_ settings: inout NodeSettings) {
         settings.limits.log = LogLimits(segmentBytes: 64 << 10)
         settings.limits.logBytesRetained = 128 << 10
@@ -22,7 +22,7 @@ import Testing
         settings.limits.database.checkpointMilliseconds = 20
     }
 
-    @Test func `a node that was away while the log was compacted comes back by a snapshot`()
+    @Test func `a node that was down while the log was compacted catches up from a snapshot`()
         async throws
     {
         try await NodeCluster.run(change: Self.compactsEarly) { cluster in
@@ -44,7 +44,7 @@ import Testing
             }
             try await cluster.waitForMetric("estoque_snapshots_taken_total", of: leader) { $0 == 1 }
 
-            // It is a member like the others, and it restarts from what it got.
+            // The node now works like any other member, and can restart from the installed snapshot.
             try await cluster.fill(500, at: away, item: "cocoa")
             await cluster.stop(away)
             try await cluster.start(away)
@@ -54,21 +54,21 @@ import Testing
         }
     }
 
-    /// As above, and a state takes some seconds to be brought over.
+    /// Compacts early, and throttles snapshots so that a transfer takes several seconds.
     private static func sendsSlowly(_ settings: inout NodeSettings) {
         compactsEarly(&settings)
         settings.limits.snapshots.chunkBytes = 16 << 10
         settings.limits.snapshots.bytesPerSecond = 400 << 10
         settings.limits.snapshots.incomingSyncBytes = 64 << 10
-        // Only what is in use keeps log from going.
+        // Expire idle snapshots quickly, so that only one in use holds back compaction.
         settings.limits.snapshots.snapshotIdleMilliseconds = 2_000
     }
 
-    /// Stops a follower, and has the log compacted beyond what it has.
+    /// Stops a follower, writes until the others have compacted past the end of its log, and returns that follower.
     private func leaveBehind(_ cluster: NodeCluster, _ leader: NodeID) async throws -> NodeID {
         try await cluster.fill(200, at: leader)
         let away = try #require(cluster.ids.first { $0 != leader })
-        // Equal digests: it has everything that there is.
+        // Equal digests prove that the follower is fully up to date.
         try await cluster.expectEqualDigests()
         let last = try await cluster.node(away).status.logLast
         await cluster.stop(away)
@@ -85,7 +85,7 @@ import Testing
         try await cluster.waitForMetric("estoque_snapshots_installed_total", of: id) { $0 == 1 }
     }
 
-    @Test func `a node that restarts while the state is brought goes on where it was`()
+    @Test func `a node that restarts during a snapshot transfer resumes where it stopped`()
         async throws
     {
         try await NodeCluster.run(change: Self.sendsSlowly) { cluster in
@@ -100,7 +100,7 @@ import Testing
             try await cluster.start(away)
             try await waitForInstall(cluster, away)
             try await cluster.expectEqualDigests()
-            // One copy was enough, and what had been received was not received again.
+            // Only one snapshot was taken, and the bytes received before the restart weren't sent again.
             try await cluster.waitForMetric("estoque_snapshots_taken_total", of: leader) { $0 == 1 }
             let whole = try await cluster.metric("estoque_snapshots_copied_bytes_total", of: leader)
             let name = "estoque_snapshots_received_bytes_total"
@@ -109,7 +109,9 @@ import Testing
         }
     }
 
-    @Test func `rule 24: compaction during a transfer leaves what the receiver needs after it`()
+    @Test
+    func
+        `rule 24: compaction during a snapshot transfer keeps the entries that follow the snapshot`()
         async throws
     {
         @Sendable func sendsForLong(_ settings: inout NodeSettings) {
@@ -123,17 +125,17 @@ import Testing
             try await cluster.waitForMetric("estoque_snapshots_received_bytes_total", of: away) {
                 $0 > 0
             }
-            // However long the next part takes, the transfer isn't over before it.
+            // Stop the receiver, so that the transfer can't finish before the next step, however slow that is.
             await cluster.stop(away)
-            // More than is kept for peers that come back.
+            // Write more than `logBytesRetained`.
             let first = try await cluster.node(leader).status.logFirst
             try await cluster.fill(6_000, at: leader, item: "milk")
-            // The log is measured when a checkpoint has ended, which comes after the answers.
+            // The log's size is measured after a checkpoint, which happens after the writes are answered.
             try await cluster.waitForMetric("estoque_log_bytes", of: leader) { $0 > 262_144 }
             try await cluster.start(away)
             try await waitForInstall(cluster, away)
             try await cluster.expectEqualDigests()
-            // The log was enough for the rest, and goes on its way now.
+            // The retained log sufficed after the first snapshot, and compaction now resumes.
             try await cluster.waitForMetric("estoque_snapshots_taken_total", of: leader) { $0 == 1 }
             try await cluster.fill(500, at: leader, item: "cocoa")
             try await eventually("the log is compacted again") {
@@ -143,7 +145,7 @@ import Testing
         }
     }
 
-    @Test func `what is left of a state that nobody offers again goes after a while`()
+    @Test func `leftover snapshot files are deleted if no transfer resumes`()
         async throws
     {
         @Sendable func forgetsSoon(_ settings: inout NodeSettings) {
@@ -164,7 +166,7 @@ import Testing
         }
     }
 
-    @Test func `a leader that goes while it sends the state is replaced, and so is the state`()
+    @Test func `a snapshot transfer completes from a new leader if the old leader stops midway`()
         async throws
     {
         try await NodeCluster.run(change: Self.sendsSlowly) { cluster in
@@ -174,7 +176,7 @@ import Testing
             try await cluster.waitForMetric("estoque_snapshots_received_bytes_total", of: away) {
                 $0 >= 131_072
             }
-            // The one that is left can commit nothing before the other has its state.
+            // The remaining follower has no quorum for commits until the lagging node has installed a snapshot.
             await cluster.stop(leader)
             try await waitForInstall(cluster, away)
             let next = try await cluster.leader()
@@ -186,13 +188,13 @@ import Testing
         }
     }
 
-    @Test func `readers of a node that takes a state over never see an older one`() async throws {
+    @Test func `reads never go back in time while a node installs a snapshot`() async throws {
         try await NodeCluster.run(change: Self.sendsSlowly) { cluster in
             let leader = try await cluster.leader()
             let away = try await leaveBehind(cluster, leader)
             try await cluster.start(away)
             let node = try await cluster.node(away)
-            // Somebody waits for a digest that the old state would have had to give.
+            // A digest request that is pending on the old state must fail when the snapshot replaces it.
             async let failure = withCheckedContinuation { continuation in
                 node.digest(
                     at: Position(1_000_000),

@@ -5,9 +5,9 @@ import Testing
 
 @testable import Node
 
-/// How much of the log goes.
+/// Tests of how much of the log is compacted.
 @Suite struct `Compaction of the log` {
-    /// Ten segments of 100 bytes with ten entries each, from the first on.
+    /// Ten segments of 100 bytes, each with ten entries, starting at index 1.
     private static let extents = (1...10).map { number in
         LogExtent(endIndex: LogIndex(UInt64(10 * number + 1)), byteCount: 100)
     }
@@ -27,34 +27,40 @@ import Testing
     }
 
     @Test(arguments: [(0, 90), (100, 90), (101, 80), (500, 50), (901, nil), (5_000, nil)])
-    func `keeps some bytes for peers that come back`(retainedBytes: Int, expected: Int?) {
+    func `compaction retains the configured number of bytes for returning peers`(
+        retainedBytes: Int,
+        expected: Int?
+    ) {
         #expect(index(retainedBytes: retainedBytes) == expected.map { LogIndex(UInt64($0)) })
     }
 
-    @Test func `keeps what somebody still needs`() {
+    @Test func `compaction retains the entries that a peer still needs`() {
         #expect(index(wanted: 35) == 35)
         #expect(index(wanted: 35, retainedBytes: 800) == 20)
         #expect(index(wanted: 0) == nil)
     }
 
     @Test(arguments: [(1_000, nil), (999, 10), (550, 50), (100, 90), (0, 90)])
-    func `at the bound of bytes peers get a copy`(bytesMax: Int, expected: Int?) {
+    func `a log over its size limit is compacted even if a peer needs the entries`(
+        bytesMax: Int,
+        expected: Int?
+    ) {
         #expect(index(wanted: 0, bytesMax: bytesMax) == expected.map { LogIndex(UInt64($0)) })
     }
 
-    @Test func `never lets go of what this node needs itself`() {
+    @Test func `compaction never removes entries that this node itself needs`() {
         #expect(index(wanted: 0, allowed: 42, bytesMax: 100) == 42)
         #expect(index(wanted: 0, allowed: 0, bytesMax: 100) == nil)
     }
 
-    @Test func `has nothing to do in an empty log`() {
+    @Test func `compaction removes nothing from a log with at most one segment`() {
         let compaction = LogCompaction(wanted: 5, allowed: 5, retainedBytes: 0, bytesMax: 0)
         #expect(compaction.index(for: []) == nil)
         #expect(compaction.index(for: [LogExtent(endIndex: 6, byteCount: 100)]) == nil)
     }
 }
 
-/// Which copies are kept.
+/// Tests of which snapshots `SnapshotCache` retains.
 @Suite struct `The shelf of copies` {
     private func at(_ seconds: UInt64) -> NodeInstant {
         NodeInstant(nanoseconds: seconds * 1_000_000_000)
@@ -81,7 +87,7 @@ import Testing
 
     private let limits = SnapshotLimits()
 
-    @Test func `a copy in the making is for all who ask meanwhile`() throws {
+    @Test func `peers that request a snapshot while one is being built share it`() throws {
         var shelf = SnapshotCache()
         let isEarly = shelf.join("n2")
         #expect(!isEarly)
@@ -97,7 +103,10 @@ import Testing
         #expect(shelf.mayBegin(now: at(2), limits))
     }
 
-    @Test func `a copy is offered while it is young and the log follows it`() throws {
+    @Test
+    func `a cached snapshot is offered only while it is recent and the log continues from it`()
+        throws
+    {
         var shelf = SnapshotCache()
         _ = shelf.begin(for: "n2", floor: 30, in: "/copies")
         _ = shelf.end(try copy(40, path: "a", at: at(0)))
@@ -109,7 +118,7 @@ import Testing
         #expect(offers.map { $0?.path } == ["a", nil, nil])
     }
 
-    @Test func `a copy goes when nobody has read it for a while`() throws {
+    @Test func `a cached snapshot expires when it hasn't been read for a while`() throws {
         var shelf = SnapshotCache()
         _ = shelf.begin(for: "n2", floor: 30, in: "/copies")
         _ = shelf.end(try copy(40, path: "a", at: at(0)))
@@ -123,7 +132,7 @@ import Testing
         #expect(shelf.floor == nil)
     }
 
-    @Test func `no more copies are kept than the limit allows, the newest of them`() throws {
+    @Test func `only the newest snapshots are cached, up to the limit`() throws {
         var shelf = SnapshotCache()
         for number in 1...4 as ClosedRange<UInt64> {
             _ = shelf.begin(for: "n2", floor: 1, in: "/copies")
@@ -134,7 +143,7 @@ import Testing
         #expect(shelf.copies.isEmpty)
     }
 
-    @Test func `after a failure the disk has a rest`() {
+    @Test func `after a failed snapshot, the next attempt is delayed`() {
         var shelf = SnapshotCache()
         _ = shelf.begin(for: "n2", floor: 30, in: "/copies")
         let peers = shelf.fail(now: at(10))

@@ -11,8 +11,9 @@ import Testing
 
 @testable import Node
 
-/// Rule 19 for a whole data directory: whatever byte is flipped, a node starts with everything that
-/// was durable, or says what is wrong and what to do.
+/// Tests of rule 19 for a whole data directory.
+///
+/// Whichever byte is corrupted, a node either starts with all durable data, or says what is wrong and what to do.
 @Suite struct `A data directory with a flipped byte` {
     private static let logger = {
         var logger = Logger(label: "test")
@@ -24,7 +25,7 @@ import Testing
 
     private static let hardState = HardState(term: 2, vote: "n2")
 
-    /// A directory that a node left in good order.
+    /// The data directory of a node that shut down cleanly.
     private struct Sample {
         let directory: TemporaryDirectory
         let log: [String: [UInt8]]
@@ -68,7 +69,7 @@ import Testing
         case refused
     }
 
-    /// Starts as far as a node's files go; nil when the outcome is neither of the two.
+    /// Recovers a node's files, and returns nil if the node neither has all of its data nor refuses to start.
     private func start(_ settings: NodeSettings, _ sample: Sample) throws -> Finding? {
         let log: LogStorage
         let found: RecoveredFiles
@@ -87,10 +88,13 @@ import Testing
         return isWhole ? .everything : nil
     }
 
-    /// One bit of a byte: each gets its turn.
+    /// Returns a one-bit mask that cycles through all eight bits as `offset` grows.
     private func bit(_ offset: Int) -> UInt8 { 1 << UInt8(offset % 8) }
 
-    @Test func `of the log`() throws {
+    @Test
+    func `with any corrupt byte in the log, a node either recovers everything or refuses to start`()
+        throws
+    {
         let sample = try Sample()
         #expect(try start(sample.settings(sample.log), sample) == .everything)
         var findings: [Finding: Int] = [:]
@@ -109,11 +113,11 @@ import Testing
             }
         }
         #expect((findings[.refused] ?? 0) > 2_400)
-        // The free space of the last segment, the older slot of the mark, padding.
+        // Harmless bytes are the last segment's free space, the mark's older slot, and padding.
         #expect((findings[.everything] ?? 0) > 200)
     }
 
-    @Test func `of the marker of an install`() throws {
+    @Test func `a node refuses to start if any byte of the install marker is corrupt`() throws {
         let sample = try Sample()
         let files = sample.files
         let marker = InstallMarker(
@@ -143,12 +147,12 @@ import Testing
             try Data(flipped).write(to: URL(filePath: files.marker))
             #expect(try start(sample.settings(sample.log), sample) == .refused)
         }
-        // Nothing was touched meanwhile.
+        // The refused starts changed no other file.
         try FileManager.default.removeItem(atPath: files.marker)
         #expect(try start(sample.settings(sample.log), sample) == .everything)
     }
 
-    @Test func `of the progress of an incoming state`() throws {
+    @Test func `a corrupt progress file of an incoming snapshot doesn't prevent a start`() throws {
         let sample = try Sample()
         var progress = IncomingProgress(
             description: SnapshotDescription(
@@ -169,7 +173,7 @@ import Testing
         }
     }
 
-    @Test func `of the peers that were met`() throws {
+    @Test func `a corrupt or truncated peers file is detected rather than misread`() throws {
         let disk = FaultyFileSystem()
         let directory = DataDirectory(path: "/data")
         let known: [(NodeID, Incarnation)] = [
@@ -220,8 +224,12 @@ import Testing
         }
     }
 
-    /// Without sums of its pages, as after an earlier program.
-    @Test func `of the database's head, or of its position`() throws {
+    /// The database has no page checksums here, as if an earlier release had written it.
+    @Test
+    func
+        `with a corrupt database header or position, a node either recovers everything or refuses to start`()
+        throws
+    {
         let sample = try Sample()
         let url = URL(filePath: sample.files.database)
         let whole = try Data(contentsOf: url)

@@ -9,13 +9,13 @@ import Testing
 
 @testable import Node
 
-/// A state that is being brought here, on a disk that fails, fills up and loses power.
+/// Tests of receiving a snapshot on a disk that fails, fills up and loses power.
 @Suite struct `An incoming state` {
     private static let position = LogPosition(index: 70, term: 4)
     private static let directory = DataDirectory(path: "/data")
     private static let contents = (0..<1_000).map { UInt8(truncatingIfNeeded: $0 &* 37) }
 
-    /// What the file claims to be when it is looked at.
+    /// The header, or the error, that verifying the received file will return.
     private struct Claim {
         var position: LogPosition
         var membership: [UInt8]
@@ -82,7 +82,7 @@ import Testing
         bytes.withUnsafeBytes { CheckedRecord.checksum($0) }
     }
 
-    /// The piece of some contents that begins at an offset.
+    /// Returns the chunk of `contents` that begins at `offset`.
     private static func chunk(
         at offset: UInt64,
         of contents: [UInt8] = contents,
@@ -98,7 +98,7 @@ import Testing
         )
     }
 
-    /// Sends what is wanted until the state is complete, or failed; gives the offsets asked for.
+    /// Sends the requested chunks until the transfer completes or fails, and returns the requested offsets.
     private func send(
         _ contents: [UInt8] = contents,
         to incoming: IncomingSnapshot,
@@ -117,7 +117,8 @@ import Testing
         disk.image().keys.contains { $0.contains("incoming") }
     }
 
-    @Test func `is written piece by piece, and complete with its last byte`() throws {
+    @Test func `a snapshot is written chunk by chunk, and is durable after the last chunk`() throws
+    {
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
         let (outcome, offsets) = send(to: incoming, incoming.begin(try Self.fetch()))
@@ -130,7 +131,7 @@ import Testing
         #expect(progress?.description.last == Self.position)
     }
 
-    @Test func `asks again for a piece that is damaged or from elsewhere, but not for ever`()
+    @Test func `a corrupt or out-of-order chunk is requested again, a limited number of times`()
         throws
     {
         let disk = FaultyFileSystem()
@@ -141,26 +142,28 @@ import Testing
         #expect(incoming.take(damaged, of: Self.position) == .wanted(offset: 0))
         #expect(incoming.take(Self.chunk(at: 100), of: Self.position) == .wanted(offset: 0))
         #expect(incoming.take(Self.chunk(at: 0), of: Self.position) == .wanted(offset: 100))
-        // A good one in between begins the count anew.
+        // A valid chunk resets the count of bad ones.
         #expect(incoming.take(Self.chunk(at: 0), of: Self.position) == .wanted(offset: 100))
         #expect(
             incoming.take(Self.chunk(at: 100, length: 0), of: Self.position)
                 == .wanted(offset: 100)
         )
         guard case .failed(let reason) = incoming.take(damaged, of: Self.position) else {
-            Issue.record("not given up")
+            Issue.record("the transfer was not abandoned")
             return
         }
         #expect(reason.contains("3 pieces"))
         #expect(!isThere(disk))
         guard case .failed = incoming.take(Self.chunk(at: 100), of: Self.position) else {
-            Issue.record("taken after it was given up")
+            Issue.record("a chunk was accepted after the transfer was abandoned")
             return
         }
     }
 
     @Test(arguments: [FaultyFileSystem.Loss.nothing, .everything])
-    func `goes on where it was after a restart`(loss: FaultyFileSystem.Loss) throws {
+    func `a snapshot transfer resumes from its last durable offset after a crash`(
+        loss: FaultyFileSystem.Loss
+    ) throws {
         let disk = FaultyFileSystem()
         var incoming = try make(disk)
         _ = incoming.begin(try Self.fetch())
@@ -169,7 +172,7 @@ import Testing
         }
         disk.crash(loss)
         incoming = try make(disk)
-        // Up to 300 it was made durable; what came after that may be anything.
+        // The first 300 bytes were synced; later bytes may be garbage.
         let first = incoming.begin(try Self.fetch())
         #expect(first == .wanted(offset: 300))
         let (outcome, offsets) = send(to: incoming, first)
@@ -178,7 +181,11 @@ import Testing
         #expect(disk.image()[Self.directory.incoming] == Self.contents)
     }
 
-    @Test func `that was whole before a restart is verified with its last byte`() throws {
+    @Test
+    func
+        `a snapshot that was complete before a crash is verified by requesting its last byte again`()
+        throws
+    {
         let disk = FaultyFileSystem()
         var incoming = try make(disk)
         _ = send(to: incoming, incoming.begin(try Self.fetch()))
@@ -190,7 +197,7 @@ import Testing
         #expect(disk.image()[Self.directory.incoming] == Self.contents)
     }
 
-    @Test func `of another position takes its place`() throws {
+    @Test func `a snapshot of another position replaces a partly received one`() throws {
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
         _ = incoming.begin(try Self.fetch())
@@ -199,15 +206,15 @@ import Testing
         #expect(incoming.begin(try Self.fetch(other)) == .wanted(offset: 0))
         #expect(!isThere(disk))
         guard case .failed = incoming.take(Self.chunk(at: 600), of: Self.position) else {
-            Issue.record("a piece of the old one was taken")
+            Issue.record("a chunk of the old snapshot was accepted")
             return
         }
     }
 
-    @Test func `that is not brought any more can be dropped`() throws {
+    @Test func `an abandoned snapshot transfer can be deleted and started again`() throws {
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
-        // Also of an earlier life, and when there is nothing.
+        // Dropping must also work before any transfer has begun.
         try incoming.drop()
         _ = incoming.begin(try Self.fetch())
         _ = incoming.take(Self.chunk(at: 0, length: 600), of: Self.position)
@@ -215,7 +222,7 @@ import Testing
         try incoming.drop()
         #expect(!isThere(disk))
         guard case .failed = incoming.take(Self.chunk(at: 600), of: Self.position) else {
-            Issue.record("a piece was taken")
+            Issue.record("a chunk was accepted")
             return
         }
         let again = incoming.begin(try Self.fetch())
@@ -223,7 +230,10 @@ import Testing
         #expect(send(to: incoming, again).outcome == .complete)
     }
 
-    @Test func `from another node begins anew: the same ledger, but another file`() throws {
+    @Test
+    func `a transfer restarts when the chunks come from a different file for the same position`()
+        throws
+    {
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
         _ = incoming.begin(try Self.fetch())
@@ -237,12 +247,12 @@ import Testing
         #expect(disk.image()[Self.directory.incoming] == others)
     }
 
-    @Test func `that is not what was sent is not used`() throws {
+    @Test func `a snapshot whose file checksum doesn't match is discarded`() throws {
         let disk = FaultyFileSystem()
         let incoming = try make(disk)
         var outcome = incoming.begin(try Self.fetch())
         while case .wanted(let offset) = outcome {
-            // A byte rots on the disk while the rest comes.
+            // Corrupt a byte on disk while the rest is still arriving.
             if offset == 500 { disk.corrupt(Self.directory.incoming, at: 77, flipping: 4) }
             outcome = incoming.take(Self.chunk(at: offset), of: Self.position)
         }
@@ -255,7 +265,9 @@ import Testing
     }
 
     @Test(arguments: ["position", "term", "members", "damage", "cluster"])
-    func `that is another store than was offered is not used`(difference: String) throws {
+    func `a snapshot whose database is damaged or differs from the offer is discarded`(
+        difference: String
+    ) throws {
         let disk = FaultyFileSystem()
         var claim = Claim(try Self.fetch())
         switch difference {
@@ -268,27 +280,27 @@ import Testing
         }
         let incoming = try make(disk, claim: claim)
         guard case .failed = send(to: incoming, incoming.begin(try Self.fetch())).outcome else {
-            Issue.record("it was taken")
+            Issue.record("the snapshot was accepted")
             return
         }
         #expect(!isThere(disk))
     }
 
-    @Test func `that is too large, or leaves no room, is not begun`() throws {
+    @Test func `a snapshot is refused if it is too large or would fill the disk`() throws {
         let disk = FaultyFileSystem()
         var small = Self.limits
         small.incomingBytesMax = 999
         let tooLarge = try make(disk, limits: small)
         guard case .failed(let large) = send(to: tooLarge, tooLarge.begin(try Self.fetch())).outcome
         else {
-            Issue.record("it was taken")
+            Issue.record("the snapshot was accepted")
             return
         }
         #expect(large.contains("1000 bytes, more than 999"))
         let tooTight = try make(disk, freeBytes: 1_009)
         guard case .failed(let tight) = send(to: tooTight, tooTight.begin(try Self.fetch())).outcome
         else {
-            Issue.record("it was taken")
+            Issue.record("the snapshot was accepted")
             return
         }
         #expect(tight.contains("room for 1009"))
@@ -297,14 +309,14 @@ import Testing
         #expect(send(to: fitting, fitting.begin(try Self.fetch())).outcome == .complete)
     }
 
-    @Test func `gives its room back when the disk is full`() throws {
+    @Test func `a snapshot transfer that fills the disk fails and frees its space`() throws {
         let disk = FaultyFileSystem()
         disk.setCapacity(1_500)
         let incoming = try make(disk)
         guard
             case .failed(let reason) = send(to: incoming, incoming.begin(try Self.fetch())).outcome
         else {
-            Issue.record("it found room")
+            Issue.record("the snapshot fit on the full disk")
             return
         }
         #expect(reason.contains("no space"))
@@ -313,7 +325,7 @@ import Testing
         #expect(send(to: incoming, incoming.begin(try Self.fetch())).outcome == .complete)
     }
 
-    @Test func `a power cut at any call loses what was not durable, and nothing of the rest`()
+    @Test func `a snapshot transfer resumes correctly after a power cut at any file operation`()
         throws
     {
         var resumed = 0
@@ -341,7 +353,9 @@ import Testing
         #expect(resumed > 20)
     }
 
-    @Test func `has a record of its progress in which no flipped byte goes unnoticed`() throws {
+    @Test func `a corrupt byte in the progress file never yields a progress that wasn't written`()
+        throws
+    {
         let disk = FaultyFileSystem()
         let description = SnapshotDescription(last: Self.position, byteCount: 900, checksum: 7)
         var progress = IncomingProgress(description: description, durableBytes: 0)

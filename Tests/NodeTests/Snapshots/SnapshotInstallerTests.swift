@@ -10,7 +10,7 @@ import Testing
 
 @testable import Node
 
-/// The exchange of database and log for a fetched state, with the power cut at every call.
+/// Tests of installing a snapshot in the database and the log, with a power cut at every file operation.
 @Suite struct `An exchange of the state` {
     private static let logger = {
         var logger = Logger(label: "test")
@@ -18,21 +18,22 @@ import Testing
         return logger
     }()
 
-    /// A node's files right before the exchange, to be copied for each try.
+    /// A node's files just before the install, which are copied for each attempt.
     private struct Before {
         let directory = try? TemporaryDirectory()
         var log: [String: [UInt8]] = [:]
         var old: LedgerDigest
         var new: LedgerDigest
         var batch: PersistBatch
-        /// What the log has before, and after.
+        /// The log's entries before the install; `newEntries` are those after it.
         var oldEntries: [Entry]
         var newEntries: [Entry]
     }
 
-    /// The database is at 40, and the log has entries up to 60 of term 2.
+    /// Prepares a database at position 40, and a log with entries up to 60 in term 2.
     ///
-    /// The fetched state is at 50, which the log holds, or far beyond it.
+    /// The snapshot is at position 50, which the log contains, if `keepsSuffix` is set, and far beyond the log
+    /// otherwise.
     private static func prepare(keepsSuffix: Bool) throws -> Before {
         let last = keepsSuffix ? LogPosition(index: 50, term: 2) : LogPosition(index: 90, term: 3)
         let entries = (1...60).map { Stores.logEntry($0, term: 2) }
@@ -75,7 +76,7 @@ import Testing
         )
         before.old = old
         try bring(arriving.path, at: last, to: files)
-        // Copied while it is open: some of it is in its write-ahead log only.
+        // Copy the database while it is open, so that some of its data is only in the WAL.
         try withExtendedLifetime(writer) {
             try FileManager.default.copyItem(atPath: files.path, toPath: files.path + "-live")
             try FileManager.default.removeItem(atPath: files.path)
@@ -85,7 +86,7 @@ import Testing
         return before
     }
 
-    /// Puts a file there as if it had been fetched.
+    /// Puts a file in place as if it had been received as a snapshot.
     private static func bring(
         _ path: String,
         at position: LogPosition,
@@ -106,7 +107,7 @@ import Testing
         try progress.write(to: try fileSystem.open(files.progress, create: true))
     }
 
-    /// One try: a copy of the files, with its disks.
+    /// One install attempt, on a copy of the files and with its own simulated disks.
     private final class Attempt {
         let directory: TemporaryDirectory
         let disk: FaultyFileSystem
@@ -119,7 +120,7 @@ import Testing
             let directory = try TemporaryDirectory()
             let path = directory.path + "/data"
             try FileManager.default.copyItem(atPath: home, toPath: path)
-            // The image names the directory that it was made in.
+            // The log image's paths contain the original directory, so rewrite them.
             let image = before.log.map { (path + $0.key.dropFirst(home.count), $0.value) }
             self.directory = directory
             files = DataDirectory(path: path)
@@ -127,7 +128,7 @@ import Testing
             settings = Stores.node(files.path, log: disk)
         }
 
-        /// What the log's writer does at the batch.
+        /// Performs the steps that the log writer performs for a batch with a snapshot install.
         func replaceFiles(_ batch: PersistBatch) throws {
             let log = try Stores.openLog(settings)
             let exchange = SnapshotInstaller(
@@ -149,7 +150,7 @@ import Testing
             disk.cancelFaults()
         }
 
-        /// Starts, and expects everything old or everything new; tells which.
+        /// Recovers the files, expects them to be entirely old or entirely new, and returns true if they are new.
         func expectOldOrNew(_ before: Before, _ comment: Comment) throws -> Bool {
             let (log, found) = try RecoveredFiles.recover(
                 settings,
@@ -167,7 +168,7 @@ import Testing
             )
             let contents = try log.contents()
             if isNew {
-                // The batch's own entries may be lost: it was not reported.
+                // The batch's own entries may be lost, because they were never reported as durable.
                 let isWhole = contents.last == before.newEntries.last
                 let kept = isWhole ? before.newEntries : Array(before.newEntries.dropLast())
                 #expect(contents.suffix(kept.count) == kept[...], comment)
@@ -187,7 +188,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `without a crash gives the new state, and leaves nothing behind`(
+    func `an uninterrupted snapshot install yields the new state and leaves no temporary files`(
         keepsSuffix: Bool
     ) throws {
         let before = try Self.prepare(keepsSuffix: keepsSuffix)
@@ -200,9 +201,11 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `interrupted at any call is completed or undone by the next start`(
-        keepsSuffix: Bool
-    ) throws {
+    func
+        `a snapshot install interrupted at any file operation is completed or undone at the next start`(
+            keepsSuffix: Bool
+        ) throws
+    {
         let before = try Self.prepare(keepsSuffix: keepsSuffix)
         var outcomes: [Bool] = []
         for call in 0..<100 {
@@ -225,14 +228,14 @@ import Testing
             if call + 1 == whole.fileSystem.calls { break }
         }
         #expect(outcomes.contains(true) && outcomes.contains(false))
-        // Once the marker is durable there is no way back.
+        // Once the marker is durable, the install is never undone.
         let firstNew = try #require(outcomes.firstIndex(of: true))
         #expect(firstNew < outcomes.count / 2)
         #expect(outcomes.last == true)
     }
 
     @Test(arguments: [true, false])
-    func `interrupted while the log begins anew is completed by the next start`(
+    func `a snapshot install interrupted while the log is reset is completed at the next start`(
         keepsSuffix: Bool
     ) throws {
         let before = try Self.prepare(keepsSuffix: keepsSuffix)
@@ -253,9 +256,11 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `the start that completes it may be interrupted as well`(keepsSuffix: Bool) throws {
+    func `the recovery of an interrupted snapshot install may itself be interrupted`(
+        keepsSuffix: Bool
+    ) throws {
         let before = try Self.prepare(keepsSuffix: keepsSuffix)
-        // The marker is there, and nothing else is done yet.
+        // After this many calls the marker exists, and nothing else has been done.
         let markerCalls = 6
         var interrupted = 0
         for call in 0..<20 {
@@ -279,7 +284,7 @@ import Testing
         #expect(interrupted > 5)
     }
 
-    @Test func `a fetched state that is damaged before it is in place is dropped`() throws {
+    @Test func `a snapshot that is damaged before it replaces the database is discarded`() throws {
         let before = try Self.prepare(keepsSuffix: false)
         let attempt = try Attempt(before)
         attempt.fileSystem.cut(after: 6)
@@ -293,7 +298,7 @@ import Testing
         #expect(left.filter { $0.hasPrefix("incoming") }.isEmpty)
     }
 
-    @Test func `a database that is not the marker's is refused`() throws {
+    @Test func `a node refuses to start if its database doesn't match the install marker`() throws {
         let before = try Self.prepare(keepsSuffix: false)
         let attempt = try Attempt(before)
         attempt.fileSystem.cut(after: 6)
@@ -306,7 +311,7 @@ import Testing
         #expect(error?.description.contains("ledger.sqlite is damaged") == true)
     }
 
-    @Test func `a full disk is waited for: the same exchange goes on later`() throws {
+    @Test func `a snapshot install can be repeated after the log's disk was full`() throws {
         let before = try Self.prepare(keepsSuffix: false)
         let attempt = try Attempt(before)
         let install = try #require(before.batch.install)
@@ -316,14 +321,15 @@ import Testing
             close: {},
             reopen: { _ in }
         )
-        // Done once, and then the log found no room.
+        // The log writer repeats the file swap if the log then hits a full disk.
         try exchange.replaceFiles(install)
         try exchange.replaceFiles(install)
         attempt.crash(keepingNames: .max, .nothing)
         #expect(try attempt.expectOldOrNew(before, "exchanged twice"))
     }
 
-    @Test func `nothing is exchanged for a state that is not here`() throws {
+    @Test func `installing a snapshot that hasn't been received fails and changes nothing`() throws
+    {
         let before = try Self.prepare(keepsSuffix: false)
         let attempt = try Attempt(before)
         let other = SnapshotInstall(

@@ -13,7 +13,7 @@ import Testing
 
 @testable import Node
 
-/// Real nodes in this process: event loops, sockets on loopback, files in a directory of their own.
+/// A cluster of real nodes in this process, with event loops, loopback sockets and a temporary directory.
 actor NodeCluster {
     let ids: [NodeID]
     private let directory: TemporaryDirectory
@@ -22,7 +22,7 @@ actor NodeCluster {
     private let change: @Sendable (inout NodeSettings) -> Void
     private var nodes: [NodeID: ReplicaNode] = [:]
     private var requestCount = 0
-    /// Why nodes have halted.
+    /// The halts that the nodes have reported.
     let halts = Halts()
 
     init(
@@ -39,7 +39,7 @@ actor NodeCluster {
         self.change = change
     }
 
-    /// Runs a test on a cluster whose nodes have all been started, and stops them.
+    /// Starts a cluster, runs a test on it, and stops it.
     static func run(
         _ count: Int = 3,
         change: @escaping @Sendable (inout NodeSettings) -> Void = { _ in },
@@ -94,7 +94,7 @@ actor NodeCluster {
         try? await group.shutdownGracefully()
     }
 
-    /// The node that leads, once one does that all running ones know, and all have a state to show.
+    /// Waits until all running nodes are ready and agree on a leader, and returns that leader.
     func leader() async throws -> NodeID {
         var found: NodeID?
         try await eventually("a leader") {
@@ -112,7 +112,7 @@ actor NodeCluster {
         return Request("request-\(requestCount)", command)
     }
 
-    /// Asks once; `unknown` and refusals are results, too.
+    /// Submits a command once, and returns any result, including `unknown` and refusals.
     func submit(
         _ command: Command,
         at id: NodeID,
@@ -133,8 +133,9 @@ actor NodeCluster {
         }
     }
 
-    /// Has a command done, and asks again by its id until it is, as clients do: a disk that stalls for a moment
-    /// may cost a leader its office.
+    /// Submits a command, and retries with the same id until it is answered, as clients do.
+    ///
+    /// Retries are needed because a brief disk stall may cause a leader change.
     @discardableResult
     func commit(_ command: Command, at id: NodeID) async throws -> Answer {
         try await commit(nextRequest(command), at: id)
@@ -148,7 +149,7 @@ actor NodeCluster {
         }
     }
 
-    /// Has an item and a place, and so many units received one by one, all acknowledged.
+    /// Creates an item and the location s1, and commits `count` receipts of one unit each.
     func fill(_ count: Int, at id: NodeID, item: String = "tea") async throws {
         for command in [Command.item(item), .place("s1")] { try await commit(command, at: id) }
         let node = try node(id)
@@ -169,9 +170,9 @@ actor NodeCluster {
         }
     }
 
-    /// Returns once a node has applied, and tells its followers, all that was acknowledged.
+    /// Waits until a node has applied and published every acknowledged write.
     ///
-    /// Statuses can't show that: they are of the last tick, and two old ones are equal as well.
+    /// Comparing statuses can't prove that, because they lag by a tick, and two outdated ones are equal too.
     func catchUp(_ id: NodeID) async throws {
         let node = try node(id)
         try await eventually("\(id) has caught up") {
@@ -194,7 +195,7 @@ actor NodeCluster {
         }.get()
     }
 
-    /// Whether the node says that it has no such digest, and will have none.
+    /// Returns whether the node reports that it has no such digest and never will.
     func lacksDigest(_ id: NodeID, at position: Position?) async throws -> Bool {
         do {
             _ = try await digest(id, at: position)
@@ -214,12 +215,12 @@ actor NodeCluster {
         }
     }
 
-    /// A number that a node publishes; it may lag a moment.
+    /// Returns the value of one of a node's metrics, which may lag slightly.
     func metric(_ name: String, of id: NodeID) throws -> Double {
         try #require(try node(id).metrics.samples.first { $0.name == name }, "\(name)").value
     }
 
-    /// Waits until a node's published number is as it should be; it may lag a moment.
+    /// Waits until one of a node's metrics satisfies a condition.
     func waitForMetric(
         _ name: String,
         of id: NodeID,
@@ -232,7 +233,7 @@ actor NodeCluster {
     }
 }
 
-/// What nodes said when they stopped for good.
+/// A thread-safe list of the halts that nodes have reported.
 final class Halts: Sendable {
     private let list = Mutex<[(NodeID, ReplicaHalt)]>([])
 

@@ -2,11 +2,10 @@ import Foundation
 import RaftLog
 import Synchronization
 
-/// The operating system's files, with a power cut at a chosen call.
+/// The real file system, with a simulated power cut at a chosen operation.
 ///
-/// From that call on nothing works. ``restore(keepingNames:)`` then takes back what a real cut could
-/// take: of the changes of names since their directory was synced all but the first few, and all that
-/// was written to files since their own sync.
+/// From that operation on, all changes fail. ``restore(keepingNames:)`` then undoes what a real power cut could lose:
+/// all but the first few unsynced directory changes, and all unsynced writes to files.
 final class PowerCutFileSystem: FileSystem {
     private let real = PosixFileSystem()
     private let state = Mutex(State())
@@ -15,23 +14,23 @@ final class PowerCutFileSystem: FileSystem {
         var callsLeft = Int.max
         var isCut = false
         var calls = 0
-        /// How to take back changes of names, in the order in which they were made.
+        /// The actions that undo the unsynced directory changes, in the order in which the changes were made.
         var undo: [@Sendable () -> Void] = []
         var backups: [String] = []
-        /// What files had when they were synced last, of those written since.
+        /// The last synced contents of each file that has been written since.
         var unsynced: [String: [UInt8]] = [:]
     }
 
-    /// The power goes after so many further calls that change anything.
+    /// Cuts the power after this many more modifying operations.
     func cut(after calls: Int) { state.withLock { $0.callsLeft = calls } }
 
     var isCut: Bool { state.withLock { $0.isCut } }
-    /// Calls so far that changed anything.
+    /// The number of modifying operations so far.
     var calls: Int { state.withLock { $0.calls } }
-    /// Changes of names that a cut could take back now.
+    /// The number of unsynced directory changes, which a power cut could undo.
     var pendingNames: Int { state.withLock { $0.undo.count } }
 
-    /// Lets the cut have its effect, and the power come back.
+    /// Discards unsynced writes and all but the first `kept` unsynced directory changes, and restores the power.
     func restore(keepingNames kept: Int) {
         let state = self.state.withLock { state in
             let old = state
@@ -64,8 +63,7 @@ final class PowerCutFileSystem: FileSystem {
         state.withLock { $0.undo.append(undo) }
     }
 
-    /// A second name for a file outside of its directory, so that it can come back; nil where there is
-    /// no file.
+    /// Creates a hard link to a file outside its directory so that it can be restored; returns nil if it doesn't exist.
     private func backUp(_ path: String) -> String? {
         let home = URL(filePath: path).deletingLastPathComponent().deletingLastPathComponent()
         let backup = home.appending(path: "backup-\(UUID().uuidString)").path

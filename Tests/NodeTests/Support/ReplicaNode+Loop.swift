@@ -1,7 +1,7 @@
 @testable import Node
 
 extension ReplicaNode {
-    /// Runs something on its loop, and waits for that.
+    /// Runs a closure on the node's loop, and returns its result.
     func ask<Value: Sendable>(
         _ question: @escaping @Sendable (NodeLoop) -> Value
     ) async -> Value {

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Node
 
-/// Runs an HTTP server of a node while `body` runs.
+/// Runs a node's HTTP server for the duration of `body`.
 func serving<Value: Sendable>(
     _ node: ReplicaNode,
     change: (inout HTTPLimits) -> Void = { _ in },
@@ -42,7 +42,7 @@ func serving<Value: Sendable>(
     }
 }
 
-/// One request, as `GET /path`, on a connection of its own, in HTTP/1.0: the answer ends with the connection.
+/// Sends one HTTP/1.0 request, given as `GET /path`, on a new connection, and reads until the server closes it.
 func ask(
     _ address: SocketAddress,
     _ request: String,

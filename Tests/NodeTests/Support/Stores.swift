@@ -8,7 +8,7 @@ import Testing
 
 @testable import Node
 
-/// Databases and logs that a node could have, made without one.
+/// Builds databases and logs like a node's, without running a node.
 enum Stores {
     static let clusterID = ClusterID("00112233445566778899aabbccddeeff")
 
@@ -34,7 +34,7 @@ enum Stores {
         )
     }
 
-    /// The entry that a history has at a position.
+    /// Returns the entry at `position` in a deterministic history named `history`.
     static func entry(_ position: UInt64, of history: String) -> LedgerEntry {
         let command: Command =
             switch position {
@@ -48,9 +48,9 @@ enum Stores {
         )
     }
 
-    /// Applies a history up to a position, in transactions of ten, and gives the digest.
+    /// Applies a history through `last`, in transactions of ten entries, and returns the digest and the open writer.
     ///
-    /// - Returns: The open writer too: as long as it lives, some of it is in the write-ahead log only.
+    /// As long as the writer is alive, some of the data is only in the WAL.
     static func fill(
         _ file: DatabaseFile,
         through last: LogPosition,
@@ -108,7 +108,7 @@ enum Stores {
         )
     }
 
-    /// A log's entry: what a leader of that term would have written there.
+    /// Returns a deterministic Raft entry for an index and a term.
     static func logEntry(_ index: UInt64, term: UInt64) -> Entry {
         Entry(
             term: Term(term),
@@ -120,7 +120,7 @@ enum Stores {
 }
 
 extension LogStorage {
-    /// Everything that can be read.
+    /// Returns all entries in the log.
     func contents() throws -> [Entry] {
         try reader.entries(
             from: reader.firstIndex,

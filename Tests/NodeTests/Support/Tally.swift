@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Counts on any thread.
+/// A thread-safe counter.
 final class Tally: Sendable {
     private let value = Atomic(0)
     var count: Int { value.load(ordering: .relaxed) }
