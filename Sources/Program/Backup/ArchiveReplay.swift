@@ -5,12 +5,12 @@ import Node
 import ProcessSupport
 package import Raft
 
-/// Brings a backup's database forward by the entries that were archived after it.
+/// Rolls a backup's database forward by applying the log entries that were archived after the backup.
 package struct ArchiveReplay {
     package enum Goal {
         case end
         case position(UInt64)
-        /// Nothing from this time on.
+        /// Stops before the first entry at or after this time.
         case before(LogTime)
 
         func includes(_ entry: Entry) -> Bool {
@@ -22,15 +22,21 @@ package struct ArchiveReplay {
         }
     }
 
-    /// Archive files are small, and each batch of entries is one transaction.
+    /// The number of entries per transaction.
+    ///
+    /// A batch spans several archive files, because they are small.
     private static let batchEntries = 4_096
 
     private let folder: BackupFolder
-    /// By their first entries; those of several nodes overlap.
+    /// The remaining archive files, sorted by first entry.
+    ///
+    /// Files from different nodes may overlap.
     private var segments: ArraySlice<ArchiveSegment>
-    /// The last entry that the database has.
+    /// The index of the last entry that has been applied to the database.
     package private(set) var reached: LogIndex
-    /// The number of archive files that belong to the backup's log, and to other clusters or ledgers.
+    /// The number of archive files that belong to the backup's log.
+    ///
+    /// `foreignCount` counts those of other clusters or ledgers.
     package let ownCount: Int
     package let foreignCount: Int
 
@@ -43,10 +49,12 @@ package struct ArchiveReplay {
         reached = LogIndex(label.position)
     }
 
-    /// Whether the archive has entries behind those that were applied.
+    /// Whether the archive has entries after the last one that was applied.
     var hasMore: Bool { segments.contains { $0.range.upperBound > reached } }
 
-    /// Fails rather than stop short of the goal unnoticed.
+    /// Applies archived entries until `goal`.
+    ///
+    /// Throws if the archive has a gap, or ends before a goal position.
     package mutating func apply(
         to file: DatabaseFile,
         until goal: Goal,
@@ -58,7 +66,9 @@ package struct ArchiveReplay {
         }
     }
 
-    /// A gap ends a batch, and is reported by the next one, so that the entries before it are applied.
+    /// Reads the next batch of entries.
+    ///
+    /// A gap ends the batch, and only the next call throws, so the entries before the gap are applied.
     private mutating func batch(from first: LogIndex, until goal: Goal) throws -> [Entry] {
         var batch: [Entry] = []
         while batch.count < Self.batchEntries {
@@ -73,7 +83,7 @@ package struct ArchiveReplay {
         return batch
     }
 
-    /// Some entries that begin at an index; none behind the archive's end.
+    /// Returns the entries from `next` to the end of one archive file, or none if the archive ends before `next`.
     private mutating func entries(from next: LogIndex) throws -> ArraySlice<Entry> {
         segments = segments.drop { $0.range.upperBound < next }
         guard let first = segments.first else { return [] }
@@ -91,7 +101,9 @@ package struct ArchiveReplay {
         )
     }
 
-    /// Opens the file for reading only: it may be another machine's, or on a disk that is mounted read-only.
+    /// Reads and decodes an archive file.
+    ///
+    /// It is opened read-only, because it may be on another machine or a read-only disk.
     private func read(_ segment: ArchiveSegment) throws(CommandFailure) -> [Entry] {
         let path = folder.path(of: segment.name)
         guard let bytes = FileManager.default.contents(atPath: path) else {
@@ -105,7 +117,7 @@ package struct ArchiveReplay {
         return entries
     }
 
-    /// Visits each readable entry behind those that were applied, in order, also beyond gaps.
+    /// Visits each readable entry after the last one that was applied, in order, skipping over gaps.
     func forEachRemaining(_ visit: (LogIndex, LedgerEntry) throws -> Void) rethrows {
         var through = reached
         for segment in segments where segment.range.upperBound > through {
@@ -118,7 +130,7 @@ package struct ArchiveReplay {
 }
 
 extension Entry {
-    /// Nil for the entries of consensus itself.
+    /// The decoded ledger entry, or nil for Raft's own entries.
     fileprivate var command: LedgerEntry? {
         kind == .command ? try? LedgerEntry.decode(payload.span.bytes) : nil
     }

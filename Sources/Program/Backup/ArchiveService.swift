@@ -10,11 +10,11 @@ import RaftLog
 import ServiceLifecycle
 import Synchronization
 
-/// Where a node's committed entries go, and how often.
+/// The destination and interval for archiving a node's committed entries.
 package struct ArchiveSettings: CustomStringConvertible {
     package enum Destination {
         case directory(String)
-        /// For the shell, which has the piece's path as `$1`.
+        /// A shell command, which gets the archive file's path as `$1`.
         case command(String)
     }
 
@@ -26,10 +26,10 @@ package struct ArchiveSettings: CustomStringConvertible {
         self.seconds = seconds
     }
 
-    /// The time from `now` until a node's next turn to archive.
+    /// Returns the time from `now` until the node's next turn to archive.
     ///
-    /// The members divide the interval among themselves by the wall clock. When all of them archive, the newest
-    /// entry that is in no archive is only a fraction of the interval old.
+    /// The members take turns, spread evenly over the interval by the wall clock. If all of them archive, an entry
+    /// waits only a fraction of the interval for its first archive.
     func delay(after now: Date, for node: NodeID, among members: [NodeID]) -> Duration {
         let interval = Int64(seconds) * 1_000
         let rank = members.sorted().firstIndex(of: node) ?? 0
@@ -41,17 +41,19 @@ package struct ArchiveSettings: CustomStringConvertible {
     package var description: String {
         switch destination {
         case .directory(let path): "every \(seconds) s into \(path)"
-        // It may have secrets in it.
+        // Don't print the command, because it may contain secrets.
         case .command: "every \(seconds) s by a command"
         }
     }
 }
 
-/// Hands a node's committed entries to an archive, piece by piece; a piece that fails is tried again, and writes go on.
+/// Copies a node's committed entries to an archive, one file at a time.
+///
+/// A failure is retried, and never blocks writes.
 package final class ArchiveService: Service {
     private struct Progress {
         var through: LogIndex
-        /// When the archive last had all that was committed; before that, the start.
+        /// The last time at which the archive had every applied entry; initially the service's start time.
         var completeAt = Date.now
         var gaps = 0
     }
@@ -63,7 +65,7 @@ package final class ArchiveService: Service {
     private let progress: Mutex<Progress>
     private static let commandTimeout = Duration.seconds(300)
     private static let timeout = Duration.seconds(10)
-    /// The archive's disk may be another machine's, and hang: no thread that others need goes there.
+    /// A dedicated queue for archive I/O, because a network disk may hang and must not block a shared thread.
     private let queue = DispatchQueue(label: "archive")
 
     package init(
@@ -76,7 +78,7 @@ package final class ArchiveService: Service {
         self.node = node
         self.data = data
         self.logger = logger
-        // Without the note it begins with what the log has: entries may be archived twice.
+        // Without the saved position, archiving starts at the oldest entry in the log, so some may be archived twice.
         let note = try? String(contentsOfFile: data.archived, encoding: .utf8)
         progress = Mutex(Progress(through: LogIndex(note.flatMap { UInt64($0) } ?? 0)))
     }
@@ -106,7 +108,7 @@ package final class ArchiveService: Service {
     }
 
     func run() async throws {
-        // The same complaint is told once.
+        // Log a repeated error only once.
         var lastProblem = ""
         var isLast = false
         while !isLast, !Task.isCancelled {
@@ -158,7 +160,7 @@ package final class ArchiveService: Service {
     private func deliver(_ bytes: [UInt8], as name: String) async throws {
         switch settings.destination {
         case .directory(let directory):
-            // It isn't made: a volume that isn't mounted must not be stood in for by this machine's disk.
+            // Never create the directory: if its disk isn't mounted, the archive would silently go to the local disk.
             let isWritable = try await reach(directory) {
                 FileManager.default.isWritableFile(atPath: directory)
             }
@@ -181,7 +183,9 @@ package final class ArchiveService: Service {
         }
     }
 
-    /// Waits however long it takes, since a second try would only queue behind it; but not in silence.
+    /// Runs a blocking file operation on the archive queue, and logs an error if it hangs.
+    ///
+    /// It never times out, because a retry would only queue behind it.
     private func reach<R: Sendable>(
         _ directory: String,
         _ call: @escaping @Sendable () throws -> R
@@ -208,7 +212,7 @@ package final class ArchiveService: Service {
         )
         let deadline = ContinuousClock.now + Self.commandTimeout
         while !(await child.waitForExit(within: .milliseconds(100))) {
-            // With whatever it has started: it leads a group of its own, and isn't reaped yet.
+            // Kill the child's whole process group. The child isn't reaped yet, so the id is still ours.
             if Task.isCancelled || deadline < .now { kill(-child.pid, SIGKILL) }
         }
         guard let code = child.exitCode, code != 0 else { return }

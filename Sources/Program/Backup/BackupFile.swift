@@ -8,11 +8,13 @@ import SQLiteSupport
 import SystemPackage
 import Threads
 
-/// A backup file that is read: its label first, then the database in it.
+/// A reader of a backup file.
+///
+/// It parses the label on opening, and can then unpack the database.
 package final class BackupFile {
     package let label: BackupLabel
     private let input: FileDescriptor
-    /// What was read and isn't unpacked yet.
+    /// The compressed bytes that have been read but not yet unpacked.
     private var chunk: ArraySlice<UInt8>
 
     private static let chunkBytes = 256 * 1_024
@@ -30,7 +32,9 @@ package final class BackupFile {
 
     deinit { if input != .standardInput { try? input.close() } }
 
-    /// A whole piece but at the end, though a pipe may give less than the label at once.
+    /// Reads a full chunk, or less only at the end of the file.
+    ///
+    /// One read from a pipe may return less than the label.
     private static func read(_ input: FileDescriptor) throws -> ArraySlice<UInt8> {
         var bytes = [UInt8](repeating: 0, count: chunkBytes)
         var count = 0
@@ -44,7 +48,7 @@ package final class BackupFile {
         return bytes[..<count]
     }
 
-    /// The comment of a gzip header that has nothing else but its checksum.
+    /// Parses the label from the comment of the gzip header, which must have only a comment and a checksum.
     private static func label(_ bytes: ArraySlice<UInt8>) throws(CommandFailure) -> BackupLabel {
         let (headerBytes, hasCommentAndChecksum): (Int, UInt8) = (10, 0x12)
         guard bytes.count > headerBytes, bytes.starts(with: [0x1F, 0x8B, 8, hasCommentAndChecksum])
@@ -53,7 +57,7 @@ package final class BackupFile {
         return try BackupLabel(String(decoding: text, as: UTF8.self))
     }
 
-    /// Unpacks the database into a new file, durably, and proves that it is what the label says.
+    /// Unpacks the database into a new file, syncs it, and checks its size and checksum against the label.
     package func unpack(to path: String) throws {
         let output: FileDescriptor
         do {
@@ -121,9 +125,9 @@ package final class BackupFile {
 }
 
 extension BackupFile {
-    /// Unpacks it among the temporary files, and checks every invariant of its ledger.
+    /// Unpacks the backup into a temporary directory, and checks every invariant of its ledger.
     ///
-    /// - Returns: The result, and the volumes that the database refers to.
+    /// Returns the verification report, and the volumes that the database refers to.
     package func check() throws -> (report: VerifyReport, volumes: [Volume]) {
         let directory = try WorkDirectory.selfDeleting()
         defer { directory.removeIfTemporary() }

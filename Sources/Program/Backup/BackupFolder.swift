@@ -5,15 +5,19 @@ package import Node
 import Raft
 import RaftLog
 
-/// A directory with generations of backups, and with the entries that nodes have archived since.
+/// A backup directory, which holds a series of backups (generations) and the log entries archived since.
 package struct BackupFolder {
-    /// `20261125T180000Z-POSITION-CLUSTER.backup`; files with other names are nobody's to delete.
+    /// One backup in the directory, named like `20261125T180000Z-POSITION-CLUSTER.backup`.
+    ///
+    /// Files with other names are never deleted.
     package struct Generation {
         package let name: String
         package let position: UInt64
         package let origin: LogOrigin?
 
-        /// The origin is in the backup's label, and is nil if that can't be read.
+        /// Parses a file name, and returns nil if it isn't a generation's.
+        ///
+        /// `origin` comes from the backup's label, and is nil if that can't be read.
         init?(name: String, in folder: BackupFolder) {
             guard let match = name.wholeMatch(of: #/\d{8}T\d{6}Z-(\d+)-[0-9a-f]{32}\.backup/#),
                 let position = UInt64(match.1)
@@ -23,13 +27,13 @@ package struct BackupFolder {
             origin = try? BackupFile(folder.path(of: name)).label.origin
         }
 
-        /// Its name has the second in which it was whole.
+        /// Returns whether the backup was completed before `time`, judging by the timestamp in its name.
         package func isWhole(before time: LogTime) -> Bool { name < BackupFolder.stamp(time) }
     }
 
     package let path: String
 
-    /// Nil unless there is a directory.
+    /// Returns nil unless `path` is an existing directory.
     package init?(_ path: String) {
         guard path != "-", !path.isEmpty, access(path + "/.", F_OK) == 0 else { return nil }
         self.path = path
@@ -37,17 +41,20 @@ package struct BackupFolder {
 
     package func path(of name: String) -> String { "\(path)/\(name)" }
 
-    /// Oldest first.
+    /// Lists the backups in the directory, oldest first.
     package func generations() throws -> [Generation] {
         try PosixFileSystem().list(path).compactMap { Generation(name: $0, in: self) }
     }
 
-    /// The archive files, those of each cluster in the order of their first entries.
+    /// Lists the archive files.
+    ///
+    /// Each cluster's files are sorted by their first entry.
     package func segments() throws -> [ArchiveSegment] {
         try PosixFileSystem().list(path).compactMap(ArchiveSegment.init(name:))
     }
 
-    /// Makes a proven backup in this directory its newest generation, and gives its path.
+    /// Renames a verified backup in this directory to be the newest generation, updates `backup.prom`, and returns the
+    /// new path.
     package func adopt(_ draft: String, _ label: BackupLabel, volumesMissing: Int) throws -> String
     {
         let now = LogTime.now
@@ -69,12 +76,12 @@ package struct BackupFolder {
         return file
     }
 
-    /// Deletes the generations that a new backup makes needless, and the entries that all remaining ones contain.
+    /// Deletes all but the newest `count` backups, and the archive files that every remaining backup already contains.
     ///
-    /// Only earlier states of the same log are deleted. A generation with a higher position than the new backup is
-    /// not one: it comes from a node that knew more, or from an earlier ledger without an identity.
+    /// Only earlier states of the same log are deleted. A backup with a higher position than the new one is kept: it
+    /// comes from a node that had more entries, or from an earlier ledger without an id.
     ///
-    /// - Returns: The number of generations that were left alone for those reasons.
+    /// Returns the number of backups that were kept because they are not earlier states of the same log.
     package func prune(after new: BackupLabel, at path: String, keeping count: Int) throws -> Int {
         let others = try generations().filter { self.path(of: $0.name) != path }
         let earlier = others.filter { $0.origin == new.origin && $0.position <= new.position }

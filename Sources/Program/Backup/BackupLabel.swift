@@ -6,34 +6,36 @@ import NodeInterface
 import ProcessSupport
 package import Raft
 
-/// What a backup file says of itself, in the comment of its gzip header: `head -c 400 FILE` shows it.
+/// The metadata of a backup file, stored in the comment of its gzip header, where `head -c 400 FILE` shows it.
 ///
 ///     estoque-backup 1 position=812 digest=… bytes=4194304 crc32c=7f02a1c4 cluster=… node=n2 ledger=…
 package struct BackupLabel: Equatable, Sendable {
-    /// Everything up to it is in there.
+    /// The last log position that the backup contains.
     package var position: UInt64
-    /// The ledger's own, as nodes tell it of that position.
+    /// The ledger's digest at `position`, as the node reported it.
     package var digest: String
-    /// Of the database, unpacked.
+    /// The size of the unpacked database.
     var byteCount: UInt64
     var checksum: UInt32
     package var cluster: String
     package var node: String
-    /// It is what one node had, and no majority was asked.
+    /// Whether the backup came from one node without a majority confirming that it was up to date.
     package var isUnconfirmed = false
     package var ledger = LedgerID.legacy
-    /// The last journal row that the node had dropped.
+    /// The last journal row whose volume the node had deleted.
     ///
-    /// Volumes up to there are not expected beside the backup.
+    /// Volumes up to this row are not expected beside the backup.
     var droppedThrough: UInt64 = 0
-    /// How the node was secured, so that a restore doesn't leave the ledger open.
+    /// Whether the node ran with roles and with TLS, so that a restore doesn't leave the ledger unprotected.
     package var hadRoles = false
     package var hadTLS = false
 
     package static let unconfirmedNote =
         "Not confirmed by a majority: this is what one node knew, and the others may have acknowledged more."
 
-    /// Of the file's form; raised when an earlier program can't read it.
+    /// The version of the backup format.
+    ///
+    /// Raise it when earlier releases could not read the file.
     private static let version = "1"
     private static let name = "estoque-backup"
 
@@ -51,7 +53,7 @@ package struct BackupLabel: Equatable, Sendable {
         return words.joined(separator: " ")
     }
 
-    /// Reads what ``text`` says.
+    /// Parses a label in the format of ``text``.
     init(_ text: String) throws(CommandFailure) {
         let words = text.split(separator: " ")
         guard words.count > 2, words[0] == Self.name else {
@@ -109,7 +111,7 @@ package struct BackupLabel: Equatable, Sendable {
 
     var origin: LogOrigin { LogOrigin(cluster: cluster, ledger: ledger) }
 
-    /// What commands tell of it.
+    /// The label's fields for the JSON output of the backup commands.
     package var json: JSONValue {
         [
             "position": .number(position),

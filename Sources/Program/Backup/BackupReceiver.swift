@@ -24,13 +24,15 @@ package final class BackupReceiver: Sendable {
 
     package var hasBegun: Bool { state.withLock { $0.writer != nil } }
 
-    /// False when it can't be written.
+    /// Writes one message of the backup stream.
+    ///
+    /// Returns false, which stops the stream, if writing fails.
     package func take(_ message: ProtoBackupResponse) -> Bool {
         state.withLock { state in
             do {
                 switch message.event {
                 case .begun(let description):
-                    // Packing takes a whole processor, often beside a node.
+                    // Lower the thread's priority, because compression uses a whole core, often on a node's machine.
                     PlatformThread.set(.modest)
                     var label = BackupLabel(description, isUnconfirmed: isUnconfirmed)
                     label.droppedThrough = droppedThrough

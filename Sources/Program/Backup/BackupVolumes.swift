@@ -17,10 +17,10 @@ package struct BackupVolumes {
         droppedThrough = label.droppedThrough
     }
 
-    /// How many volumes are at hand, and which are not.
+    /// The number of a backup's volumes that are present, and the list of missing ones.
     package struct Inventory {
         var present = 0
-        /// Those that the node had not dropped.
+        /// The volumes that are absent although the node had not deleted them.
         package var missing: [Volume] = []
         /// The last row of the newest volume that is absent because the node had dropped it.
         package var droppedThrough: UInt64 = 0
@@ -29,7 +29,9 @@ package struct BackupVolumes {
             ["volumes": .number(UInt64(present)), "volumesMissing": .number(UInt64(missing.count))]
         }
 
-        /// Describes the volumes in a directory; `remedy` is added where some are missing.
+        /// Returns notes that describe the volumes in a directory.
+        ///
+        /// `remedy` is appended if some are missing.
         package func notes(in directory: String, remedy: String) -> [String] {
             var notes = present > 0 ? ["Volumes in \(directory): \(present)."] : []
             if droppedThrough > 0 {
@@ -72,7 +74,7 @@ extension VolumeArchive {
 
     /// Copies a volume from another directory.
     ///
-    /// - Returns: False if that directory has no sound copy.
+    /// Returns false if that directory has no undamaged copy.
     package func copy(_ volume: Volume, from source: VolumeArchive) async throws -> Bool {
         try await add(volume) { source.chunk(of: volume, at: $0, count: Self.chunkBytes) }
     }

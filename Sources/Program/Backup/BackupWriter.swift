@@ -8,7 +8,7 @@ import Threads
 final class BackupWriter {
     let label: BackupLabel
     private let output: FileDescriptor
-    // zlib remembers where its structures are.
+    // These are heap-allocated because zlib keeps pointers to them, so they must not move.
     private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
     private let header = UnsafeMutablePointer<gz_header>.allocate(capacity: 1)
     private let comment: UnsafeMutableBufferPointer<UInt8>
@@ -24,7 +24,7 @@ final class BackupWriter {
         _ = comment.initialize(from: text)
         header.initialize(to: gz_header())
         header.pointee.comment = comment.baseAddress
-        // The label has a checksum, too.
+        // Enable the header checksum, which protects the label.
         header.pointee.hcrc = 1
         header.pointee.os = 255
         stream.initialize(to: z_stream())
@@ -58,7 +58,7 @@ final class BackupWriter {
         try pack(bytes, Z_NO_FLUSH)
     }
 
-    /// All bytes have come: proves that, and writes the end.
+    /// Checks the size and checksum of the received bytes against the label, and writes the end of the gzip stream.
     func finish() throws {
         guard byteCount == label.byteCount, checksum == label.checksum else {
             throw CommandFailure(

@@ -11,10 +11,14 @@ import SystemPackage
 package struct LeftOutRequest {
     package let position: UInt64
     package let request: Request
-    /// Whether the old cluster had refused it; false also where that is unknown.
+    /// Whether the old cluster refused the request.
+    ///
+    /// It is also false if that is unknown.
     package let wasRefused: Bool
 
-    /// Store agents send these again by themselves, under the epoch that the restored ledger gives them.
+    /// Whether a store's agent sent the request.
+    ///
+    /// Agents resend these themselves, in the epoch that the restored ledger gives them.
     package var isFromAgent: Bool {
         [.registerStore, .submitFacts, .grantAllotment, .recallAllotment]
             .contains(request.command.kind)
@@ -64,10 +68,11 @@ extension LeftOutRequest {
         return count
     }
 
-    /// Finds the positions of the requests that the old cluster refused, by applying the rest to a scratch copy.
+    /// Finds the positions of the requests that the old cluster refused, by applying the remaining entries to a scratch
+    /// copy.
     ///
-    /// The log holds requests, not answers. A sale that was refused for lack of stock never took place, but might
-    /// succeed if it were sent again without the mistake before it.
+    /// The log holds requests, not answers. A sale that was refused for lack of stock never took place, but it might
+    /// succeed if it were resent after the mistake before it has been undone.
     private static func refusals(
         in replay: ArchiveReplay,
         after database: DatabaseFile

@@ -1,11 +1,12 @@
 import Node
 import Raft
 
-/// The log that a backup or an archive file was taken from.
+/// Identifies the log that a backup or an archive file came from.
 ///
 /// Positions are comparable only within one origin.
 ///
-/// A restore keeps the ledger's identity and changes the cluster's id. Wiping all nodes does the opposite.
+/// Both ids are needed: a restore keeps the ledger id and changes the cluster id, while wiping all nodes does the
+/// opposite.
 package struct LogOrigin: Hashable, CustomStringConvertible {
     let cluster: String
     let ledger: LedgerID

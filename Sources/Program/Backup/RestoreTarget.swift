@@ -28,26 +28,28 @@ package struct RestoreTarget {
         }
     }
 
-    /// A freshly formatted disk has a `lost+found`, which is not ours.
+    /// Lists the directory's entries, ignoring the `lost+found` of a freshly formatted disk.
     private func contents() throws -> [String] {
         try PosixFileSystem().list(path).filter { $0 != "lost+found" }
     }
 
-    /// Removes the mark, so that a node may start.
+    /// Removes the marker of an unfinished restore, so that a node can start on the directory.
     package func finish() throws {
         if geteuid() == 0 { try giveToOwner() }
         try FileManager.default.removeItem(atPath: directory.restoring)
         try PosixFileSystem().syncDirectory(path)
     }
 
-    /// Deletes a half-restored node, which would keep the next attempt out.
+    /// Deletes the files of a failed restore, so that the next attempt finds the directory empty.
     package func abandon() {
         for name in (try? contents()) ?? [] {
             try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
         }
     }
 
-    /// Root can read archive files of any machine, but the node runs as the user who owns the directory.
+    /// Gives the restored files to the directory's owner.
+    ///
+    /// A restore may run as root to read archive files, but the node does not.
     private func giveToOwner() throws {
         let owner = try FilePath(path).stat()
         guard owner.userID.rawValue != 0 else { return }

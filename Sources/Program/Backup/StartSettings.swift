@@ -3,7 +3,7 @@ package import JSON
 package import Node
 import Raft
 
-/// What the first node of a restored or recovered cluster must be started with.
+/// The settings with which the first node of a restored or recovered cluster must be started.
 package struct StartSettings {
     var hasRoles = false
     var hasTLS = false
@@ -16,12 +16,12 @@ package struct StartSettings {
         self.volumes = volumes
     }
 
-    /// Where the production guide puts them.
+    /// The certificate folder that the production guide uses.
     ///
-    /// If they are elsewhere, the node refuses to start, and stays closed.
+    /// If the certificates are elsewhere, the suggested command fails instead of starting the node without TLS.
     private static let certificates = "/etc/estoque/certificates"
 
-    /// The result of a restore or a recovery, which ends with the command that starts the node.
+    /// Returns the report of a restore or a recovery, which ends with the command that starts the node.
     package func report(
         starting cluster: ClusterBootstrap,
         in data: String,
@@ -52,7 +52,7 @@ package struct StartSettings {
         return Report(json: identity + json, tables: [], notes: notes + [advice, command])
     }
 
-    /// Quotes a word for the shell where it needs that.
+    /// Quotes a word for the shell, if it contains special characters.
     private static func quoted(_ word: String) -> String {
         let isPlain = word.allSatisfy { $0.isLetter || $0.isNumber || "-_=:/.,+@".contains($0) }
         return isPlain ? word : "'\(word.replacing("'", with: #"'\''"#))'"

@@ -8,7 +8,9 @@ import ProcessSupport
 import Raft
 package import SystemPackage
 
-/// The ledger in the data directory of a node that doesn't run, up to the end of its log; read from a copy.
+/// Reads the ledger from a stopped node's data directory, including the end of its log.
+///
+/// It works on a copy.
 package struct StoppedNode {
     package let data: String
 

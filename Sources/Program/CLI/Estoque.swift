@@ -5,7 +5,7 @@ import JSON
 import ProcessSupport
 import SQLiteSupport
 
-/// The command line of Estoque: a subcommand for each noun.
+/// The root of the `estoque` command line.
 package struct Estoque: AsyncParsableCommand {
 
     package static let configuration = CommandConfiguration(
@@ -51,7 +51,9 @@ extension Estoque {
         return arguments
     }
 
-    /// Runs the command; exit codes are those of the help text, whatever went wrong.
+    /// Parses the arguments and runs the command.
+    ///
+    /// Every failure is mapped to an exit code that the help text lists.
     package static func start(_ root: any AsyncParsableCommand.Type = Estoque.self) async {
         if root == Estoque.self { estoque_exit_at_once_on_crash() }
         SharedThreads.limit()
@@ -59,7 +61,7 @@ extension Estoque {
         do {
             if root == Estoque.self {
                 try SiblingProgram.execLaboratoryIfNeeded(arguments)
-                // A reader that leaves early must not kill a command halfway through its work.
+                // Without this, a closed pipe (as in `estoque … | head`) would kill a command halfway through.
                 signal(SIGPIPE, SIG_IGN)
             }
             var command = try root.parseAsRoot(arguments)

@@ -5,9 +5,11 @@ package import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// Reads what people type; everything that is wrong says what would be right.
+/// Parsers for command-line values.
+///
+/// Each error message shows the expected form.
 package enum Arguments {
-    /// An identifier, however the keyboard composed its accents.
+    /// Parses an identifier after normalizing it to NFC, so that it doesn't matter how accents were typed.
     package static func identifier<ID: ClientIdentifier>(_ text: String) throws -> ID {
         guard let id = ID(text.precomposedStringWithCanonicalMapping) else {
             throw ValidationError("'\(Printable.text(text))' \(ID.rule.words)")
@@ -15,9 +17,11 @@ package enum Arguments {
         return id
     }
 
-    /// `SKU@LOCATION`; nil where it names no location.
+    /// Parses `SKU@LOCATION`.
+    ///
+    /// Returns nil if the text has no `@`.
     package static func level(_ text: Substring) throws -> (sku: SKU, location: LocationID)? {
-        // From the right: SKUs come from elsewhere and hold whatever they hold.
+        // Split at the last `@`, because SKUs come from other systems and may contain one.
         guard let at = text.lastIndex(of: "@") else { return nil }
         return (
             try identifier(String(text[..<at])),
@@ -25,7 +29,9 @@ package enum Arguments {
         )
     }
 
-    /// `SKU@LOCATION=QUANTITY`; with `isSigned`, quantities may be negative.
+    /// Parses `SKU@LOCATION=QUANTITY`.
+    ///
+    /// With `isSigned`, the quantity may be negative.
     package static func line(_ text: String, isSigned: Bool) throws -> StockLine {
         let example = isSigned ? "TEA-250@store-7=-3" : "TEA-250@store-7=3"
         guard let equals = text.lastIndex(of: "="), let level = try level(text[..<equals]) else {
@@ -57,7 +63,7 @@ package enum Arguments {
         try line(text, isSigned: true)
     }
 
-    /// A number with its unit: `250ms`, `5s`, `10m`, `2h`, `7d`.
+    /// Parses a duration with its unit, such as `250ms`, `5s`, `10m`, `2h` or `7d`.
     package static func duration(_ text: String) throws -> Duration {
         let digits = text.prefix { $0.isASCII && $0.isNumber }
         let milliseconds: Int64? =
@@ -81,7 +87,7 @@ package enum Arguments {
         return .milliseconds(product)
     }
 
-    /// Ten years; far from where durations overflow.
+    /// The longest accepted duration: ten years, which is far below the point of overflow.
     private static let durationMillisecondsMax: Int64 = 315_360_000_000
 
     package static func ttl(_ text: String) throws -> Milliseconds {
@@ -98,7 +104,7 @@ package enum Arguments {
         return duration
     }
 
-    /// `customer:REF`, `store:REF` or `order:REF`.
+    /// Parses `customer:REF`, `store:REF` or `order:REF`.
     package static func owner(_ text: String) throws -> Owner {
         let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         let kind: Owner.Kind? =
@@ -116,7 +122,9 @@ package enum Arguments {
         return Owner(kind: kind, reference: try identifier(String(parts[1])))
     }
 
-    /// `NAME=VALUE`; the value may be empty and may hold further equals signs.
+    /// Parses `NAME=VALUE`.
+    ///
+    /// The value may be empty, and may contain further equals signs.
     package static func attribute(_ text: String) throws -> Attribute {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, !parts[0].isEmpty else {
@@ -125,7 +133,7 @@ package enum Arguments {
         return Attribute(name: String(parts[0]), value: String(parts[1]))
     }
 
-    /// A currency's code, in any letter case.
+    /// Parses a currency code in any letter case, and returns it in upper case.
     package static func currency(_ text: String) throws -> String {
         guard Price.isCurrency(text.uppercased()) else {
             throw ValidationError("'\(Printable.text(text))' \(Price.ParseError.notACurrency)")
@@ -133,7 +141,7 @@ package enum Arguments {
         return text.uppercased()
     }
 
-    /// `HOST:PORT`, or several with commas between.
+    /// Parses a comma-separated list of `HOST:PORT`, and drops duplicates.
     static func nodes(_ text: String) throws -> [NodeAddress] {
         var nodes: [NodeAddress] = []
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {

@@ -2,9 +2,9 @@ import ArgumentParser
 import Foundation
 package import LedgerClient
 
-/// The certificates by which a command knows the cluster, and the cluster the command.
+/// The `--certificates` option, with which a command verifies the cluster and identifies itself.
 package struct CertificateOptions: ParsableArguments {
-    /// The variable of the environment that stands in for `--certificates`.
+    /// The environment variable that is used if `--certificates` is not given.
     package static let variable = "ESTOQUE_CERTIFICATES"
 
     @Option(
@@ -17,7 +17,9 @@ package struct CertificateOptions: ParsableArguments {
     )
     var folder: String?
 
-    /// Nil for plain text.
+    /// Loads the certificates.
+    ///
+    /// Returns nil if no folder is given, which means plaintext.
     package func read() throws -> ClientCertificates? {
         let named = folder ?? ProcessInfo.processInfo.environment[Self.variable] ?? ""
         guard !named.isEmpty else { return nil }

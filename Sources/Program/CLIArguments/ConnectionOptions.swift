@@ -5,9 +5,9 @@ package import Ledger
 package import LedgerClient
 import ProcessSupport
 
-/// Which cluster, and how long to wait for it.
+/// The options that every client command shares: nodes, timeout, credentials and output format.
 package struct ConnectionOptions: ParsableArguments {
-    /// The variable of the environment that stands in for `--node`.
+    /// The environment variable that is used if `--node` is not given.
     package static let nodeVariable = "ESTOQUE_NODE"
 
     @Option(
@@ -43,10 +43,10 @@ package struct ConnectionOptions: ParsableArguments {
 
     package init() {}
 
-    /// How long a command tries.
+    /// The value of `--timeout`, or the default of five seconds.
     package var timeout: Duration { chosenTimeout ?? .seconds(5) }
 
-    /// The nodes asked for: from the flag, from the environment, or the one that runs here.
+    /// Returns the nodes to contact: from `--node`, or else from the environment, or else the node on this machine.
     package func nodes() throws -> [NodeAddress] {
         if let node { return node.addresses }
         let variable = ProcessInfo.processInfo.environment[Self.nodeVariable] ?? ""
@@ -58,7 +58,9 @@ package struct ConnectionOptions: ParsableArguments {
         }
     }
 
-    /// Connects for the time of `body`, which ends with one report; failures are told in the form asked for.
+    /// Runs `body` with a connected client, for a command that prints one report.
+    ///
+    /// With JSON output, a failure is printed as JSON too.
     package func withClient<Value>(
         actor: Ledger.Actor = CommandLineActor.fallback,
         timeout: Duration? = nil,
@@ -77,7 +79,7 @@ package struct ConnectionOptions: ParsableArguments {
         }
     }
 
-    /// Connects for the time of `body`, which prints as it goes.
+    /// Runs `body` with a connected client, for a command that prints results as they arrive.
     package func streaming<Value>(
         actor: Ledger.Actor = CommandLineActor.fallback,
         timeout: Duration? = nil,
@@ -100,7 +102,9 @@ package struct ConnectionOptions: ParsableArguments {
 }
 
 extension EstoqueClient {
-    /// What the client throws in `body` becomes the command's failure.
+    /// Runs `body` and then closes the client.
+    ///
+    /// An `EstoqueError` is rethrown as a `CommandFailure`.
     package func closing<Value>(
         after body: (EstoqueClient) async throws -> Value
     ) async throws -> Value {
@@ -116,20 +120,19 @@ extension EstoqueClient {
     }
 }
 
-/// Addresses of nodes, with commas between.
+/// The value of `--node`: a comma-separated list of node addresses.
 package struct NodeList: Sendable {
-    /// At least one, each once.
+    /// The addresses, without duplicates and never empty.
     package var addresses: [NodeAddress]
 
-    /// Reads `HOST:PORT,HOST:PORT`.
     package init(_ text: String) throws { addresses = try Arguments.nodes(text) }
 }
 
-/// Who the journal says has asked, when nobody says otherwise.
+/// The default actor that the journal records when `--actor` is not given.
 package enum CommandLineActor {
     package static let fallback = Ledger.Actor(unchecked: "cli")
 
-    /// The user's name, where it can stand in the journal.
+    /// Returns `$USER` if it is a valid actor name, and `cli` otherwise.
     package static func current(
         _ environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> Ledger.Actor {

@@ -3,17 +3,19 @@ import LedgerClient
 
 /// Finds the node on this machine that commands use when none is named.
 enum DefaultNode {
-    /// Where `cluster/local` has its first node's gRPC.
+    /// The gRPC address of the first node that `cluster/local` starts.
     static let usual = NodeAddress(host: "127.0.0.1", port: 7_011)
-    /// Where nodes of one's own often have it.
+    /// The fallback address, which manually started nodes often use for gRPC.
     static let other = NodeAddress(host: "127.0.0.1", port: 7_001)
 
     private static let timeoutMicroseconds = 300_000
 
-    /// The usual address if gRPC is spoken there, or else the other one.
+    /// Returns `usual` if a gRPC server answers there, and `other` if not.
     static func find() -> NodeAddress { speaksHTTP2(at: UInt16(usual.port)) ? usual : other }
 
-    /// Whether who listens at a port of this machine answers the first words of HTTP/2, if only by a refusal of TLS.
+    /// Returns whether a local port answers the HTTP/2 preface with anything but HTTP/1.
+    ///
+    /// A TLS alert counts as an answer.
     static func speaksHTTP2(at port: UInt16) -> Bool {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         guard descriptor >= 0 else { return false }

@@ -1,6 +1,8 @@
 import ArgumentParser
 
-/// A duration as people write it: `500ms`, `5s`, `2m`, `1h`; a bare number means seconds.
+/// A duration argument such as `500ms`, `5s`, `2m` or `1h`.
+///
+/// A bare number means seconds.
 package struct DurationArgument: ExpressibleByArgument, Equatable, Sendable {
     package var duration: Duration
 

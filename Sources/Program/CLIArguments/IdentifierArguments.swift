@@ -1,7 +1,7 @@
 package import ArgumentParser
 package import Ledger
 
-// Identifiers don't conform to ExpressibleByArgument, whose errors can't name the rule that a text breaks.
+// Identifiers don't conform to ExpressibleByArgument, because its errors can't say which rule the text breaks.
 
 extension Argument {
     package init(help: ArgumentHelp) where Value: ClientIdentifier {

@@ -7,17 +7,18 @@ import ProcessSupport
 /// A time that the user has typed, with a note on how it was interpreted.
 package struct TimeArgument: Equatable, Sendable {
     package let time: LogTime
-    /// How it was understood, where the text left that open: no zone was said.
+    /// A note that says how the time was interpreted, if the text named no time zone.
     package let note: String?
 
     private static let form =
         "a time such as 2026-11-25T18:00:00Z, 2026-11-25 18:00 or 2026-11-25"
 
-    /// Reads `2026-11-25`, with or without `18:00`, `18:00:30` or `18:00:30.5` behind a T or a space, and
-    /// with or without `Z` or `+01:00` behind that.
+    /// Parses a date such as `2026-11-25`, with an optional time and an optional offset.
     ///
-    /// Where the text names no zone, `zone` counts. A date alone is the first moment of that day. A time that occurs
-    /// twice, because the clocks go back, is the earlier one. A time that the clocks skip is refused.
+    /// The time follows a T or a space, as `18:00`, `18:00:30` or `18:00:30.5`. The offset is `Z` or like `+01:00`.
+    ///
+    /// Without an offset, the time is in `zone`. A date alone means the first moment of that day. If a time occurs
+    /// twice because the clocks go back, the earlier one is used. A time that the clocks skip is refused.
     init(_ text: String, zone: TimeZone) throws {
         let pattern =
             #/
@@ -35,7 +36,7 @@ package struct TimeArgument: Equatable, Sendable {
         calendar.timeZone = .gmt
         let zone = try offset.map { try Self.zone(String($0), of: text) } ?? zone
         let missing = "'\(Printable.text(text))': there is no such time"
-        // What doesn't come back as it was isn't on the calendar.
+        // An invalid date, such as 30 February, doesn't survive the round trip through `Calendar`.
         guard let date = calendar.date(from: Self.components(parts)),
             Self.parts(of: date, calendar) == parts
         else { throw ValidationError(missing) }
@@ -62,7 +63,7 @@ package struct TimeArgument: Equatable, Sendable {
                 + repeated.joined() : nil
     }
 
-    /// Reads a time of this machine's zone, or of the one that it names.
+    /// Parses a time in the zone that the text names, or else in this machine's zone.
     package static func parsed(_ text: String) throws -> TimeArgument {
         try TimeArgument(text, zone: .autoupdatingCurrent)
     }
@@ -98,11 +99,11 @@ package struct TimeArgument: Equatable, Sendable {
     }
 }
 
-/// What the clocks of a time zone show, which may happen once, twice or never.
+/// A local date and time in a time zone, which may occur once, twice or never because of daylight saving.
 ///
-/// Moments are seconds since 1970.
+/// A moment is a number of seconds since 1970.
 private struct WallClock {
-    /// The moment at which a clock in UTC shows the same.
+    /// The local date and time as seconds since 1970, as if the zone were UTC.
     var seconds: Int
     var zone: TimeZone
 
@@ -114,7 +115,7 @@ private struct WallClock {
     /// The first moment of the day that begins at this time, or nil if the zone skips the whole day.
     var startOfDay: Int? {
         if let midnight = moments.first { return midnight }
-        // The clocks jump over midnight at some minute between the candidates.
+        // The clocks skip midnight, so search between the candidates for the first minute of the new day.
         guard let first = candidates.first, let last = candidates.last else { return nil }
         return stride(from: first, through: last, by: 60).first {
             seconds..<seconds + Self.day ~= shown(at: $0)
@@ -128,7 +129,7 @@ private struct WallClock {
             + String(format: "%02d:%02d", abs(minutes) / 60, abs(minutes) % 60)
     }
 
-    /// The moments that result from the offsets of the day before and of the day after.
+    /// The moments that this local time would mean under the zone's offsets of the day before and the day after.
     private var candidates: [Int] {
         let around = [seconds - Self.day, seconds + Self.day]
         return Set(around.map { seconds - (shown(at: $0) - $0) }).sorted()

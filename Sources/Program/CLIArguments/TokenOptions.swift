@@ -2,11 +2,11 @@ import ArgumentParser
 import Foundation
 package import LedgerAPI
 
-/// The token by which a cluster knows who asks.
+/// The `--token-file` option, which supplies the bearer token that identifies the caller.
 ///
-/// It is never an argument itself: those can be read by everybody on the machine.
+/// The token itself is never an argument, because every user of the machine can read a process's arguments.
 package struct TokenOptions: ParsableArguments {
-    /// The variable of the environment that has it.
+    /// The environment variable that holds the token if `--token-file` is not given.
     package static let variable = "ESTOQUE_TOKEN"
 
     @Option(
@@ -19,7 +19,9 @@ package struct TokenOptions: ParsableArguments {
     )
     var file: String?
 
-    /// Nil for none.
+    /// Reads the token from the file or the environment.
+    ///
+    /// Returns nil if neither is set.
     package func read() throws -> BearerToken? {
         guard let file else {
             let text = ProcessInfo.processInfo.environment[Self.variable] ?? ""

@@ -4,7 +4,7 @@ package import LedgerClient
 import ProcessSupport
 
 extension CommandFailure {
-    /// Why the cluster didn't do it, in a line.
+    /// Converts a client error into a one-line failure that starts with `refused`, `failed` or `unavailable`.
     package init(_ error: EstoqueError) {
         guard error.refused == nil else {
             self.init("refused: \(error.reason): \(error.explanation)", json: error.json)
@@ -29,7 +29,7 @@ extension CommandFailure {
 }
 
 extension EstoqueError {
-    /// Nobody could be asked, or nobody answered: trying later may help.
+    /// Whether the cluster was unreachable, overloaded or too slow, so that a later retry may succeed.
     package var isUnavailable: Bool {
         guard refused == nil else { return false }
         switch code {
@@ -38,7 +38,7 @@ extension EstoqueError {
         }
     }
 
-    /// Every line that fell short, or else the message.
+    /// A description of each order line that is short of stock or, if there is none, the error's message.
     package var explanation: String {
         let left =
             switch reason {

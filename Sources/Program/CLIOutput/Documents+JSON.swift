@@ -3,7 +3,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Sales, transfers and rows of the journal as JSON, with the keys that HTTP uses.
+/// JSON output for sales, transfers and journal rows, with the same keys as the HTTP API.
 extension Sale {
     package var json: JSONValue {
         [

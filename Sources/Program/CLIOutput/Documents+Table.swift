@@ -2,7 +2,7 @@ package import Ledger
 import LedgerAPI
 package import LedgerClient
 
-/// Sales, transfers and rows of the journal as tables.
+/// Table output for sales, transfers and journal rows.
 extension Table {
     package static func sale(_ sale: Sale) -> Table {
         Table(
@@ -40,7 +40,7 @@ extension Table {
         )
     }
 
-    /// A line for each movement, or for the row when nothing moved.
+    /// Returns a table with one line for each stock movement, and one for each journal row without movements.
     package static func journal(_ entries: [JournalEntry]) -> Table {
         let changes = entries.flatMap(\.movements).map(\.change)
         let optional: [(title: String, units: KeyPath<JournalEntry.Buckets, Quantity>)] = [
@@ -89,7 +89,7 @@ extension JournalEntry {
         }
     }
 
-    /// The reason, the document and the request that caused it.
+    /// The text of the WHY column: the row's reason, document, store fact and request id.
     fileprivate var why: String {
         var words = [reason?.text, document?.text].compactMap { $0 }
         if let fact {

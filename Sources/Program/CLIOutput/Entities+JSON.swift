@@ -4,7 +4,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// The ledger's things as JSON, with the keys that HTTP uses.
+/// JSON output for the ledger's entities, with the same keys as the HTTP API.
 extension LevelView {
     package var json: JSONValue {
         [
@@ -83,7 +83,7 @@ extension ItemAvailability {
 }
 
 extension ReadResult {
-    /// What a read's answer says of itself.
+    /// The read's metadata as JSON: its position, its staleness bound, and the node that answered.
     package var stampJSON: JSONValue {
         [
             "position": .number(position.rawValue),
@@ -107,7 +107,7 @@ extension ItemAvailability.Status {
 }
 
 extension LogTime {
-    /// RFC 3339 in UTC, with milliseconds.
+    /// The time in RFC 3339 format, in UTC with milliseconds.
     package var text: String {
         Date(timeIntervalSince1970: Double(microseconds) / 1_000_000)
             .formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
@@ -115,7 +115,7 @@ extension LogTime {
 }
 
 extension Duration {
-    /// Whole milliseconds.
+    /// The duration in whole milliseconds, rounded towards zero.
     package var milliseconds: Int64 {
         let (seconds, attoseconds) = components
         return seconds * 1_000 + attoseconds / 1_000_000_000_000_000

@@ -2,11 +2,11 @@ package import Ledger
 import LedgerAPI
 package import LedgerClient
 
-/// The ledger's things as tables.
+/// Table output for the ledger's entities.
 extension Table {
-    /// On hand less the other buckets is what is available.
+    /// Returns a table of stock levels, in which AVAILABLE is ON HAND minus the other quantities.
     ///
-    /// Buckets that are empty in all rows are left out.
+    /// The columns ALLOTTED and UNAVAILABLE are left out if they are zero in every row.
     package static func levels(_ levels: [LevelView]) -> Table {
         var columns: [Column<LevelView>] = [
             .left("SKU") { Cell($0.sku.text) },
@@ -33,7 +33,9 @@ extension Table {
         reservations([reservation])
     }
 
-    /// It has columns about payments only if one of the reservations is paid.
+    /// Returns a table of reservations.
+    ///
+    /// The payment columns appear only if a reservation has been paid.
     package static func reservations(_ reservations: [Reservation]) -> Table {
         var columns: [Column<Reservation>] = [
             .left("RESERVATION") { Cell($0.id.text) },
@@ -63,7 +65,9 @@ extension Table {
         )
     }
 
-    /// It has columns about stores only if one of them is offline.
+    /// Returns a table of item availability.
+    ///
+    /// The columns about stores appear only if a store is offline.
     package static func availabilities(_ availabilities: [ItemAvailability]) -> Table {
         var columns: [Column<ItemAvailability>] = [
             .left("SKU") { Cell($0.sku.text) },

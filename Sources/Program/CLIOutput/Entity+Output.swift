@@ -16,7 +16,7 @@ extension Offer {
     }
 }
 
-/// Items, locations and offers as JSON, for people, and in files, by their lists of fields.
+/// Renders items, locations and offers as JSON, table cells and export cells, driven by their lists of fields.
 extension FieldOwner {
     fileprivate var members: JSONValue {
         .object(presentFields.map { JSONValue.Member(name: $0.jsonName, value: json($0)) })
@@ -51,7 +51,7 @@ extension FieldOwner {
         }
     }
 
-    /// What stands in a file under the field's columns.
+    /// Returns the field's values for an export file, one for each of its `columns`.
     package func cells(_ field: Field<Self>) -> [String] {
         switch field.shape {
         case .attributes: []
@@ -66,12 +66,14 @@ extension FieldOwner {
         Price(amount: money?.amount ?? 0, currency: money?.currency ?? "")
     }
 
-    /// Those that every list and every export has.
+    /// The fields that every list and every export shows.
     package static var briefFields: [Field<Self>] { fields.filter(\.isBrief) }
 }
 
 extension Field {
-    /// In files; attributes have one for each name.
+    /// The field's column names in an export file.
+    ///
+    /// It is empty for attributes, which get one column for each name.
     package var columns: [String] {
         switch shape {
         case .attributes: []

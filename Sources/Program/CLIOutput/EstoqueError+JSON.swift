@@ -4,7 +4,9 @@ import LedgerAPI
 import LedgerClient
 
 extension EstoqueError {
-    /// Everything that the API says of it, with the words that changes of the cluster have for their outcome.
+    /// The error as JSON with all its details.
+    ///
+    /// `outcome` uses the same values as the cluster commands do.
     var json: JSONValue {
         [
             "outcome": .string(outcome),
@@ -19,7 +21,7 @@ extension EstoqueError {
         return isUnavailable ? "unavailable" : "failed"
     }
 
-    /// The request, and where the ledger refused it.
+    /// The request id and, for a refusal, the position and time at which the ledger refused the request.
     private var originJSON: JSONValue {
         let request: JSONValue = requestID.map { ["requestID": .string($0.text)] } ?? [:]
         guard let refused else { return request }

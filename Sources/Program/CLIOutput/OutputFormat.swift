@@ -1,14 +1,14 @@
 import ArgumentParser
 import ProcessSupport
 
-/// For people, or for programs.
+/// The value of `--output`: tables for people, or JSON for programs.
 package enum OutputFormat: String, CaseIterable, ExpressibleByArgument, Sendable {
     case table
     case json
 }
 
 extension OutputFormat {
-    /// Does what ends with one report; for programs, a failure is one too.
+    /// Runs `body`, and marks any `CommandFailure` from it to be printed as JSON if this format is JSON.
     package func reportingFailures<Value>(_ body: () async throws -> Value) async throws -> Value {
         do {
             return try await body()

@@ -1,16 +1,16 @@
 import JSON
 import Ledger
 
-/// An amount of money: minor units of a currency, as ISO 4217 divides it.
+/// An amount of money in a currency's minor units, as ISO 4217 defines them.
 package struct Price: Equatable, Sendable {
-    /// Why a text is no price.
+    /// The reason why a text is not a valid price.
     package enum ParseError: Error, Equatable, CustomStringConvertible {
         case notANumber
         case tooManyDecimals(currency: String, decimals: Int)
         case tooLarge
         case notACurrency
 
-        /// In English, for people.
+        /// An English phrase that follows the offending text in an error message.
         package var description: String {
             switch self {
             case .notANumber: "is no decimal number such as 2.50"
@@ -22,9 +22,9 @@ package struct Price: Equatable, Sendable {
         }
     }
 
-    /// Minor units: pence, cents.
+    /// The amount in minor units, such as pence or cents.
     package var amount: Int64
-    /// ISO 4217; empty without a price.
+    /// The ISO 4217 currency code, or empty if there is no price.
     package var currency: String
 
     package init(amount: Int64, currency: String) {
@@ -32,7 +32,7 @@ package struct Price: Equatable, Sendable {
         self.currency = currency
     }
 
-    /// Reads a decimal number such as `2.50` or `-2`, exactly.
+    /// Parses a decimal number such as `2.50` or `-2` exactly, without floating point.
     package init(_ text: String, currency: String) throws(ParseError) {
         guard Self.isCurrency(currency) else { throw .notACurrency }
         let decimals = Self.decimals(of: currency)
@@ -45,7 +45,7 @@ package struct Price: Equatable, Sendable {
             case UInt8(ascii: "0")...UInt8(ascii: "9"):
                 digits += 1
                 if let pointAt, digits - pointAt > decimals {
-                    // Zeros behind the smallest unit say nothing.
+                    // Allow trailing zeros beyond the currency's smallest unit.
                     guard byte == UInt8(ascii: "0") else {
                         throw .tooManyDecimals(currency: currency, decimals: decimals)
                     }
@@ -65,7 +65,7 @@ package struct Price: Equatable, Sendable {
         self.currency = currency
     }
 
-    /// For example `2.50 GBP`; empty without a price.
+    /// The price with its currency, such as `2.50 GBP`, or empty if there is no price.
     var text: String {
         guard !currency.isEmpty else { return "" }
         let decimals = Self.decimals(of: currency)
@@ -76,10 +76,10 @@ package struct Price: Equatable, Sendable {
         return "\(sign)\(digits.dropLast(decimals)).\(digits.suffix(decimals)) \(currency)"
     }
 
-    /// For example `2.50`; empty without a price.
+    /// The price without its currency, such as `2.50`, or empty if there is no price.
     var number: String { String(text.prefix { $0 != " " }) }
 
-    /// `{"amount":250,"currency":"GBP"}` in minor units, or null.
+    /// The price as `{"amount":250,"currency":"GBP"}` in minor units, or null if there is no price.
     var json: JSONValue {
         currency.isEmpty
             ? .null : ["amount": .integer(amount), "currency": .string(currency)]
@@ -90,7 +90,7 @@ package struct Price: Equatable, Sendable {
             && text.utf8.allSatisfy { UInt8(ascii: "A")...UInt8(ascii: "Z") ~= $0 }
     }
 
-    /// How many decimals a currency has: two, but for these (ISO 4217, list one).
+    /// Returns the number of decimals of a currency, according to ISO 4217 list one.
     package static func decimals(of currency: String) -> Int {
         switch currency {
         case "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "UYI",

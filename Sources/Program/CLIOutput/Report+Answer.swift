@@ -3,7 +3,7 @@ package import Ledger
 import LedgerAPI
 
 extension Report {
-    /// What an answer says, which is no refusal.
+    /// Builds the report for a successful answer to a write request.
     package init(_ answer: Answer, to request: Request) {
         tables = Table.outcome(answer.outcome, of: request.command)
         json =
@@ -38,7 +38,7 @@ extension Report {
 }
 
 extension Outcome {
-    /// One member, named after what it is.
+    /// The outcome as a JSON object whose key names the kind of result, such as `levels` or `reservation`.
     var json: JSONValue {
         switch self {
         case .version(let version): ["version": .number(version)]
@@ -65,7 +65,7 @@ extension Outcome {
 }
 
 extension Table {
-    /// What a command has done.
+    /// Returns the tables that show a command's outcome.
     static func outcome(_ outcome: Outcome, of command: Command) -> [Table] {
         switch outcome {
         case .version(let version): [.version(version, of: command)]
@@ -87,7 +87,7 @@ extension Table {
             } else {
                 []
             }
-        // The client throws refusals.
+        // Not reached: the client throws refusals as errors.
         case .refused: []
         }
     }

@@ -2,11 +2,13 @@ import Foundation
 package import JSON
 package import ProcessSupport
 
-/// What a command prints when it is done: tables for people, or one JSON object.
+/// The result that a command prints when it is done: tables for people, or one JSON object.
 package struct Report {
     package var json: JSONValue
     package var tables: [Table]
-    /// Further lines for people, after the tables.
+    /// Lines of text that follow the tables.
+    ///
+    /// They are not part of the JSON output.
     package var notes: [String] = []
 
     package init(json: JSONValue, tables: [Table], notes: [String] = []) {
@@ -27,7 +29,7 @@ package struct Report {
 }
 
 extension Terminal {
-    /// Colour is for terminals that show it, unless it is not wanted (https://no-color.org).
+    /// Whether standard output is a colour terminal, and the user has not set `NO_COLOR` (https://no-color.org).
     package static var outHasColour: Bool {
         let environment = ProcessInfo.processInfo.environment
         return outIsTerminal && environment["NO_COLOR", default: ""].isEmpty

@@ -4,7 +4,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Stores, their rights, facts and conflicts as JSON.
+/// JSON output for stores and their allotments, facts and conflicts.
 extension StoreAgent {
     var json: JSONValue {
         [
@@ -73,7 +73,7 @@ extension FactsReceipt {
 }
 
 extension FactFate {
-    /// Empty when the fact was applied as it is.
+    /// The fate as a JSON array of words, which is empty if the fact was applied normally.
     var json: JSONValue { .array(words.map { .string($0) }) }
 }
 
@@ -129,7 +129,7 @@ extension OpenConflict {
 }
 
 extension QuarantinedFact {
-    /// The payload is in base64.
+    /// The quarantined fact as JSON, with its payload in base64.
     package var json: JSONValue {
         let written = fact.content.written
         return [
@@ -145,7 +145,7 @@ extension QuarantinedFact {
 }
 
 extension FactHash {
-    /// In hexadecimal, as people compare it.
+    /// The hash as lower-case hexadecimal digits.
     var hex: String {
         bytes.map { byte in
             let digits = String(byte, radix: 16)

@@ -2,7 +2,7 @@ package import Ledger
 import LedgerAPI
 package import LedgerClient
 
-/// Stores, their rights, facts and conflicts as tables.
+/// Table output for stores and their allotments, facts and conflicts.
 extension Table {
     package static func stores(_ reports: [StoreReport]) -> Table {
         Table(
@@ -22,7 +22,7 @@ extension Table {
         )
     }
 
-    /// Everything that is known of one, with what waits for a person.
+    /// Returns a table with all details of one store, including its open conflicts and quarantined facts.
     package static func store(_ report: StoreReport) -> Table {
         var table = store(report.agent)
         let open = report.openConflicts
@@ -108,7 +108,7 @@ extension Table {
 }
 
 extension Conflict {
-    /// What its kind has besides.
+    /// The text of the MORE column: details that depend on the kind of conflict.
     fileprivate var more: String {
         if isAboutCount {
             return

@@ -1,14 +1,13 @@
 import ProcessSupport
 
-/// A table for people: columns aligned by width, numbers to the right.
+/// A text table for the terminal, with aligned columns.
 package struct Table {
-    /// Where a column's texts stand.
     package enum Alignment {
         case left
         case right
     }
 
-    /// What a cell says about itself, for terminals with colour.
+    /// The meaning of a cell's value, which selects its colour on a terminal.
     package enum Tone {
         case plain
         case good
@@ -16,7 +15,6 @@ package struct Table {
         case bad
     }
 
-    /// A text with its tone.
     package struct Cell: ExpressibleByStringInterpolation {
         package var text: String
         var tone = Tone.plain
@@ -32,7 +30,7 @@ package struct Table {
         package init(stringLiteral value: String) { text = value }
     }
 
-    /// A column's title and alignment, with the way to make its cell from a row.
+    /// A column's title and alignment, with the function that makes its cell from a row.
     package struct Column<Row> {
         let title: String
         let alignment: Alignment
@@ -72,7 +70,7 @@ package struct Table {
         rows.append(cells)
     }
 
-    /// The lines, without a line end after the last.
+    /// Returns the table as lines of text, without a final line break.
     package func rendered(colour: Bool) -> String {
         let widths = columns.indices.map { column in
             rows.reduce(columns[column].title.count) { max($0, shown(in: $1[column]).count) }
@@ -92,7 +90,7 @@ package struct Table {
         return lines.joined(separator: "\n")
     }
 
-    /// Data from elsewhere never moves the cursor or changes colours.
+    /// Replaces control characters, so that untrusted data can't move the cursor or change colours.
     private func shown(in cell: Cell) -> String { Printable.text(cell.text) }
 
     private func padded(_ text: String, to width: Int, _ column: Int) -> String {

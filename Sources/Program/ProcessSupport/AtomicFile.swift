@@ -8,24 +8,27 @@ package import SystemPackage
 /// The content is then written elsewhere, and copied into the old file once the space is allocated.
 /// A target that is not a regular file, such as a pipe, is written to directly.
 package final class AtomicFile {
-    /// Where to write.
+    /// The file descriptor to which the caller writes the new content.
     package let descriptor: FileDescriptor
     private let path: String
     private let end: End
     private var isFinished = false
 
     private enum End {
-        /// It was open before, and stays so.
+        /// The descriptor was already open, such as standard output, and stays open.
         case leave
         case close
-        /// Takes the place of the old file, if there is one; `draft` is its name meanwhile, if it has one.
+        /// The new file replaces `old`, if there is one.
+        ///
+        /// `draft` is the new file's temporary name, if it has one.
         case rename(draft: String?, old: FileDescriptor?)
         case copy(into: FileDescriptor)
     }
 
-    /// Begins a file; `-` is standard output, and so is what leads there.
+    /// Opens a file for writing.
     ///
-    /// A private file can't be read by other users, also where the file that it replaces could.
+    /// `-`, or a path such as `/dev/stdout`, means standard output.
+    /// With `isPrivate`, other users can't read the new file, even if they could read the file that it replaces.
     package init(_ path: String, isPrivate: Bool = false) throws(FileError) {
         guard path != "-" else {
             (self.path, descriptor, end) = (path, .standardOutput, .leave)
@@ -49,14 +52,16 @@ package final class AtomicFile {
         }
     }
 
-    /// Whoever doesn't finish leaves nothing behind.
+    /// Discards the new content if `finish` was never called.
     deinit {
         guard !isFinished else { return }
         if case .rename(let draft?, _) = end { unlink(draft) }
         close()
     }
 
-    /// Drops what was written; false where it has left already, as into a pipe.
+    /// Discards what has been written so far.
+    ///
+    /// Returns false if that is impossible, as with a pipe.
     package func restart() -> Bool {
         switch end {
         case .leave, .close: false
@@ -65,7 +70,7 @@ package final class AtomicFile {
         }
     }
 
-    /// All is written: makes it durable, and the file's content.
+    /// Syncs the new content, and puts it in place of the old file.
     package func finish() throws(FileError) {
         do {
             switch end {
@@ -81,7 +86,7 @@ package final class AtomicFile {
     }
 
     private func close() {
-        // What had to last is synced by now.
+        // Errors from closing don't matter, because everything that must be durable has been synced.
         if case .leave = end { return }
         try? descriptor.close()
         switch end {
@@ -93,12 +98,13 @@ package final class AtomicFile {
 
     // MARK: - Beginning
 
-    /// Follows symbolic links to the end, whether there is a file or not: it is not the link that is replaced.
+    /// Follows symbolic links to their final target, even a missing one, so that the target is replaced and not the
+    /// link.
     private static func destination(of path: String) throws -> String {
         var path = path
         for _ in 0..<linksMax {
             guard let link = try? FileManager.default.destinationOfSymbolicLink(atPath: path),
-                // Names in there are descriptors, whatever they seem to lead to.
+                // Don't follow links in /proc/self/fd: they stand for open descriptors.
                 ownDescriptor(path) == nil
             else { return path }
             path = link.hasPrefix("/") ? link : directory(of: path) + "/" + link
@@ -112,7 +118,7 @@ package final class AtomicFile {
         if let own = ownDescriptor(path) { return (own, .leave) }
         let old: FileDescriptor
         do {
-            // Whoever may not write the file may not replace it either.
+            // Open the old file for writing, so that a user who can't write to it can't replace it either.
             old = try FileDescriptor.open(FilePath(path), .writeOnly, options: .closeOnExec)
         } catch Errno.noSuchFileOrDirectory {
             let (file, draft) = try draft(
@@ -132,7 +138,7 @@ package final class AtomicFile {
         return (try nameless(), .copy(into: old))
     }
 
-    /// The descriptor of this process that a path such as /dev/stdout or /dev/fd/3 means.
+    /// Returns this process's file descriptor for a path such as `/dev/fd/3`, or nil for an ordinary path.
     private static func ownDescriptor(_ path: String) -> FileDescriptor? {
         guard let number = CInt(path.split(separator: "/").last ?? ""),
             let parent = realPath(directory(of: path)), parent == realPath("/proc/self/fd")
@@ -151,9 +157,9 @@ package final class AtomicFile {
         return slash == path.startIndex ? "/" : String(path[..<slash])
     }
 
-    /// A new file in a directory.
+    /// Creates a temporary file in a directory, without a name (`O_TMPFILE`) if possible.
     ///
-    /// It has a name only where the file system knows no other: then a process that is killed leaves it behind.
+    /// On file systems that lack unnamed files it gets a name, and a killed process then leaves it behind.
     private static func draft(
         in directory: String,
         _ permissions: FilePermissions
@@ -182,10 +188,12 @@ package final class AtomicFile {
         directory + "/.estoque-" + String(UInt64.random(in: .min ... .max), radix: 16) + ".tmp"
     }
 
-    /// By which a file without a name can be given one.
+    /// Returns the `/proc` path through which `linkat` can give a name to an unnamed file.
     private static func link(to descriptor: CInt) -> String { "/proc/self/fd/\(descriptor)" }
 
-    /// Gives the old file's owner and permissions to the new one; false where that isn't allowed.
+    /// Gives the old file's owner and permissions to the new file.
+    ///
+    /// Returns false if that isn't allowed.
     private static func adopt(_ status: Stat, _ file: FileDescriptor) -> Bool {
         guard let own = try? file.stat() else { return false }
         let isOwned =
@@ -194,13 +202,15 @@ package final class AtomicFile {
         return isOwned && fchmod(file.rawValue, status.permissions.rawValue) == 0
     }
 
-    /// A file system without permissions, such as FAT, refuses this; the file is written all the same.
+    /// Removes other users' permissions.
+    ///
+    /// Failure is ignored, because file systems such as FAT have no permissions.
     private static func hideFromOthers(_ file: FileDescriptor) {
         guard let status = try? file.stat() else { return }
         fchmod(file.rawValue, status.permissions.subtracting(.otherReadWriteExecute).rawValue)
     }
 
-    /// A file that is nowhere to be found, and gone with its descriptor.
+    /// Creates an unnamed file in the temporary directory, which disappears when its descriptor is closed.
     private static func nameless() throws -> FileDescriptor {
         let (file, name) = try draft(
             in: FileManager.default.temporaryDirectory.path,
@@ -228,7 +238,7 @@ package final class AtomicFile {
             )
         }
         guard rename(name, path) != 0 else {
-            // The content is whole under either name, whichever a power cut leaves.
+            // Syncing the directory may fail: after a power cut, the file has either its old or its new content.
             if let parent = try? FileDescriptor.open(FilePath(directory), .readOnly) {
                 fsync(parent.rawValue)
                 try? parent.close()
@@ -237,7 +247,7 @@ package final class AtomicFile {
         }
         let reason = Errno(rawValue: errno)
         unlink(name)
-        // A file that is mounted by itself, say, can't be replaced, and can be written.
+        // Some files, such as bind mounts, can't be replaced but can be overwritten.
         guard let old else { throw reason }
         try copy(into: old)
     }

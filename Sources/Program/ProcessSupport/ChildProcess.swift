@@ -1,19 +1,20 @@
 package import Foundation
 import Synchronization
 
-/// A process of our own: started, watched, ended by its id and reaped.
+/// A child process that this process starts, monitors, signals and reaps.
 ///
-/// It holds the reading end of a pipe as its standard input, and we the other: when we die, however
-/// that happens, the pipe closes and the child knows (see ``ParentWatch``). It has a process group
-/// of its own, so that Ctrl-C on the terminal reaches us alone.
+/// The child's standard input is a pipe from the parent. However the parent dies, the pipe closes and the child notices
+/// (see ``ParentWatch``). The child has its own process group, so Ctrl-C on the terminal reaches only the parent.
 package final class ChildProcess: Sendable {
-    /// Its process id; still ours while it has not been reaped.
+    /// The child's process id, which can't be reused until the child has been reaped.
     package let pid: pid_t
     private let state: Mutex<State>
 
     private struct State {
         var pipe: Int32
-        /// The status of `waitpid`, once it has been reaped; from then on the id may be someone else's.
+        /// The status from `waitpid` once the child has been reaped.
+        ///
+        /// After that, its id may belong to another process.
         var exitStatus: Int32?
     }
 
@@ -28,7 +29,10 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// Starts a program; what it prints is appended to the file `output`, its complaints to another one if told.
+    /// Starts a program.
+    ///
+    /// Its standard output is appended to the file `output`, and its standard error to `errors`, or else to `output`
+    /// too.
     package static func start(
         _ executable: String,
         _ arguments: [String],
@@ -67,8 +71,9 @@ package final class ChildProcess: Sendable {
         return ChildProcess(pid: pid, pipe: ends[1])
     }
 
-    /// Another child must not keep this one's pipe open, nor a port that we listen on: it would still be
-    /// taken when we don't any more.
+    /// Keeps children from inheriting this process's descriptors.
+    ///
+    /// Otherwise a child would hold another child's pipe or a listening port open after this process has closed it.
     private static func markOpenFilesCloseOnExec() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
         for file in names.compactMap({ Int32($0) }) where file > STDERR_FILENO {
@@ -76,7 +81,9 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// Whether it still runs; reaps it otherwise.
+    /// Whether the child is still running.
+    ///
+    /// Reading this reaps a child that has exited.
     package var isRunning: Bool {
         state.withLock { state in
             if state.exitStatus != nil { return false }
@@ -87,34 +94,38 @@ package final class ChildProcess: Sendable {
         }
     }
 
-    /// Its exit code, or 128 and the number of the signal that killed it; nil while it runs.
+    /// The child's exit code, or 128 plus the number of the signal that killed it.
+    ///
+    /// It is nil while the child runs.
     package var exitCode: Int32? {
         guard !isRunning, let status = state.withLock({ $0.exitStatus }) else { return nil }
-        // As wait(2) lays it out: the signal in the low seven bits, the code above them.
+        // In the layout of wait(2), the low seven bits are the signal, and the next byte is the exit code.
         let signal = status & 0x7F
         return signal == 0 ? status >> 8 & 0xFF : 128 + signal
     }
 
-    /// Sends a signal, unless it has ended.
+    /// Sends a signal to the child, unless it has been reaped.
     package func send(_ signal: Int32) {
         state.withLock { state in
-            // Not reaped, so the id can't have been given to another process.
+            // The child isn't reaped yet, so its id can't belong to another process.
             if state.exitStatus == nil { _ = Foundation.kill(pid, signal) }
         }
     }
 
-    /// Waits for its end; false when it still runs after `limit`.
+    /// Waits for the child to exit.
+    ///
+    /// Returns false if it is still running after `limit`.
     package func waitForExit(within limit: Duration) async -> Bool {
         let deadline = ContinuousClock.now + limit
         while isRunning {
             guard ContinuousClock.now < deadline else { return false }
-            // Its parent may be cancelled, but must not leave it behind.
+            // Keep waiting even if this task is cancelled, so that the child is not left behind.
             await Uncancelled.sleep(for: .milliseconds(5))
         }
         return true
     }
 
-    /// Ends it: SIGTERM, and SIGKILL for one that doesn't heed it in time.
+    /// Stops the child with SIGTERM, and with SIGKILL if it hasn't exited after `limit`.
     package func stop(within limit: Duration) async {
         send(SIGTERM)
         if await waitForExit(within: limit) { return }
@@ -123,7 +134,7 @@ package final class ChildProcess: Sendable {
     }
 }
 
-/// What a child inherits: a pipe, a file, its own process group, signals as they are by default.
+/// The `posix_spawn` settings for a child: its input pipe, output files, own process group and default signal handling.
 private struct SpawnSettings {
     var actions = posix_spawn_file_actions_t()
     var attributes = posix_spawnattr_t()
@@ -155,7 +166,7 @@ private struct SpawnSettings {
     }
 }
 
-/// A C array of C strings that ends with a null pointer.
+/// Calls `body` with the strings as a null-terminated array of C strings.
 private func withCStrings<Result>(
     _ texts: [String],
     _ body: ([UnsafeMutablePointer<CChar>?]) -> Result

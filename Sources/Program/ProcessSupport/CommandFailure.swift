@@ -1,12 +1,12 @@
 package import JSON
 
-/// A command that was understood and could not be done.
+/// The error of a command whose arguments were valid, but which failed or was refused.
 package struct CommandFailure: Error, CustomStringConvertible {
     package var description: String
     package var status: ExitStatus
-    /// What a program can go by.
+    /// The failure as a JSON object, for `--output json`.
     package var json: JSONValue
-    /// The one who asked is a program, and has been told nothing yet.
+    /// Whether to print `json` on standard output, because the user chose JSON and no report has been printed.
     package var printsJSON = false
 
     package init(_ description: String, _ status: ExitStatus = .failed, json: JSONValue? = nil) {

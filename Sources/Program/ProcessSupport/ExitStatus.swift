@@ -1,11 +1,13 @@
-/// How the program ends: what scripts and service managers go by.
+/// The program's exit codes for failures, on which scripts and service managers rely.
 ///
-/// Wrong use ends with 2, and a second Ctrl-C with 130.
+/// In addition, invalid usage exits with 2, and a second Ctrl-C with 130.
 package enum ExitStatus: Int32 {
-    /// Refused or failed.
+    /// The command was refused, or failed.
     case failed = 1
-    /// Nothing answers; it may later.
+    /// No node answered.
+    ///
+    /// A later retry may succeed.
     case unavailable = 69
-    /// A node or an agent has ended for good: it doesn't help to start it again before a person has looked.
+    /// A node or an agent has halted, and restarting it won't help until a person has investigated.
     case halted = 70
 }

@@ -1,4 +1,4 @@
-/// A file can't be read, understood or written at all.
+/// An error that prevents a whole file from being read, parsed or written.
 package struct FileError: Error, CustomStringConvertible {
     package var description: String
 

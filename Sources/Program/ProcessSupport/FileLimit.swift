@@ -1,12 +1,12 @@
 import Glibc
 
-/// How many files and sockets this process may have open.
+/// The limit on the number of files and sockets that this process may have open.
 package enum FileLimit {
     package static let usual = 65_536
 
-    /// Raises it as far as the system lets us and there is use for; returns what it is then.
+    /// Raises the soft limit to `wanted`, or as far as the hard limit allows, and returns the resulting limit.
     ///
-    /// Many systems start processes with a limit of 1,024 that anybody may raise, for the sake of old programs.
+    /// Many systems start processes with a soft limit of only 1,024, for compatibility with old programs.
     package static func raise(to wanted: Int = usual) -> Int {
         let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()

@@ -20,7 +20,7 @@ package struct LineLogHandler: LogHandler {
 
     package func log(event: LogEvent) { LogOutput.write(event, as: isJSON ? json : text) }
 
-    /// The line for people: time, level, message, then the metadata.
+    /// Formats an event for people: time, level, message, and then the metadata.
     private func text(_ event: LogEvent) -> String {
         let facts = metadata.merging(event.metadata ?? [:]) { $1 }
             .sorted { $0.key < $1.key }
@@ -29,7 +29,7 @@ package struct LineLogHandler: LogHandler {
         return "\(LogTimes.now()) \(event.level) \(event.message) \(facts)"
     }
 
-    /// The line for machines: one JSON object.
+    /// Formats an event as one JSON object.
     private func json(_ event: LogEvent) -> String {
         var fields = metadata.merging(event.metadata ?? [:]) { $1 }.mapValues { "\($0)" }
         fields["time"] = LogTimes.now()
@@ -43,10 +43,11 @@ package struct LineLogHandler: LogHandler {
     }
 }
 
-/// Standard error, for as long as somebody takes what is there: lines come from the threads that serve, and a
-/// collector of logs that hangs would stop all nodes at once.
+/// Writes log lines to standard error, and drops them while it is blocked.
+///
+/// The threads that serve requests write these lines, so a hung log collector would otherwise stop all nodes at once.
 private enum LogOutput {
-    /// Lines that were left out since the last one that wasn't.
+    /// The number of lines dropped since the last line that was written.
     private static let dropped = Mutex(0)
     private static let timeoutMilliseconds: Int32 = 100
 
@@ -68,7 +69,7 @@ private enum LogOutput {
     }
 }
 
-/// The time in a log line: UTC, milliseconds.
+/// Formats the timestamps of log lines, in UTC with milliseconds.
 enum LogTimes {
     static func now() -> String {
         Date().formatted(

@@ -1,11 +1,11 @@
 import Foundation
 
-/// Ends a node when the process that started it is gone, so that none is ever left behind.
+/// Stops this process when its parent dies, so that no child is left behind.
 ///
-/// The parent holds the other end of standard input, says nothing, and closes it by dying: that
-/// works for SIGKILL too.
+/// The parent holds the other end of standard input and never writes to it. The pipe closes when the parent dies, even
+/// by SIGKILL.
 package enum ParentWatch {
-    /// From now on, the end of standard input means SIGTERM, and soon after the end.
+    /// Starts a thread that sends SIGTERM to this process when standard input closes, and exits five seconds later.
     package static func begin() {
         Thread.detachNewThread {
             var byte: UInt8 = 0

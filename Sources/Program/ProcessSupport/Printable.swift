@@ -1,6 +1,6 @@
 /// Makes untrusted text safe to print on a terminal.
 package enum Printable {
-    /// The text with its control characters replaced.
+    /// Returns the text with each control character replaced by U+FFFD.
     package static func text(_ text: String) -> String {
         guard text.unicodeScalars.contains(where: isControl) else { return text }
         var result = String.UnicodeScalarView()
@@ -10,7 +10,7 @@ package enum Printable {
         return String(result)
     }
 
-    /// Long and unprintable texts don't go into a message whole.
+    /// Returns the text without control characters and cut to 80 characters, for use in a message.
     package static func shortened(_ text: String) -> String {
         let text = Self.text(text)
         return text.count <= 80 ? text : text.prefix(80) + "…"

@@ -1,11 +1,13 @@
 import NIOCore
 
-/// NIO's event loops and pool of threads that the whole process shares.
+/// The NIO event loops and thread pool that the whole process shares.
 package enum SharedThreads {
-    /// Before their first use, and once.
+    /// Limits the shared event loops and the thread pool to between two and four threads each.
     ///
-    /// NIO would make one of each for every processor, and a loop has three files open: on a large server more than
-    /// a process may have. With a single processor, one wait for a disk would hold up the whole pool.
+    /// Call it once, before either is used.
+    ///
+    /// By default NIO creates one of each per core. Each loop holds three file descriptors, which can exceed the limit
+    /// on a large server. With a single core, one wait for the disk would block the whole pool.
     package static func limit() {
         let count = min(max(System.coreCount, 2), 4)
         NIOSingletons.groupLoopCountSuggestion = count

@@ -5,7 +5,7 @@ import Foundation
 package enum SiblingProgram {
     private static let laboratoryCommands = ["demo", "bench", "simulate", "replay"]
 
-    /// Beside this program, or else in `PATH`.
+    /// Finds a program in this program's own directory, or else in `PATH`.
     package static func path(of name: String) -> String? {
         let own = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
             .deletingLastPathComponent()
@@ -14,7 +14,7 @@ package enum SiblingProgram {
             .first(where: FileManager.default.isExecutableFile)
     }
 
-    /// Becomes the laboratory, if the command is one of its own.
+    /// Replaces this process with `estoque-lab` if the arguments name one of that program's commands.
     package static func execLaboratoryIfNeeded(_ arguments: [String]) throws {
         guard let noun = arguments.first(where: { $0 != "help" }), laboratoryCommands.contains(noun)
         else { return }

@@ -1,15 +1,17 @@
 import Foundation
 import Synchronization
 
-/// Where people read: standard output and standard error.
+/// Writes to standard output and standard error.
 package enum Terminal {
-    /// What has become of the lines that were printed to standard output.
+    /// Whether anything has been written to standard output, and whether writing has failed.
     package enum OutputState: Equatable {
         case unused
         case written
-        /// The reader has left, as in `estoque … | head -1`, which is no failure.
+        /// The reader closed the pipe, as in `estoque … | head -1`.
+        ///
+        /// This is not a failure.
         case closed
-        /// A line was lost, such as on a full disk.
+        /// A write failed, for example on a full disk.
         case failed(errno: Int32)
     }
 
@@ -17,7 +19,7 @@ package enum Terminal {
 
     package static var outputState: OutputState { output.withLock { $0 } }
 
-    /// Prints a line of the result.
+    /// Prints a line of the command's result on standard output.
     package static func out(_ text: String) {
         output.withLock { state in
             guard state == .unused || state == .written else { return }
@@ -29,7 +31,7 @@ package enum Terminal {
         }
     }
 
-    /// Prints a line about the work: progress, warnings.
+    /// Prints a line of progress, a warning or an error on standard error.
     package static func err(_ text: String) {
         write(text + "\n", to: STDERR_FILENO)
     }

@@ -1,6 +1,6 @@
 import Dispatch
 
-/// Waiting that a cancelled task still does, for ending things in good order.
+/// Waits that ignore task cancellation, so that cleanup can finish.
 package enum Uncancelled {
     /// Sleeps, even in a cancelled task.
     package static func sleep(for duration: Duration) async {

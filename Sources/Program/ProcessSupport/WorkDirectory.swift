@@ -1,13 +1,13 @@
 import Foundation
 
-/// The directory of a local cluster: a temporary one that is removed afterwards, or one that the
-/// caller named and keeps.
+/// A working directory: either a temporary one that is removed afterwards, or one that the caller named, which is kept.
 package struct WorkDirectory: Sendable {
     package let path: String
     let isTemporary: Bool
     private var cleanupProcess: ChildProcess?
 
-    /// A temporary one that goes however this process ends: a copy of a ledger is large, and names customers.
+    /// Creates a temporary directory that is deleted even if this process is killed, because a copy of a ledger is
+    /// large and contains customer data.
     package static func selfDeleting() throws -> WorkDirectory {
         var directory = try WorkDirectory(named: nil)
         directory.cleanupProcess = try? ChildProcess.start(
@@ -19,7 +19,7 @@ package struct WorkDirectory: Sendable {
         return directory
     }
 
-    /// Makes it; one that was named must be empty or not there yet.
+    /// Creates the named directory, which must be empty or not exist yet, or a temporary one if `name` is nil.
     package init(named name: String?) throws {
         guard let name else {
             let parent = FileManager.default.temporaryDirectory
@@ -53,7 +53,7 @@ package struct WorkDirectory: Sendable {
 
     package func removeIfTemporary() {
         guard isTemporary else { return }
-        // The sweeper begins as soon as it is let go of.
+        // Keep the cleanup process alive until then, because it starts deleting as soon as it is released.
         withExtendedLifetime(cleanupProcess) { try? FileManager.default.removeItem(atPath: path) }
     }
 }

@@ -1,4 +1,6 @@
-/// What stands before a number's decimals; the other one of the two may stand between thousands.
+/// A decimal separator.
+///
+/// The other of the two signs may be the thousands separator.
 package enum DecimalSign: String, CaseIterable, Sendable {
     case point
     case comma
@@ -15,12 +17,13 @@ package enum DecimalSign: String, CaseIterable, Sendable {
     package var other: DecimalSign { self == .point ? .comma : .point }
 }
 
-/// What the signs in a number's text say about which of them is the decimal one.
+/// What a number's text reveals about the file's decimal separator.
 package enum NumberShape: Equatable {
-    /// No signs, or none that say anything.
+    /// The number has no separator, so it reveals nothing.
     case plain
     case decimal(DecimalSign)
-    /// One sign with three digits behind it: `12.900` is one thing in Brazil and another in Ireland.
+    /// The number is ambiguous, with one separator and three digits after it: `12.900` is 12,900 in Brazil and 12.9 in
+    /// Ireland.
     case open(DecimalSign)
 
     package init(_ text: String) {
@@ -37,7 +40,7 @@ package enum NumberShape: Equatable {
                 if signs.isEmpty, digits == 0 { beginsWithZero = byte == UInt8(ascii: "0") }
                 digits += 1
             } else if byte | 0x20 == UInt8(ascii: "e"), digits > 0 {
-                // An exponent has no thousands.
+                // A number with an exponent has no thousands separators.
                 self = signs.last.map(NumberShape.decimal) ?? .plain
                 return
             }

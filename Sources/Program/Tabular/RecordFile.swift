@@ -1,19 +1,21 @@
-/// The file that an export's records go into: a workbook if its name says so, or else CSV.
+/// The output file of an export: a workbook if its name ends with `.xlsx`, and otherwise CSV.
 package struct RecordFile {
     private let numberColumns: Set<String>
     private var file: CSVWriter
     private var workbook: WorkbookWriter?
-    /// Of each column, once the first record has named them.
+    /// Whether each column is numeric, or nil until the header has been written.
     private var isNumber: [Bool]?
 
-    /// Begins a file in which the named columns hold numbers, and all others text.
+    /// Starts a file in which `numberColumns` hold numbers, and all other columns hold text.
     package init(_ path: String, numberColumns: Set<String>) throws {
         self.numberColumns = numberColumns
         file = try CSVWriter(path)
         if path.lowercased().hasSuffix(".xlsx") { workbook = try WorkbookWriter() }
     }
 
-    /// Appends a record; the first names the columns.
+    /// Appends a record.
+    ///
+    /// The first record is the header.
     package mutating func write(_ fields: [String]) throws {
         let isNumber = self.isNumber ?? fields.map { _ in false }
         if self.isNumber == nil { self.isNumber = fields.map(numberColumns.contains) }

@@ -1,14 +1,15 @@
 import SystemPackage
 
-/// A file of rows, whatever it is: text, packed or not, or a workbook.
+/// An import file in any supported format: plain text, compressed text or a workbook.
 package struct TableFile: Sendable {
     package let input: any TableInput
-    /// How many bytes it has, packed if it is; nil where that says nothing about how far reading is.
+    /// The file's size on disk, for showing progress, or nil for a workbook, whose size says nothing about progress.
     package let bytes: Int?
 
-    /// Opens a file, or with `-` standard input, and of a workbook one sheet, the first if none is named.
+    /// Opens a file, or standard input for `-`.
     ///
-    /// Files are read several times, so what comes through a pipe is kept aside.
+    /// For a workbook, it opens the named sheet, or else the first visible one.
+    /// An import reads its file several times, so piped input is copied to a temporary file.
     package init(_ path: String, sheet: String? = nil) throws(ByteSourceError) {
         var file = try OwnedFile(path)
         var spool: AnonymousFile?

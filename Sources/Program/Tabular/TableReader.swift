@@ -1,26 +1,28 @@
 /// Reads a table row by row.
 package protocol TableReader: Sendable {
-    /// Reads the next row, usable or with its problem; false at the end.
+    /// Reads the next row, and returns false at the end.
+    ///
+    /// A malformed row has its `problem` set.
     mutating func next(_ row: inout TableRow) throws(ByteSourceError) -> Bool
-    /// Bytes of the table that lie behind.
+    /// The number of bytes of the table that have been read so far.
     var bytesConsumed: Int { get }
-    /// The same as bytes of the file on disk, which may be packed.
+    /// The number of bytes of the file on disk that have been read so far, before any decompression.
     var fileBytesConsumed: Int { get }
-    /// How the text is written, as far as it has been read, where that isn't UTF-8.
+    /// The text's encoding, judging by the part that has been read so far.
     var encoding: TextEncoding { get }
 }
 
 /// A table that can be read from its beginning as often as needed.
 package protocol TableInput: Sendable {
-    /// What may stand between fields, the likeliest first.
+    /// The candidate field separators, most likely first.
     var separators: [UInt8] { get }
-    /// Begins at the first row.
+    /// Returns a new reader that starts at the first row.
     func reader(
         separator: UInt8,
         encoding: TextEncoding?
     ) throws(ByteSourceError)
         -> any TableReader
-    /// What people are told about the table beside its rows.
+    /// Notes for the user about how the table is read, such as which sheet was chosen.
     var notes: [String] { get }
 }
 
@@ -28,7 +30,7 @@ extension TableInput {
     var notes: [String] { [] }
 }
 
-/// How a text's letters are written.
+/// The character encoding of a text file.
 package enum TextEncoding: String, Sendable {
     case utf8 = "UTF-8"
     case utf16 = "UTF-16"
@@ -41,13 +43,15 @@ extension CSVReader: TableReader {
     }
 }
 
-/// A text with separators between its fields.
+/// A `TableInput` for delimited text, such as CSV.
 struct TextInput<Source: ByteSource>: TableInput {
     let separators = [",", ";", "\t", "|"].map { UInt8(ascii: $0) }
     private let limits: CSVLimits
     private let open: @Sendable () throws(ByteSourceError) -> Source
 
-    /// A text whose bytes `open` gives from the beginning, each time anew.
+    /// Creates the input.
+    ///
+    /// Each call of `open` must return a new source that starts at the beginning.
     init(
         limits: CSVLimits = CSVLimits(),
         _ open: @escaping @Sendable () throws(ByteSourceError) -> Source
@@ -64,7 +68,7 @@ struct TextInput<Source: ByteSource>: TableInput {
             try open(),
             limits: limits,
             separator: separator,
-            // Until all of it has been read, nobody knows.
+            // The encoding is unknown during the first pass, so allow both then.
             allowsWindows1252: encoding == nil || encoding == .windows1252
         )
     }

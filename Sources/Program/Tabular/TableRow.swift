@@ -1,36 +1,42 @@
 import Foundation
 
-/// One row of a table, whatever file it comes from; the same storage serves row after row.
+/// One row of a table from any kind of file.
+///
+/// Readers reuse the same value for row after row, to avoid allocations.
 package struct TableRow: Sendable {
-    /// The line of the file, or the row of the sheet, on which it begins, from 1.
+    /// The line of the file, or the row of the sheet, on which the row begins, counted from 1.
     package var line = 0
-    /// Its file leaves out what is empty at its end, as workbooks do.
+    /// Whether the row may have fewer fields than the header, because workbooks omit trailing empty cells.
     package var mayBeShort = false
-    /// Why it can't be used; its fields mean nothing then.
+    /// The reason why the row is unusable.
+    ///
+    /// If it is set, the fields are meaningless.
     package var problem: CSVProblem?
 
-    /// The fields' bytes, each followed by a comma.
+    /// The bytes of all fields, each followed by a comma.
     ///
-    /// The commas keep the halves of a broken UTF-8 sequence in two fields from passing as one whole.
+    /// The commas keep the two halves of a broken UTF-8 sequence in adjacent fields from passing as valid.
     package private(set) var bytes: [UInt8] = []
-    /// Where each field ends in `bytes`.
+    /// The offset in `bytes` at which each field ends.
     private(set) var ends: [Int] = []
-    /// The fields that are numbers by their type, as workbooks have them; their decimal sign is a point.
+    /// The indexes of the fields that a workbook types as numbers.
+    ///
+    /// Their decimal separator is always a point.
     private var numbers: [Int] = []
     /// The cells that have no usable value according to their workbook.
     private var cellProblems: [(index: Int, problem: CellProblem)] = []
 
     package var count: Int { ends.count }
 
-    /// A row without anything on it.
+    /// Whether the row is well formed and all of its fields are empty.
     package var isBlank: Bool { problem == nil && ends.indices.allSatisfy(isEmpty) }
 
-    /// Nothing stands there, or only spaces.
+    /// Returns whether a field is missing, empty or only whitespace.
     package func isEmpty(_ index: Int) -> Bool {
         index >= ends.count || trimmedRange(index).isEmpty
     }
 
-    /// It is digits alone: a number that can be read in one way.
+    /// Returns whether a field has only digits, so that the decimal separator doesn't matter for it.
     package func isDigits(_ index: Int) -> Bool {
         index < ends.count && bytes[start(of: index)..<ends[index]].allSatisfy(Self.isDigit)
     }
@@ -39,7 +45,7 @@ package struct TableRow: Sendable {
         UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte
     }
 
-    /// Its type says that it is a number.
+    /// Returns whether the workbook types this field as a number.
     package func isNumber(_ index: Int) -> Bool { numbers.contains(index) }
 
     /// Returns why a cell has no usable value, or nil if it has one.
@@ -49,15 +55,15 @@ package struct TableRow: Sendable {
         return CellProblem.errorTexts.contains(trimmed(index)) ? .error : nil
     }
 
-    /// The text of a field; empty when the row is too short for it.
+    /// The text of a field, or an empty string if the row is too short.
     ///
-    /// - Precondition: there is no problem.
+    /// The row must have no `problem`.
     package subscript(index: Int) -> String {
         guard index < ends.count else { return "" }
         return text(FormulaGuard.text(bytes[start(of: index)..<ends[index]]))
     }
 
-    /// All fields as the file has them; none when there is a problem.
+    /// All fields as the file has them, without unescaping, or none if the row has a `problem`.
     package var fields: [String] {
         problem == nil ? ends.indices.map { text(bytes[start(of: $0)..<ends[$0]]) } : []
     }
@@ -68,7 +74,7 @@ package struct TableRow: Sendable {
         return text(FormulaGuard.text(bytes[trimmedRange(index)]))
     }
 
-    /// Accents that were typed or stored as letters of their own become one with theirs.
+    /// Decodes a field, and composes any combining accents with their letters (NFC).
     private func text(_ bytes: ArraySlice<UInt8>) -> String {
         let text = String(decoding: bytes, as: UTF8.self)
         let hasMarks = bytes.contains { $0 == 0xCC || $0 == 0xCD }
@@ -106,7 +112,7 @@ package struct TableRow: Sendable {
 
     // MARK: - Filling
 
-    /// Forgets everything but the memory.
+    /// Empties the row, but keeps its storage for reuse.
     mutating func reset() {
         problem = nil
         bytes.removeAll(keepingCapacity: true)
@@ -117,10 +123,10 @@ package struct TableRow: Sendable {
 
     mutating func append(_ byte: UInt8) { bytes.append(byte) }
 
-    /// How long the field is that has not been ended yet.
+    /// The length in bytes of the field that is being filled.
     var openFieldBytes: Int { bytes.count - (ends.last.map { $0 + 1 } ?? 0) }
 
-    /// Takes the spaces back that the open field ends with.
+    /// Removes trailing whitespace from the field that is being filled.
     mutating func trimOpenField() {
         var spaces = 0
         while spaces < openFieldBytes, Self.isSpace(bytes[bytes.count - 1 - spaces]) { spaces += 1 }
@@ -140,12 +146,14 @@ package struct TableRow: Sendable {
         endField()
     }
 
-    /// Notes the first problem only.
+    /// Records a problem, unless the row already has one.
     mutating func note(_ next: CSVProblem) {
         if problem == nil { problem = next }
     }
 
-    /// Reads the fields' bytes as Windows-1252; notes it when they can't be that either.
+    /// Converts the fields from Windows-1252 to UTF-8.
+    ///
+    /// Records a problem if they aren't valid in that encoding either.
     mutating func decodeWindows1252() {
         let (old, oldEnds) = (bytes, ends)
         var start = 0

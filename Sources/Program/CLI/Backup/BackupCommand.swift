@@ -1,6 +1,5 @@
 import ArgumentParser
 
-/// The noun `backup`.
 struct BackupCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "backup",

@@ -12,7 +12,7 @@ import LedgerVerify
 import ProcessSupport
 import SystemPackage
 
-/// Takes a backup out of a node.
+/// Fetches a backup from a running node, or reads it from a stopped node's data directory.
 struct BackupCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
@@ -52,7 +52,7 @@ struct BackupCreate: AsyncParsableCommand {
         }
     }
 
-    /// What a backup came to, beside its label.
+    /// A finished backup, with the details that the command prints about it.
     private struct Outcome {
         let path: String
         let label: BackupLabel
@@ -95,7 +95,9 @@ struct BackupCreate: AsyncParsableCommand {
         )
     }
 
-    /// Nothing is deleted for a backup that isn't proven.
+    /// Adds a new backup to a backup directory.
+    ///
+    /// Old backups are deleted only after the new one has been verified.
     private func addGeneration(to folder: BackupFolder) async throws -> Outcome {
         let draft = folder.path(of: "unproven-\(UUID().uuidString).backup")
         let (label, _) = try await write(to: draft)
@@ -168,7 +170,10 @@ struct BackupCreate: AsyncParsableCommand {
         return written
     }
 
-    /// Copies of two nodes differ in their pages, so one that breaks off can't be gone on with.
+    /// Streams a backup from a node into `output`.
+    ///
+    /// If the stream breaks, the download restarts from the beginning at another node, because the database pages of
+    /// two nodes differ.
     private func fetch(
         from client: EstoqueClient,
         to output: AtomicFile
@@ -177,9 +182,9 @@ struct BackupCreate: AsyncParsableCommand {
         request.withoutQuorum = source.withoutQuorum
         var others = try connection.nodes().count - 1
         while true {
-            // The stream itself has no deadline; this keeps to --timeout.
+            // The stream has no deadline, so this request is the one that enforces --timeout.
             _ = try await source.position(at: client)
-            // The first release has no volumes, and a node whose volumes are out of reach still gives a backup.
+            // Ignore errors: 0.1.0 has no volumes, and a node that can't reach its volumes can still supply a backup.
             let retention: ProtoGetRetentionResponse? =
                 try? await client.ask(ServicePath.getRetention, ProtoGetRetentionRequest())
             let receiver = BackupReceiver(
@@ -208,7 +213,7 @@ struct BackupCreate: AsyncParsableCommand {
 }
 
 extension EstoqueClient {
-    /// Reads a chunk of a volume's file from one node; nil if that node lacks it.
+    /// Reads a chunk of a volume's file from one node, or returns nil if that node lacks the volume.
     fileprivate func read(
         _ volume: Volume,
         at offset: Int,

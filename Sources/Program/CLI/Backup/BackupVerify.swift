@@ -8,7 +8,7 @@ import LedgerDatabase
 import LedgerVerify
 import ProcessSupport
 
-/// Proves a backup without a cluster.
+/// Verifies a backup file without contacting a cluster.
 struct BackupVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",

@@ -9,7 +9,6 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// The verb `resend`.
 struct ResendCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resend",
@@ -101,7 +100,7 @@ struct ResendCommand: AsyncParsableCommand {
                 throw CommandFailure("\(file), line \(index + 1): \(error). Nothing was sent")
             }
         }
-        // A typo in --except would otherwise repeat the very mistake that the restore has undone.
+        // Without this check, a typo in --except would resend the very request that the restore was meant to undo.
         for range in (only?.ranges ?? []) + (except?.ranges ?? [])
         where !requests.contains(where: { range.contains($0.position) }) {
             let name = range.lowerBound == range.upperBound ? "" : " to \(range.upperBound)"

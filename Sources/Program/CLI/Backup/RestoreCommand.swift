@@ -11,7 +11,6 @@ import ProcessSupport
 import Raft
 import Threads
 
-/// The verb `restore`.
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
@@ -160,7 +159,7 @@ struct RestoreCommand: AsyncParsableCommand {
             hasTLS: label.hadTLS,
             volumes: volumes
         )
-        // An archive elsewhere may be a temporary download, where new entries would not be safe.
+        // A directory given with --archive may be a temporary download, so don't suggest archiving there.
         if archive == nil, replay?.ownCount ?? 0 > 0 { settings.archive = file }
         let json: JSONValue = [
             "restoredPosition": .number(restoredPosition), "restoredTime": .string(time),
@@ -192,7 +191,7 @@ struct RestoreCommand: AsyncParsableCommand {
         return inventory
     }
 
-    /// The path of the newest one that has nothing beyond the goal.
+    /// Returns the path of the newest backup in `folder` that contains nothing after `--to-position` or `--until`.
     private func generation(in folder: BackupFolder) throws -> String {
         let all = try folder.generations()
         let origins = Set(all.compactMap(\.origin) + (try archived?.segments() ?? []).map(\.origin))
@@ -224,7 +223,9 @@ struct RestoreCommand: AsyncParsableCommand {
         return folder.path(of: newest.name)
     }
 
-    /// Applies the archived entries up to the goal; nil if there is no archive.
+    /// Applies the archived log entries up to `--to-position` or `--until`.
+    ///
+    /// Returns nil if there is no archive.
     private func replay(
         after label: BackupLabel,
         into database: DatabaseFile

@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// Changes some fields of an item.
 struct ItemEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
@@ -76,7 +75,6 @@ struct ItemEdit: AsyncParsableCommand {
     }
 }
 
-/// Changes some fields of a location.
 struct LocationEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
@@ -144,7 +142,6 @@ struct LocationEdit: AsyncParsableCommand {
     }
 }
 
-/// Lists locations.
 struct LocationList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",

@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `item`.
 struct ItemCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "item",
@@ -14,7 +13,6 @@ struct ItemCommand: AsyncParsableCommand {
     )
 }
 
-/// Creates or replaces an item.
 struct ItemUpsert: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upsert",
@@ -69,7 +67,6 @@ struct ItemUpsert: AsyncParsableCommand {
     }
 }
 
-/// Shows an item.
 struct ItemGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
@@ -94,7 +91,6 @@ struct ItemGet: AsyncParsableCommand {
     }
 }
 
-/// Lists the catalogue.
 struct ItemList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",

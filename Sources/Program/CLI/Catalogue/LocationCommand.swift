@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `location`.
 struct LocationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "location",
@@ -16,7 +15,6 @@ struct LocationCommand: AsyncParsableCommand {
     )
 }
 
-/// Creates or replaces a location.
 struct LocationUpsert: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upsert",
@@ -66,7 +64,7 @@ struct LocationUpsert: AsyncParsableCommand {
     }
 }
 
-/// The words for what a location is, on the command line and in files.
+/// The values that the command line accepts for a location's kind and state.
 enum LocationWords {
     enum Kind: String, CaseIterable, ExpressibleByArgument {
         case store
@@ -95,7 +93,6 @@ enum LocationWords {
     }
 }
 
-/// Shows a location.
 struct LocationGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",

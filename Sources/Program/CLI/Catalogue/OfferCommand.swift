@@ -6,7 +6,6 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// The noun `offer`.
 struct OfferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "offer",
@@ -15,7 +14,6 @@ struct OfferCommand: AsyncParsableCommand {
     )
 }
 
-/// Changes an offer.
 struct OfferSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set",
@@ -94,7 +92,6 @@ struct OfferSet: AsyncParsableCommand {
     }
 }
 
-/// Shows an offer.
 struct OfferGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
@@ -115,7 +112,6 @@ struct OfferGet: AsyncParsableCommand {
     }
 }
 
-/// Lists offers.
 struct OfferList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -135,7 +131,9 @@ struct OfferList: AsyncParsableCommand {
 }
 
 extension Money {
-    /// Parses the values of `--price` and `--currency`; nil unless both are given.
+    /// Parses the values of `--price` and `--currency`.
+    ///
+    /// Returns nil unless both are given.
     init?(price: String?, currency: String?) throws {
         guard let price, let currency else { return nil }
         do throws(Price.ParseError) {

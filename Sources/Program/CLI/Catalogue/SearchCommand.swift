@@ -4,7 +4,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The verb `search`.
 struct SearchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "search",

@@ -1,6 +1,5 @@
 import ArgumentParser
 
-/// The noun `cluster`.
 struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster",

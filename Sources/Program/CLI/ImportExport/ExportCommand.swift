@@ -10,7 +10,6 @@ import ProcessSupport
 import Server
 import Tabular
 
-/// The verb `export`.
 struct ExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
@@ -28,7 +27,7 @@ struct ExportCommand: AsyncParsableCommand {
     )
 }
 
-/// What every export has.
+/// The options and the paging logic that all export commands share.
 struct ExportOptions: ParsableArguments {
     @Argument(
         help: "The CSV file, or a workbook if its name ends with .xlsx; - is standard output.",
@@ -39,10 +38,12 @@ struct ExportOptions: ParsableArguments {
     @OptionGroup var source: QuorumBypassOptions
     @OptionGroup var connection: ConnectionOptions
 
-    /// Pages that the nodes give at once.
+    /// The number of rows to request in each page.
     static let pageSize = 1_000
 
-    /// Nothing else is printed among records.
+    /// The format for the command's report.
+    ///
+    /// It is never JSON when the exported rows go to standard output.
     private var output: OutputFormat {
         ["-", "/dev/stdout"].contains(file) ? .table : connection.output
     }
@@ -54,7 +55,9 @@ struct ExportOptions: ParsableArguments {
         }
     }
 
-    /// Reads page after page of what there is now, and maybe some that comes meanwhile.
+    /// Reads all pages of a list.
+    ///
+    /// The pages include every write acknowledged before the call, and possibly later ones.
     func read<Row>(
         _ client: EstoqueClient,
         _ next: (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
@@ -72,7 +75,7 @@ struct ExportOptions: ParsableArguments {
         } while request.token != nil
     }
 
-    /// Reads page after page and writes the records that each row has.
+    /// Exports a paged list, using `records` to turn each row into records of the file.
     func run<Row>(
         _ header: [String],
         _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
@@ -85,7 +88,7 @@ struct ExportOptions: ParsableArguments {
         }
     }
 
-    /// Writes the records of each row that `body` hands over.
+    /// Creates the export file, writes the header and the records that `body` supplies, and prints a summary.
     func write(
         _ header: [String],
         _ body: (EstoqueClient, (_ records: [[String]]) throws -> Void) async throws -> Void
@@ -114,7 +117,7 @@ struct ExportOptions: ParsableArguments {
     }
 }
 
-/// The properties that get a column each.
+/// The `--attribute` option, which chooses the item properties that get a column in an export.
 struct AttributeColumns: ParsableArguments {
     @Option(
         name: .customLong("attribute"),
@@ -128,7 +131,7 @@ struct AttributeColumns: ParsableArguments {
 
     static func header(_ names: [String]) -> [String] { names.map { "attribute:\($0)" } }
 
-    /// Reads all rows; gives the names that were asked for, or else all that they have.
+    /// Reads all rows, and returns the property names given with `--attribute`, or else all names that occur.
     func names<Row>(
         _ options: ExportOptions,
         _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
@@ -146,7 +149,6 @@ struct AttributeColumns: ParsableArguments {
     }
 }
 
-/// Exports the catalogue.
 struct ExportItems: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "items",
@@ -172,7 +174,7 @@ struct ExportItems: AsyncParsableCommand {
         }
     }
 
-    /// All items, archived ones too.
+    /// Fetches one page of all items, including archived ones.
     static func page(
         _ client: EstoqueClient,
         _ page: PageRequest
@@ -181,7 +183,6 @@ struct ExportItems: AsyncParsableCommand {
     }
 }
 
-/// Exports stores and warehouses.
 struct ExportLocations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "locations",
@@ -209,7 +210,6 @@ struct ExportLocations: AsyncParsableCommand {
     }
 }
 
-/// Exports offers.
 struct ExportOffers: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "offers",
@@ -237,7 +237,6 @@ struct ExportOffers: AsyncParsableCommand {
     }
 }
 
-/// Exports reservations.
 struct ExportReservations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reservations",
@@ -256,7 +255,6 @@ struct ExportReservations: AsyncParsableCommand {
     }
 }
 
-/// Exports the journal.
 struct ExportJournal: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "journal",
@@ -292,7 +290,7 @@ struct ExportJournal: AsyncParsableCommand {
                 ),
                 timeout: page.timeout
             )
-            // A busy chain may write faster than this reads.
+            // Stop at the first page's position, because a busy cluster may write faster than the export reads.
             let last = end ?? found.position
             end = last
             if let later = found.value.rows.firstIndex(where: { $0.position > last }) {

@@ -5,7 +5,6 @@ import ImportExport
 import Ledger
 import LedgerClient
 
-/// Exports levels.
 struct ExportStock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stock",
@@ -44,12 +43,12 @@ struct ExportStock: AsyncParsableCommand {
         }
     }
 
-    /// What a location has, in the order of its shelves, and of titles on each.
+    /// Returns the stock at a location, sorted by shelf and then by title.
     private func shelves(
         of location: LocationID,
         at client: EstoqueClient
     ) async throws -> [ShelfEntry] {
-        // Who names a location that isn't there is told so, and doesn't get an empty list.
+        // Look up the location first, so that an unknown one gives an error instead of an empty list.
         _ = try await client.location(location)
         var entries: [SKU: ShelfEntry] = [:]
         try await options.read(client) {

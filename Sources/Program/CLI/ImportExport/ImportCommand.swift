@@ -6,7 +6,6 @@ import LedgerClient
 import NIOPosix
 import Tabular
 
-/// The verb `import`.
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
@@ -35,7 +34,6 @@ struct ImportCommand: AsyncParsableCommand {
     )
 }
 
-/// Imports the catalogue.
 struct ImportItems: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "items",
@@ -54,7 +52,6 @@ struct ImportItems: AsyncParsableCommand {
     func run() async throws { try await ImportJob.run(ItemRows.self, options) }
 }
 
-/// Imports stores and warehouses.
 struct ImportLocations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "locations",
@@ -72,7 +69,6 @@ struct ImportLocations: AsyncParsableCommand {
     func run() async throws { try await ImportJob.run(LocationRows.self, options) }
 }
 
-/// Imports movements of stock.
 struct ImportStock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stock",
@@ -96,7 +92,6 @@ struct ImportStock: AsyncParsableCommand {
     func run() async throws { try await ImportJob.run(StockRows.self, options) }
 }
 
-/// Imports offers.
 struct ImportOffers: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "offers",
@@ -114,7 +109,6 @@ struct ImportOffers: AsyncParsableCommand {
     func run() async throws { try await ImportJob.run(OfferRows.self, options) }
 }
 
-/// Imports holds.
 struct ImportReservations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reservations",
@@ -135,7 +129,6 @@ struct ImportReservations: AsyncParsableCommand {
     func run() async throws { try await ImportJob.run(ReservationRows.self, options) }
 }
 
-/// Imports the Online Retail data set.
 struct ImportOnlineRetail: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "online-retail",

@@ -8,8 +8,7 @@ import NIOPosix
 import ProcessSupport
 import Tabular
 
-/// One import from beginning to end: sends or tries the lines, names those that fail, shows how far
-/// it is, and balances the books.
+/// Runs one import: sends or dry-runs the lines, reports refused lines and progress, and prints the totals.
 struct ImportJob {
     private let options: ImportOptions
     private let kind: String
@@ -18,11 +17,11 @@ struct ImportJob {
     private var lines = ImportTally()
     private var catalogue: ImportTally?
     private var effects: DryRunEffects?
-    /// How the file was read, where that isn't as exports are written.
+    /// A note on how the file was read, if its format differs from the format of exports.
     private var understood: String?
-    /// What came in before without a document.
+    /// A notice about lines without a document that match an earlier import.
     private var cameBefore: String?
-    /// Where refused rows go as they are.
+    /// The writer of the `--mend` file, which receives refused rows unchanged.
     private var refusedRowsFile: CSVWriter?
     private var columnCount = 0
 
@@ -37,7 +36,7 @@ struct ImportJob {
         rejects = try RejectSink(path: options.rejects)
     }
 
-    /// Imports a file of one kind.
+    /// Imports the file named in `options`, using `Rows` to turn its rows into commands.
     static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
         try await reportingFailures(as: options.connection.output) {
             let (file, analysis) = try await open(rows, options)
@@ -58,14 +57,14 @@ struct ImportJob {
         return (file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) })
     }
 
-    /// Does what may wait for a disk or a pipe where waiting holds up nobody.
+    /// Runs blocking work, such as reading a file or a pipe, on a thread pool so that it blocks no async task.
     static func onThread<Value: Sendable>(
         _ body: @escaping @Sendable () throws -> Value
     ) async throws -> Value {
         try await NIOThreadPool.singleton.runIfActive(body)
     }
 
-    /// Runs the catalogue, if there is one, and then the file's lines.
+    /// Imports the catalogue commands, if there are any, and then the file's lines, and prints the report.
     mutating func run<Rows: RowMapping>(
         catalogue commands: ListEntries?,
         _ file: TableFile,
@@ -77,7 +76,7 @@ struct ImportJob {
             attemptTimeout: .seconds(5),
             isHurried: options.hurry
         ) { client in
-            // A cluster that isn't there at all is given no more time than by other commands.
+            // The first request uses the ordinary short timeout, so that an unreachable cluster fails quickly.
             let position = try await client.position(within: options.connection.timeout)
             let locationNames = LocationNames(try await client.locations(from: position))
             let entries = try FileEntries(
@@ -159,7 +158,7 @@ struct ImportJob {
     }
 
     private mutating func take(_ batch: ImportBatch, _ outcomes: [EntryOutcome]) throws {
-        // By their places: copies of all entries would cost more than what is done with them.
+        // Access entries by index, because copying each entry would cost more than the work done on it.
         for (index, outcome) in outcomes.enumerated() {
             lines.count(outcome, rows: batch.entries[index].rows)
             guard case .refused(let rejection) = outcome else { continue }
@@ -222,7 +221,7 @@ struct ImportJob {
         if let failure { throw failure }
     }
 
-    /// Gives the failures of files the command line's form.
+    /// Runs `body`, and converts its file errors into a `CommandFailure`.
     static func reportingFailures(
         as format: OutputFormat? = nil,
         _ body: () async throws -> Void

@@ -7,7 +7,7 @@ import Ledger
 import ProcessSupport
 import Tabular
 
-/// What every import has.
+/// The options that all import commands share.
 struct ImportOptions: ParsableArguments {
     @Argument(
         help:
@@ -39,7 +39,7 @@ struct ImportOptions: ParsableArguments {
     )
     var mend: String?
 
-    /// For the page of staff, which shows a bar.
+    /// A file to which the import writes its progress, for the progress bar of the staff page.
     @Option(
         help: ArgumentHelp(
             "Keep in this file how far the import is: bytes read, bytes in all, lines.",
@@ -131,7 +131,7 @@ struct ImportOptions: ParsableArguments {
         for text in map { _ = try ColumnMap.parsed(text) }
     }
 
-    /// What the import is called in its report.
+    /// The import's name in its report: `--import-id`, or else the file's name.
     var importID: String { chosenImportID ?? URL(fileURLWithPath: file).lastPathComponent }
 
     var delivery: DeliveryName {
@@ -144,7 +144,9 @@ struct ImportOptions: ParsableArguments {
         )
     }
 
-    /// What was said about the file, and remembered of it.
+    /// Builds the options for reading the file.
+    ///
+    /// Merges `--map` with the mappings in `--map-file`, and saves the result.
     func fileOptions() throws(FileError) -> FileOptions {
         var columns = ColumnMap()
         if let mapFile { columns = try ColumnMap(file: mapFile) }
@@ -172,7 +174,7 @@ struct ImportOptions: ParsableArguments {
 extension DecimalSign: ExpressibleByArgument {}
 
 extension ColumnMap {
-    /// Reads `Qty=receive`.
+    /// Parses a `--map` value such as `Qty=receive`.
     static func parsed(_ text: String) throws -> (name: String, meaning: String) {
         guard let equals = text.lastIndex(of: "="), equals != text.startIndex,
             text.index(after: equals) != text.endIndex
@@ -184,7 +186,9 @@ extension ColumnMap {
         return (String(text[..<equals]), String(text[text.index(after: equals)...]))
     }
 
-    /// Reads a file with a `NAME=COLUMN` on each line; there needn't be one yet.
+    /// Reads a file with one `NAME=COLUMN` on each line.
+    ///
+    /// A missing file gives an empty map.
     init(file path: String) throws(FileError) {
         self.init()
         guard FileManager.default.fileExists(atPath: path) else { return }

@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `history`: who changed what, when and why.
 struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
@@ -59,7 +58,7 @@ struct HistoryCommand: AsyncParsableCommand {
 
     func validate() throws { _ = try subject() }
 
-    /// What is meant, which is one thing only.
+    /// Returns the subject of the history query, and throws if the options name more than one.
     func subject() throws -> HistoryQuestion.Subject {
         var subjects: [HistoryQuestion.Subject] = []
         switch (item, location) {
@@ -96,7 +95,7 @@ struct HistoryCommand: AsyncParsableCommand {
                 )
             )
         } report: { entries in
-            // A table has a row for each movement, and an entry may have moved other stock too.
+            // The table has a row for each movement, so drop an entry's movements of other items and locations.
             let filter = WatchFilter(
                 skus: item.map { [$0] } ?? [],
                 locations: location.map { [$0] } ?? []

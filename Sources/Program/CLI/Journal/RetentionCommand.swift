@@ -6,7 +6,6 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// The noun `retention`.
 struct RetentionCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "retention",
@@ -20,7 +19,6 @@ struct RetentionCommand: AsyncParsableCommand {
     )
 }
 
-/// Chooses the days.
 struct RetentionKeep: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "keep",
@@ -53,7 +51,6 @@ struct RetentionKeep: AsyncParsableCommand {
     func run() async throws { try await write.run(.setRetention(SetRetention(days: days))) }
 }
 
-/// Shows the choice, and one node's volumes.
 struct RetentionShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",

@@ -8,7 +8,6 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// The verb `watch`: what changes, as it happens.
 struct WatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
@@ -84,7 +83,7 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    /// Prints a line, and ends the program if nobody can read it: a watch has no other end.
+    /// Prints a line, and exits if standard output is closed or has failed, since `watch` would otherwise run forever.
     private static func show(_ line: String) {
         Terminal.out(line)
         Estoque.exitIfOutputFailed()
@@ -92,16 +91,16 @@ struct WatchCommand: AsyncParsableCommand {
     }
 }
 
-/// Which rows are wanted, and what of them.
+/// Selects the journal rows, and the movements within them, that match the command's filters.
 struct WatchFilter: Sendable {
     var skus: Set<SKU>
     var locations: Set<LocationID>
     var isOfOrders = false
 
-    /// The row with those movements that are wanted; nil when it is about something else.
+    /// Returns the journal row with only its matching movements, or nil if the row doesn't match the filter.
     func part(of entry: JournalEntry) -> JournalEntry? {
         if isOfOrders {
-            // By its lines, since a confirmation moves nothing.
+            // Match an order by its lines, because a confirmation has no stock movements.
             guard case .done(.reservation(let order)) = entry.result, order.recipient != nil else {
                 return nil
             }
@@ -118,7 +117,9 @@ struct WatchFilter: Sendable {
         (skus.isEmpty || skus.contains(sku)) && (locations.isEmpty || locations.contains(location))
     }
 
-    /// An edit of a wanted item or location, which the journal names as the row's document.
+    /// Returns whether the row edits a selected item or location.
+    ///
+    /// The journal has the edited id as the row's document.
     private func isEdit(_ entry: JournalEntry) -> Bool {
         guard let document = entry.document?.text else { return false }
         switch entry.kind {
@@ -129,14 +130,16 @@ struct WatchFilter: Sendable {
     }
 }
 
-/// Rows as lines, which can't wait for the widths of all.
+/// Formats journal rows for `estoque watch`.
+///
+/// Columns have fixed widths, because rows are printed as they arrive.
 struct WatchPrinter: Sendable {
     var output: OutputFormat
     var colour: Bool
 
     private static let widths = [9, 24, 16, 40, 9, 9, 9, 9]
 
-    /// The columns' names.
+    /// The table's header line, or nil for JSON output.
     var header: String? {
         guard output == .table else { return nil }
         let line = Self.line([
@@ -145,7 +148,7 @@ struct WatchPrinter: Sendable {
         return colour ? "\u{1B}[1m\(line)\u{1B}[0m" : line
     }
 
-    /// A line of JSON, or one for each movement.
+    /// Formats a journal row as one line of JSON, or as one table line for each of its movements.
     func text(_ entry: JournalEntry) -> String {
         guard output == .table else { return entry.json.rendered }
         let head = ["\(entry.position.rawValue)", entry.logTime.text, entry.whatCell.text]

@@ -4,25 +4,26 @@ import LedgerClient
 import ProcessSupport
 import Synchronization
 
-/// Follows the changes across nodes: when a stream ends, the next node is asked behind the last
-/// position that was told.
+/// Follows the change stream across nodes.
 ///
-/// A node that says nothing for a while has failed too: a live one tells each second how far it is.
+/// When a stream ends, it resumes at the next node after the last position received.
+/// A node that sends nothing for `idleTimeout` counts as failed, because a healthy node reports its position every
+/// second.
 struct WatchFollower: Sendable {
-    /// Takes rows in with a position behind which to go on; says whether to.
+    /// Receives journal rows and the position to resume after, and returns whether the stream should continue.
     typealias Take = @Sendable ([JournalEntry], Position) -> Bool
-    /// One stream from one node, until it ends or `Take` has enough.
+    /// Streams changes from one node, until the stream ends or `Take` returns false.
     typealias Stream = @Sendable (NodeAddress, Position?, @escaping Take) async throws -> Void
 
     private struct Progress {
         var position: Position?
         var lastSeenAt = ContinuousClock.now
-        /// Streams that have failed since then.
+        /// The number of streams that have failed since `lastSeenAt`.
         var failures = 0
         var left: Int?
     }
 
-    /// What the stream's thread and the one that watches over it share.
+    /// The progress that the streaming task shares with the task that detects idle streams.
     private final class Shared: Sendable {
         let value: Mutex<Progress>
         init(_ progress: Progress) { value = Mutex(progress) }
@@ -32,14 +33,18 @@ struct WatchFollower: Sendable {
     private let shows: @Sendable ([JournalEntry]) -> Void
     private let counts: @Sendable (JournalEntry) -> Bool
     private let notes: @Sendable (String) -> Void
-    /// A node that is silent for longer is given up.
+    /// The time without a message after which the follower moves to the next node.
     var idleTimeout = Duration.seconds(5)
-    /// For how long no byte has come from a node: on a slow line one message may take longer than that.
+    /// Returns the time since the last byte from a node.
+    ///
+    /// On a slow link, one message may take longer than `idleTimeout` while bytes still arrive.
     var linkIdleTime: @Sendable (NodeAddress) async -> Duration? = { _ in nil }
-    /// What "from now on" means at a node, whose stream would tell only after a second, and may break before.
+    /// Fetches a node's current position, for a watch that starts now.
+    ///
+    /// The stream itself reports its position only after a second, and changes would be missed if it broke before that.
     var positionNow: @Sendable (NodeAddress) async -> Position? = { _ in nil }
 
-    /// Follows from a position on, for `limit` rows that count.
+    /// Creates a follower that starts after `position`, and stops after `limit` rows for which `counts` is true.
     init(
         after position: Position?,
         limit: Int?,
@@ -53,7 +58,9 @@ struct WatchFollower: Sendable {
         self.notes = notes
     }
 
-    /// Goes on until it has enough, or each node has failed and none has given anything for as long as `timeout`.
+    /// Follows changes until the limit is reached.
+    ///
+    /// Throws once every node has failed and nothing has arrived for `timeout`.
     func follow(
         _ nodes: [NodeAddress],
         timeout: Duration,
@@ -66,10 +73,10 @@ struct WatchFollower: Sendable {
             if progress.value.withLock({ $0.left == 0 }) { return }
             try Task.checkCancellation()
             let error = failure as? EstoqueError
-            // No other node keeps them longer.
+            // The requested changes are too old, and no other node retains them any longer.
             if let error, error.reason == .notKept { throw error }
             let isHopeless = progress.value.withLock { progress in
-                // Without a quorum, one that is merely old may be the only one left.
+                // Don't count a stale node as failed: without a quorum, it may be the only node left.
                 if error?.reason != .stale { progress.failures += 1 }
                 return progress.failures >= nodes.count
                     && .now - progress.lastSeenAt > max(timeout, idleTimeout)
@@ -81,7 +88,9 @@ struct WatchFollower: Sendable {
         }
     }
 
-    /// One stream, watched over; why it ended, nil when it has enough.
+    /// Runs one stream with an idle timeout.
+    ///
+    /// Returns the error that ended it, or nil if it ended normally.
     private func attempt(_ node: NodeAddress, _ stream: @escaping Stream) async -> (any Error)? {
         await withTaskGroup(of: (any Error)?.self) { group in
             group.addTask {
@@ -128,7 +137,9 @@ struct WatchFollower: Sendable {
         return shouldContinue
     }
 
-    /// Returns once nothing was heard for too long.
+    /// Waits until the node has sent nothing for `idleTimeout`, and returns an error.
+    ///
+    /// Returns nil if it is cancelled.
     private func silence(of node: NodeAddress) async -> (any Error)? {
         let begun = ContinuousClock.now
         while !Task.isCancelled {

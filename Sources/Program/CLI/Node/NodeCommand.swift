@@ -4,7 +4,6 @@ import ProcessSupport
 import Server
 import Threads
 
-/// The noun `node`.
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
@@ -13,7 +12,6 @@ struct NodeCommand: AsyncParsableCommand {
     )
 }
 
-/// Runs a node.
 struct NodeStart: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "start",
@@ -52,7 +50,6 @@ struct NodeStart: AsyncParsableCommand {
     }
 }
 
-/// Checks a node's settings.
 struct NodeCheckConfig: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check-config",
@@ -66,7 +63,6 @@ struct NodeCheckConfig: AsyncParsableCommand {
     }
 }
 
-/// Lets a node that has halted start again.
 struct NodeClearHalt: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clear-halt",

@@ -10,7 +10,7 @@ import Node
 import ProcessSupport
 import Threads
 
-/// Makes a survivor a cluster of its own.
+/// Turns one surviving node into a new single-node cluster, after a majority has been lost.
 struct NodeRecover: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",

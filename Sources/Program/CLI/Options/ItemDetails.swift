@@ -2,7 +2,7 @@ import ArgumentParser
 import CLIArguments
 import Ledger
 
-/// What `item upsert` and `item edit` say in the same way.
+/// The options that `item upsert` and `item edit` share.
 struct ItemDetails: ParsableArguments {
     @Option(
         help: ArgumentHelp("A property; may come several times.", valueName: "name=value"),
@@ -25,7 +25,7 @@ struct ItemDetails: ParsableArguments {
     )
     var cases: [String] = []
 
-    /// Those that were said.
+    /// The item fields that were given on the command line.
     var fields: UpsertItem.Fields {
         var fields: UpsertItem.Fields = []
         if !attribute.isEmpty { fields.insert(.attributes) }

@@ -3,7 +3,7 @@ import CLIArguments
 import Ledger
 import ProcessSupport
 
-/// Which item, and where: `SKU@LOCATION`, or the two as arguments of their own.
+/// The arguments that name an item at a location: either `SKU@LOCATION`, or the two separately.
 struct LevelTarget: ParsableArguments {
     @Argument(help: ArgumentHelp("The item, and where.", valueName: "sku@location"))
     var item: String

@@ -3,9 +3,9 @@ import CLIArguments
 import Ledger
 import ProcessSupport
 
-/// Further kinds of lines that people type.
+/// Parsers for the line arguments of transfers, counts and returns.
 extension Arguments {
-    /// `SKU=QUANTITY`.
+    /// Parses `SKU=QUANTITY`.
     static func itemLine(_ text: String) throws -> ItemLine {
         let (sku, numbers) = try named(text, "SKU=QUANTITY, such as TEA-250=3")
         guard numbers.count == 1 else { throw malformed(text, "SKU=QUANTITY, such as TEA-250=3") }
@@ -15,7 +15,7 @@ extension Arguments {
         )
     }
 
-    /// `SKU=OK[:REJECTED[:LOST]]`.
+    /// Parses `SKU=OK[:REJECTED[:LOST]]`.
     static func arrivalLine(_ text: String) throws -> ArrivalLine {
         let form = "SKU=OK:REJECTED:LOST, such as TEA-250=10 or TEA-250=8:1:1"
         let (sku, texts) = try named(text, form)
@@ -29,7 +29,7 @@ extension Arguments {
         )
     }
 
-    /// `SKU@LOCATION=COUNTED:BOOK[:VERSION]`.
+    /// Parses `SKU@LOCATION=COUNTED:BOOK[:VERSION]`.
     static func countLine(_ text: String) throws -> CountLine {
         let form = "SKU@LOCATION=COUNTED:BOOK, such as TEA-250@store-7=12:14, or with :VERSION"
         let (name, numbers) = try named(text, form)
@@ -48,7 +48,7 @@ extension Arguments {
         )
     }
 
-    /// `SKU@SOLD_AT=QUANTITY`.
+    /// Parses `SKU@SOLD_AT=QUANTITY`.
     static func returnLine(_ text: String) throws -> ReturnLine {
         let line = try line(text)
         return ReturnLine(sku: line.sku, soldAt: line.location, quantity: line.quantity)

@@ -5,7 +5,7 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// Which page of something long.
+/// The options that select one page of a long list.
 struct PageOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
@@ -30,7 +30,7 @@ struct PageOptions: ParsableArguments {
         }
     }
 
-    /// Reads a page and prints what `report` makes of it.
+    /// Fetches one page with `body`, and prints it as `report` formats it, with the token for the next page.
     func run<Row>(
         _ body: (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
         report: ([Row]) -> (json: JSONValue, tables: [Table]),

@@ -22,7 +22,7 @@ struct QuorumBypassOptions: ParsableArguments {
 
     private var isUnconfirmed: Bool { withoutQuorum || data != nil }
 
-    /// Up to where a node must have come before it is read.
+    /// Returns the position that a node must have applied before it is read, or 0 if the quorum is bypassed.
     func position(at client: EstoqueClient) async throws(EstoqueError) -> Position {
         guard !isUnconfirmed else { return Position(0) }
         do {

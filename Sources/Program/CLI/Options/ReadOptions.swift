@@ -5,9 +5,9 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// What a read promises about its age.
+/// The options that choose the consistency level of a read.
 struct ReadOptions: ParsableArguments {
-    /// The levels by name.
+    /// The values of `--consistency`.
     enum Level: String, CaseIterable, ExpressibleByArgument {
         case stale
         case bounded
@@ -43,7 +43,9 @@ struct ReadOptions: ParsableArguments {
 
     func validate() throws { _ = try readConsistency() }
 
-    /// The level; a bound alone says which one is meant.
+    /// Returns the chosen consistency level.
+    ///
+    /// Without `--consistency`, `--max-staleness` implies bounded and `--min-position` implies session.
     func readConsistency() throws -> ReadConsistency {
         let level =
             consistency
@@ -70,7 +72,7 @@ struct ReadOptions: ParsableArguments {
         }
     }
 
-    /// Reads and prints what `body` makes of it.
+    /// Runs the read in `body`, and prints its result as `report` formats it, with its position and staleness.
     func run<Value>(
         _ body: (EstoqueClient, ReadConsistency) async throws -> ReadResult<Value>,
         report: (Value) -> (json: JSONValue, tables: [Table])
@@ -86,7 +88,7 @@ struct ReadOptions: ParsableArguments {
 }
 
 extension ReadResult {
-    /// For example `position 42, at most 60 ms old, from n2 (follower)`.
+    /// Describes the read's freshness and source, such as `position 42, at most 60 ms old, from n2 (follower)`.
     var stampText: String {
         let bound = staleness.map { "at most \($0.milliseconds) ms old" } ?? "of unknown age"
         return "position \(position.rawValue), \(bound), from \(node) (\(role))"

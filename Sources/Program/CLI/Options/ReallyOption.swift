@@ -3,15 +3,17 @@ import Foundation
 import Ledger
 import ProcessSupport
 
-/// "Yes, really", for a quantity that looks like a slip of the hand.
+/// The `--really` flag, which confirms a quantity so large that it looks like a typing error.
 struct ReallyOption: ParsableArguments {
-    /// Beyond it a person is asked, whatever the location's bound is.
+    /// The quantity above which an interactive user must confirm, whatever the location's own limit is.
     private static let absurd: Int32 = 99_999
 
     @Flag(help: "The quantities are meant, also beyond the location's bound.")
     var really = false
 
-    /// Asks whoever sits at a terminal; nobody is asked where input or output is redirected.
+    /// Asks the user to confirm a huge quantity, and throws if they decline.
+    ///
+    /// Asks nothing if input or output is redirected.
     func confirm(_ command: Command) throws -> Command {
         let request = Request(
             id: RequestID(unchecked: "-"),

@@ -5,7 +5,7 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// What every change has: a cluster, who asks, and the identity of the request.
+/// The options that all write commands share: the connection, the actor and the request id.
 struct WriteOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
@@ -24,7 +24,9 @@ struct WriteOptions: ParsableArguments {
     @Flag(help: "Ask what the answer would be, and change nothing; refusals end with 1 as ever.")
     var validateOnly = false
 
-    /// Sends the command and prints its answer, and what the ledger doesn't know.
+    /// Sends the command and prints its answer.
+    ///
+    /// Also prints `secret`, such as a new token, which the ledger never sees.
     func run(
         _ command: Command,
         alsoTelling secret: (name: String, text: String)? = nil
@@ -49,17 +51,17 @@ struct WriteOptions: ParsableArguments {
         return request
     }
 
-    /// Sends a request over a connection of its own.
+    /// Opens a connection, sends the request, and closes the connection again.
     func send(_ request: Request) async throws -> Answer {
         try await connection.withClient(actor: request.actor) { try await send(request, to: $0) }
     }
 
-    /// Sends a request, or only has it validated.
+    /// Sends a request or, with `--validate-only`, dry-runs it.
     func send(_ request: Request, to client: EstoqueClient) async throws -> Answer {
         validateOnly ? try await client.validate(request) : try await client.send(request)
     }
 
-    /// Sends the command that belongs to the request's identity, and prints its answer.
+    /// Builds a command from the request id, sends it, and prints its answer.
     func run(
         alsoTelling secret: (name: String, text: String)? = nil,
         _ command: (RequestID) -> Command

@@ -7,7 +7,6 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// The noun `access`.
 struct AccessCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "access",
@@ -22,7 +21,6 @@ struct AccessCommand: AsyncParsableCommand {
     )
 }
 
-/// Gives somebody a role.
 struct AccessGrantCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "grant",
@@ -78,7 +76,6 @@ struct AccessGrantCommand: AsyncParsableCommand {
     }
 }
 
-/// Takes everything from somebody.
 struct AccessRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "revoke",
@@ -99,7 +96,7 @@ struct AccessRevoke: AsyncParsableCommand {
         let request = try write.request { _ in .setAccess(SetAccess(name: name, role: nil)) }
         let (hadAccess, answer) = try await write.connection.withClient(actor: request.actor) {
             client in
-            // The revocation is sent whatever the lookup says, so a failed lookup leaves nobody with access.
+            // Send the revocation whatever the lookup returns, so that a failed lookup can't leave access in place.
             let hadAccess = try? await hasAccess(before: request, client)
             return (hadAccess, try await write.send(request, to: client))
         }
@@ -124,7 +121,6 @@ struct AccessRevoke: AsyncParsableCommand {
     }
 }
 
-/// Lists the grants.
 struct AccessList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",

@@ -3,7 +3,6 @@ import ProcessSupport
 import SecureWire
 import Server
 
-/// The noun `certificate`.
 struct CertificateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "certificate",
@@ -25,7 +24,6 @@ struct CertificateCommand: ParsableCommand {
     )
 }
 
-/// Makes an authority.
 struct CertificateForAuthority: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "authority",
@@ -58,7 +56,6 @@ struct CertificateForAuthority: ParsableCommand {
     }
 }
 
-/// Makes a node's certificate.
 struct CertificateForNode: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
@@ -86,7 +83,6 @@ struct CertificateForNode: ParsableCommand {
     func run() throws { try order.issue(to: .node(node, hosts: CertificateOrder.local + host)) }
 }
 
-/// Makes a client's certificate.
 struct CertificateForClient: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "client",
@@ -110,9 +106,9 @@ struct CertificateForClient: ParsableCommand {
     }
 }
 
-/// By whom a certificate is made, where to, and for how long.
+/// The options for issuing a certificate: the authority, the output folder and the validity period.
 package struct CertificateOrder: ParsableArguments {
-    /// Whoever is on the same machine asks there.
+    /// The loopback names that every server certificate includes, for clients on the same machine.
     package static let local = ["localhost", "127.0.0.1", "::1"]
     static let defaultDays = 730
 
@@ -136,7 +132,7 @@ package struct CertificateOrder: ParsableArguments {
     package init() {}
 }
 
-/// What the commands above have in common.
+/// Helpers for the certificate commands: checking `--days`, and reporting the folder that was created.
 private enum Days {
     static func check(_ days: Int, max: Int) throws {
         guard 1...max ~= days else { throw ValidationError("--days must be 1 to \(max)") }

@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `reservation`.
 struct ReservationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reservation",
@@ -22,7 +21,6 @@ struct ReservationCommand: AsyncParsableCommand {
     )
 }
 
-/// Takes a hold.
 struct ReservationReserve: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reserve",
@@ -87,7 +85,7 @@ struct ReservationReserve: AsyncParsableCommand {
         try await write.run { requestID in
             .reserve(
                 Reserve(
-                    // So that the same request, asked again, names the same reservation.
+                    // Default to the request id, so that a retry of the request names the same reservation.
                     reservation: id ?? ReservationID(unchecked: requestID.text),
                     owner: owner,
                     lines: lines,
@@ -102,7 +100,6 @@ struct ReservationReserve: AsyncParsableCommand {
     }
 }
 
-/// Shows a reservation.
 struct ReservationGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
@@ -125,7 +122,6 @@ struct ReservationGet: AsyncParsableCommand {
     }
 }
 
-/// Prolongs a hold.
 struct ReservationExtend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "extend",
@@ -148,7 +144,6 @@ struct ReservationExtend: AsyncParsableCommand {
     }
 }
 
-/// Promises for good.
 struct ReservationConfirm: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "confirm",
@@ -168,7 +163,6 @@ struct ReservationConfirm: AsyncParsableCommand {
     }
 }
 
-/// Records an order's payment.
 struct ReservationMarkPaid: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mark-paid",
@@ -192,7 +186,6 @@ struct ReservationMarkPaid: AsyncParsableCommand {
     }
 }
 
-/// Hands over.
 struct ReservationFulfill: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "fulfill",
@@ -212,7 +205,6 @@ struct ReservationFulfill: AsyncParsableCommand {
     }
 }
 
-/// Gives back.
 struct ReservationRelease: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "release",
@@ -236,13 +228,12 @@ struct ReservationRelease: AsyncParsableCommand {
     }
 }
 
-/// The reservation that a command is about.
+/// The argument that names the reservation on which a command acts.
 struct ReservationTarget: ParsableArguments {
     @Argument(help: "The reservation.")
     var id: ReservationID
 }
 
-/// Lists reservations.
 struct ReservationList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",

@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `sale`.
 struct SaleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sale",
@@ -16,13 +15,12 @@ struct SaleCommand: AsyncParsableCommand {
     )
 }
 
-/// Which sale.
+/// The argument that names the sale on which a command acts.
 struct SaleTarget: ParsableArguments {
     @Argument(help: "The sale's identity.")
     var id: SaleID
 }
 
-/// Shows a sale.
 struct SaleGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
@@ -42,7 +40,6 @@ struct SaleGet: AsyncParsableCommand {
     }
 }
 
-/// Takes back what a till sold.
 struct SaleReturn: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "return",
@@ -63,7 +60,7 @@ struct SaleReturn: AsyncParsableCommand {
     }
 }
 
-/// What came back, and how.
+/// The options that describe returned goods, shared by `sale return` and `reservation return`.
 struct ReturnOptions: ParsableArguments {
     @Argument(help: "SKU@SOLD-AT=QUANTITY.", transform: Arguments.returnLine)
     var lines: [ReturnLine]
@@ -99,7 +96,6 @@ struct ReturnOptions: ParsableArguments {
     }
 }
 
-/// Takes back what a reservation handed over.
 struct ReservationReturn: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "return",

@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `stock`.
 struct StockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stock",
@@ -23,7 +22,6 @@ struct StockCommand: AsyncParsableCommand {
     )
 }
 
-/// Shows one level.
 struct StockGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
@@ -44,7 +42,6 @@ struct StockGet: AsyncParsableCommand {
     }
 }
 
-/// Lists levels.
 struct StockList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -63,7 +60,7 @@ struct StockList: AsyncParsableCommand {
     func run() async throws {
         try await page.run { client, request in
             guard let location else { return try await client.levels(request) }
-            // Who names a location that isn't there is told so, and doesn't get an empty list.
+            // Look up the location first, so that an unknown one gives an error instead of an empty list.
             _ = try await client.location(location)
             return try await client.levels(at: location, request)
         } report: { levels in
@@ -72,7 +69,6 @@ struct StockList: AsyncParsableCommand {
     }
 }
 
-/// Shows what may be sold.
 struct StockAvailability: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "availability",
@@ -107,7 +103,6 @@ struct StockAvailability: AsyncParsableCommand {
     }
 }
 
-/// Goods arrived.
 struct StockReceive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "receive",
@@ -134,7 +129,6 @@ struct StockReceive: AsyncParsableCommand {
     }
 }
 
-/// Corrects stock.
 struct StockAdjust: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "adjust",
@@ -167,7 +161,6 @@ struct StockAdjust: AsyncParsableCommand {
     }
 }
 
-/// Sells at a till.
 struct StockSell: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sell",
@@ -190,7 +183,7 @@ struct StockSell: AsyncParsableCommand {
     }
 }
 
-/// The document that a movement belongs to.
+/// The `--document` option, which links a stock movement to a document such as a delivery note.
 struct DocumentOption: ParsableArguments {
     @Option(help: "A document that it belongs to, such as a delivery note or receipt.")
     var document: Reference?

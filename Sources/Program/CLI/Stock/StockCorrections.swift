@@ -7,7 +7,6 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// Counts stock.
 struct StockCount: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "count",
@@ -39,7 +38,7 @@ struct StockCount: AsyncParsableCommand {
         try await write.run(confirmation.confirm(count))
     }
 
-    /// Asks where the books can't have had what the lines say.
+    /// Throws if the count would make the stock on hand negative, which suggests that a `BOOK` value is wrong.
     private func check(_ count: Command) async throws {
         try await write.connection.withClient { client in
             let present = try await CurrentState(
@@ -57,13 +56,12 @@ struct StockCount: AsyncParsableCommand {
     }
 }
 
-/// Why stock changed.
+/// The `--reason` option, which records why stock changed.
 struct ReasonOption: ParsableArguments {
     @Option(help: "Why, as a code such as damaged, on-hold, expired.")
     var reason: Reference
 }
 
-/// Takes units out of sale, or back in.
 struct StockMark: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mark-unavailable",
@@ -90,7 +88,6 @@ struct StockMark: AsyncParsableCommand {
     }
 }
 
-/// Writes unavailable units off.
 struct StockWriteOff: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "write-off",
@@ -111,7 +108,6 @@ struct StockWriteOff: AsyncParsableCommand {
     }
 }
 
-/// Sets how much may be promised.
 struct StockPolicy: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
@@ -161,7 +157,6 @@ struct StockPolicy: AsyncParsableCommand {
     }
 }
 
-/// Shows what there was.
 struct StockAsOf: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "as-of",

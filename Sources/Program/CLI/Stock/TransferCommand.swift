@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// The noun `transfer`.
 struct TransferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer",
@@ -21,13 +20,12 @@ struct TransferCommand: AsyncParsableCommand {
     )
 }
 
-/// Which transfer.
+/// The argument that names the transfer on which a command acts.
 struct TransferTarget: ParsableArguments {
     @Argument(help: "The transfer's identity.")
     var id: TransferID
 }
 
-/// Plans a transfer.
 struct TransferCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
@@ -56,7 +54,7 @@ struct TransferCreate: AsyncParsableCommand {
         try await write.run { requestID in
             .createTransfer(
                 CreateTransfer(
-                    // So that the same request, asked again, names the same transfer.
+                    // Default to the request id, so that a retry of the request names the same transfer.
                     transfer: id ?? TransferID(unchecked: requestID.text),
                     from: from,
                     to: to,
@@ -68,7 +66,6 @@ struct TransferCreate: AsyncParsableCommand {
     }
 }
 
-/// Shows a transfer.
 struct TransferGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
@@ -88,7 +85,6 @@ struct TransferGet: AsyncParsableCommand {
     }
 }
 
-/// Lists transfers.
 struct TransferList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -107,7 +103,6 @@ struct TransferList: AsyncParsableCommand {
     }
 }
 
-/// Goods left.
 struct TransferShip: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ship",
@@ -132,7 +127,6 @@ struct TransferShip: AsyncParsableCommand {
     }
 }
 
-/// Goods arrived.
 struct TransferReceive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "receive",
@@ -166,7 +160,6 @@ struct TransferReceive: AsyncParsableCommand {
     }
 }
 
-/// Ends a transfer.
 struct TransferCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",

@@ -1,7 +1,7 @@
 import CLIOutput
 import Foundation
 
-/// What an agent says of itself.
+/// The status that a store's agent reports over HTTP.
 package struct AgentReport: Decodable {
     package struct Counts: Decodable {
         package let sales: UInt64
@@ -13,7 +13,9 @@ package struct AgentReport: Decodable {
     package let location: String
     package let state: String
     package let reason: String?
-    /// Why nothing can be done, in a sentence; an agent of an earlier version doesn't say.
+    /// A sentence that explains why the agent can't work.
+    ///
+    /// Agents of earlier versions omit it.
     let detail: String?
     let policy: String
     let epoch: UInt32
@@ -21,15 +23,15 @@ package struct AgentReport: Decodable {
     package let cutOffSince: String?
     let cutOffBy: String?
     package let outboxDepth: UInt64
-    /// The last fact that it wrote down.
+    /// The sequence number of the last fact that the agent recorded.
     package let sequence: UInt64
-    /// The last one that the ledger is known to have.
+    /// The sequence number of the last fact that the cluster has acknowledged.
     package let acknowledged: UInt64
     let oldestUnacknowledged: String?
     package let unitsAllotted: Int64
     package let sinceStart: Counts
 
-    /// Names and values for people.
+    /// The name and value of each line that `estoque store status` prints.
     var lines: [(name: String, value: Table.Cell)] {
         [
             ("state", .init([state, reason].compactMap(\.self).joined(separator: ": "), tone)),
@@ -56,7 +58,7 @@ package struct AgentReport: Decodable {
         }
     }
 
-    /// A time, and how long ago that was by the agent's own clock.
+    /// Formats a timestamp together with its age, measured on the agent's own clock.
     private func moment(_ text: String?) -> String {
         guard let text else { return "-" }
         guard let then = Self.seconds(text), let now = Self.seconds(time) else { return text }
@@ -66,7 +68,7 @@ package struct AgentReport: Decodable {
     private static func seconds(_ text: String) -> Double? {
         let format = ISO8601DateFormatter()
         format.formatOptions = [.withInternetDateTime]
-        // Whole seconds will do, and parts of them are not read everywhere.
+        // Drop fractional seconds: they aren't needed, and not every platform's formatter parses them.
         let whole = text.split(separator: ".").first.map { $0.hasSuffix("Z") ? $0 : $0 + "Z" }
         return whole.flatMap { format.date(from: String($0)) }?.timeIntervalSince1970
     }

@@ -6,7 +6,6 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// The noun `conflict`.
 struct ConflictCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "conflict",
@@ -20,7 +19,6 @@ struct ConflictCommand: AsyncParsableCommand {
     )
 }
 
-/// Lists conflicts.
 struct ConflictList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -40,7 +38,6 @@ struct ConflictList: AsyncParsableCommand {
     }
 }
 
-/// A person's word on a conflict.
 struct ConflictResolve: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resolve",
@@ -54,7 +51,6 @@ struct ConflictResolve: AsyncParsableCommand {
             """
     )
 
-    /// What is done.
     enum Decision: String, EnumerableFlag {
         case apply
         case dismiss

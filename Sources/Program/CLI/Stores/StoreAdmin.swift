@@ -5,7 +5,6 @@ import JSON
 import Ledger
 import LedgerClient
 
-/// Changes what an admin decides about a store.
 struct StoreSettingsEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
@@ -47,7 +46,7 @@ struct StoreSettingsEdit: AsyncParsableCommand {
         var settings = agent.settings
         settings.onlineShare = onlineShare ?? settings.onlineShare
         settings.releasesHolds = releaseHolds ?? settings.releasesHolds
-        // Should another agent have taken over meanwhile, this is refused.
+        // Naming the instance makes the ledger refuse this if another agent has taken over in the meantime.
         let payload = RegisterStore(
             location: target.location,
             instance: agent.instance,
@@ -57,7 +56,6 @@ struct StoreSettingsEdit: AsyncParsableCommand {
     }
 }
 
-/// Lets another agent take a store over.
 struct StoreTakeover: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "takeover",
@@ -84,7 +82,6 @@ struct StoreTakeover: AsyncParsableCommand {
     }
 }
 
-/// Asks for rights back.
 struct StoreRecall: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recall",
@@ -105,7 +102,6 @@ struct StoreRecall: AsyncParsableCommand {
     }
 }
 
-/// A fact that was put aside.
 struct StoreQuarantine: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quarantine",
@@ -115,7 +111,6 @@ struct StoreQuarantine: AsyncParsableCommand {
     )
 }
 
-/// Lists facts that were put aside.
 struct QuarantineList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -135,13 +130,13 @@ struct QuarantineList: AsyncParsableCommand {
     }
 }
 
-/// Everywhere, or at one store.
+/// The `--location` option, which limits a list to one store.
 struct StoreFilter: ParsableArguments {
     @Option(help: ArgumentHelp("Only of this store.", valueName: "location"))
     var location: LocationID?
 }
 
-/// Which fact, and what an admin says of it.
+/// The arguments that identify a quarantined fact, with the admin's reason for replaying or dropping it.
 struct FactTarget: ParsableArguments {
     @Argument(help: "The store's location.")
     var location: LocationID
@@ -183,7 +178,6 @@ struct FactTarget: ParsableArguments {
     }
 }
 
-/// Settles a fact that was put aside.
 struct QuarantineReplay: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -197,7 +191,6 @@ struct QuarantineReplay: AsyncParsableCommand {
     func run() async throws { try await fact.settle(drop: false, write) }
 }
 
-/// Throws a fact away.
 struct QuarantineDrop: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drop",

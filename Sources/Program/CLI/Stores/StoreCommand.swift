@@ -6,7 +6,6 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// The noun `store`.
 struct StoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "store",
@@ -23,16 +22,18 @@ struct StoreCommand: AsyncParsableCommand {
     )
 }
 
-/// Which store.
+/// The argument that names the store on which a command acts.
 struct StoreTarget: ParsableArguments {
     @Argument(help: "The store's location.")
     var location: LocationID
 
-    /// The store's agent, with all that was acknowledged before; fails when none was registered.
+    /// Fetches the record of the store's agent, including all acknowledged writes.
+    ///
+    /// Throws if no agent is registered.
     func report(
         _ client: EstoqueClient
     ) async throws -> (report: StoreReport, stamp: ReadResult<Page<StoreReport>>) {
-        // The lists follow by some hundred milliseconds: what is decided by them waits for that.
+        // Lists lag by a few hundred milliseconds, so get a linearizable position for the list query to wait for.
         let position = try await client.location(location, .linearizable).position
         let page = PageRequest(minPosition: position)
         let found = try await client.stores(at: location, page)
@@ -42,7 +43,7 @@ struct StoreTarget: ParsableArguments {
         return (report, found)
     }
 
-    /// All rights of the store's agent, as of a position at least.
+    /// Fetches all allotments of the store's agent, from a state that includes `position`.
     func allotments(
         _ client: EstoqueClient,
         since position: Position
@@ -57,11 +58,10 @@ struct StoreTarget: ParsableArguments {
         return views
     }
 
-    /// More than a store has items.
+    /// The maximum number of allotments to fetch, which is more than any store has items.
     static let allotmentsMax = 1_000_000
 }
 
-/// Lists stores.
 struct StoreList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
@@ -80,7 +80,6 @@ struct StoreList: AsyncParsableCommand {
     }
 }
 
-/// Shows a store.
 struct StoreShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
@@ -112,7 +111,6 @@ struct StoreShow: AsyncParsableCommand {
     }
 }
 
-/// Lists the rights of a store's agent.
 struct StoreAllotmentList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "allotments",
@@ -135,7 +133,7 @@ struct StoreAllotmentList: AsyncParsableCommand {
         try await page.run { client, request in
             try await client.allotments(at: target.location, request)
         } report: { listed in
-            // The ledger moves rights of an ended epoch when it next has to do with them.
+            // The ledger freezes an old epoch's allotments lazily, so do the same here for display.
             let allotments = listed.map { $0.rolled(to: agent.epoch) }
             return (["allotments": .array(allotments.map(\.json))], [.allotments(allotments)])
         }
@@ -143,7 +141,7 @@ struct StoreAllotmentList: AsyncParsableCommand {
 }
 
 extension AllotmentView {
-    /// As it is in the store's epoch: what was open in an earlier one is frozen.
+    /// Returns the allotment as of `epoch`, in which units that were open in an earlier epoch are frozen.
     func rolled(to epoch: UInt32) -> AllotmentView {
         AllotmentView(sku: sku, allotment: allotment.rolled(to: epoch))
     }

@@ -8,7 +8,7 @@ import ProcessSupport
 import SQLiteSupport
 import StoreAgent
 
-/// Which directory of which store.
+/// The options that name a store and its agent's data directory.
 struct StoreDataOptions: ParsableArguments {
     @Option(help: "The store's location.")
     var location: LocationID
@@ -22,7 +22,7 @@ struct StoreDataOptions: ParsableArguments {
         guard !data.isEmpty else { throw ValidationError("--data must not be empty") }
     }
 
-    /// Runs with a client; what is wrong with the disk becomes the command's failure.
+    /// Runs `body` with a connected client, and converts a `DatabaseError` into a `CommandFailure`.
     func run<Value>(
         _ body: (EstoqueClient) async throws -> Value
     ) async throws -> Value {
@@ -34,7 +34,6 @@ struct StoreDataOptions: ParsableArguments {
     }
 }
 
-/// Gives a store a new database.
 struct StoreReprovision: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reprovision",
@@ -72,7 +71,6 @@ struct StoreReprovision: AsyncParsableCommand {
     }
 }
 
-/// Tells what an old disk has.
 struct StoreSalvage: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "salvage",

@@ -6,7 +6,7 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// Takes rights from an agent that can't be asked.
+/// Takes allotments away from an agent that can't be reached.
 struct StoreRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "revoke",
@@ -67,7 +67,7 @@ struct StoreRevoke: AsyncParsableCommand {
         }
         let epoch = epoch ?? agent.epoch
         let named = all ? exposure.lines.map(\.sku) : skus
-        // An epoch that has ended already can be named again, for further items.
+        // A request has a limited number of lines. Later requests may name the epoch that the first one ended.
         for start in stride(from: 0, to: max(named.count, 1), by: LedgerLimits.linesMax) {
             let part = named[start..<min(start + LedgerLimits.linesMax, named.count)]
             let revoke = RevokeAllotment(
@@ -84,11 +84,11 @@ struct StoreRevoke: AsyncParsableCommand {
     }
 }
 
-/// How many units a revocation can have promised twice.
+/// The units that could be sold twice if a store's allotments are revoked.
 struct Exposure {
-    /// The rights that would be freed.
+    /// The allotments that the revocation would free.
     var lines: [AllotmentView]
-    /// Units that the agent may have sold without having told, and that others could be promised now.
+    /// The number of units that the revocation frees, and that the agent may have sold without reporting it.
     var units: Quantity
     private var agent: StoreAgent
 
@@ -108,7 +108,7 @@ struct Exposure {
             + "last heard of at \(agent.lastSeen.text)."
     }
 
-    /// The answer with what it exposed, or what would be.
+    /// Returns the report of a revocation with the units at risk added, or a preview if `answer` is nil.
     func report(_ answer: Report?) -> Report {
         let exposed: JSONValue = [
             "location": .string(agent.location.text),
@@ -133,7 +133,7 @@ struct Exposure {
 }
 
 extension AllotmentView {
-    /// What a revocation frees: what is frozen, and what is open if the epoch ends.
+    /// Returns the units that a revocation frees: the frozen ones, plus the open ones if the current epoch ends too.
     fileprivate func exposed(isCurrentToo: Bool, _ epoch: UInt32) -> Quantity {
         let rolled = allotment.rolled(to: epoch)
         return max(0, rolled.frozen + (isCurrentToo ? rolled.open : 0))

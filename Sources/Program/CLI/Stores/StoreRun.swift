@@ -2,7 +2,6 @@ import ArgumentParser
 import ProcessSupport
 import Server
 
-/// Runs a store's agent.
 struct StoreRun: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",

@@ -8,7 +8,7 @@ import ProcessSupport
 import RaftTransport
 import Server
 
-/// Shows how it stands with an agent, as it says itself: no cluster is asked.
+/// Shows the status that an agent reports about itself, without contacting the cluster.
 struct StoreStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",

@@ -3,7 +3,7 @@ import LedgerClient
 
 /// The current ledger rows that the commands of a batch refer to.
 package struct CurrentState: Sendable {
-    /// Those that were asked for, there or not.
+    /// The SKUs that were looked up, whether or not the items exist.
     private(set) var skus: Set<SKU> = []
     private(set) var items: [SKU: Item] = [:]
     private(set) var levels: [LevelName: StockLevel] = [:]
@@ -11,10 +11,10 @@ package struct CurrentState: Sendable {
     private var offers: [LevelName: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
 
-    /// Asks for what is there.
+    /// Fetches the rows that `commands` refer to.
     ///
-    /// With `exactly`, each reservation is read. Otherwise they are taken for new ones, which is quick; where that is
-    /// wrong, the ledger refuses it.
+    /// With `exactly`, reservations are fetched too. Otherwise they are assumed to be new, which is faster; the ledger
+    /// refuses any that already exist.
     package init(
         of commands: [Command],
         _ reader: some LedgerReader,
@@ -34,7 +34,7 @@ package struct CurrentState: Sendable {
                 keys.insert(LevelName(sku: offer.sku, location: offer.location))
             case .reserve(let reserve): holds.insert(reserve.reservation)
             case .count(let count):
-                // Only those can take away more than there is.
+                // Only a count below its book value can make the stock negative.
                 for line in count.lines where line.counted < line.book {
                     counted.insert(LevelName(sku: line.sku, location: line.location))
                 }
@@ -57,7 +57,7 @@ package struct CurrentState: Sendable {
         }
     }
 
-    /// What is to be sent of a command; nil when it is so already.
+    /// Returns the command to send, reduced to what it changes, or nil if the ledger is already in that state.
     package func remaining(of command: Command) throws(Rejection) -> Command? {
         switch command {
         case .upsertItem(let item):
@@ -81,11 +81,11 @@ package struct CurrentState: Sendable {
         }
     }
 
-    /// Refuses a count whose book value can't have been right, since less than nothing would be left.
+    /// Refuses a count that would make the stock negative, because its book value can't have been right.
     private func check(_ line: CountLine) throws(Rejection) {
         let name = LevelName(sku: line.sku, location: line.location)
         guard line.counted < line.book, let level = levels[name] else { return }
-        // Of another version, it is the ledger's to refuse.
+        // If the level's version has changed, leave it to the ledger to refuse the line.
         guard line.bookVersion == nil || line.bookVersion == level.version,
             level.onHand + line.counted - line.book < 0
         else { return }
@@ -99,7 +99,7 @@ package struct CurrentState: Sendable {
 }
 
 extension Reserve {
-    /// Whether the reservation was taken for the same.
+    /// Returns whether an existing reservation has the same owner and the same quantities as this command.
     fileprivate func isSame(as present: Reservation) -> Bool {
         var units: [PastLine: Quantity] = [:]
         func key(_ sku: SKU, _ location: LocationID) -> PastLine {

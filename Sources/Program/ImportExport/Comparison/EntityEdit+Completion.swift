@@ -1,11 +1,13 @@
 import Ledger
 
-/// What a row of the catalogue asks for, completed by what is there.
+/// Merges an imported catalogue row with the entity's current values.
 ///
-/// A row names in `fields` what it says; everything else stays. What is sent has every field as it will
-/// be, and names those that change; nothing is sent where none does.
+/// A row lists the fields that it sets in `fields`, and all others stay unchanged. The resulting edit has the final
+/// value of every field, and lists only the fields that change.
 extension EntityEdit {
-    /// - Returns: Nil when it is so already.
+    /// Returns the edit to send for this row, or nil if it changes nothing.
+    ///
+    /// Throws if a new entity lacks a required field.
     func completed(over present: Values?) throws(Rejection) -> Self? {
         let before = present ?? Values(blank: values.identity)
         var next = Self(values: before)
@@ -29,7 +31,7 @@ extension EntityEdit {
 }
 
 extension SetOffer {
-    /// - Returns: Nil when the offer is so already.
+    /// Returns the edit to send for this row, or nil if it doesn't change the offer.
     func completed(over present: Offer?) -> SetOffer? {
         let before = present ?? Offer(blank: sku, at: location)
         var next = SetOffer(values: before)
@@ -44,10 +46,12 @@ extension SetOffer {
 }
 
 extension Field {
-    /// Its parts are replaced together, so nobody may have changed another one meanwhile.
+    /// Whether the import merges this field with its current value.
+    ///
+    /// Such an edit must check the version, or it could overwrite a concurrent change.
     fileprivate var isMerged: Bool { if case .attributes = shape { true } else { false } }
 
-    /// Sets what a row says of it; false when that changes nothing.
+    /// Copies or merges the row's value of this field into `next`, and returns whether it differs from `before`.
     fileprivate func complete(_ next: inout Owner, by row: Owner, over before: Owner) -> Bool {
         if case .attributes(let path) = shape {
             next[path] = before[path].merged(with: row[path])
@@ -59,11 +63,13 @@ extension Field {
 }
 
 extension [Attribute] {
-    /// These with others set or, where they have no value, taken away; by name, as the ledger keeps them.
+    /// Returns these attributes with `others` applied, sorted by name as in the ledger.
+    ///
+    /// An empty value removes an attribute.
     fileprivate func merged(with others: [Attribute]) -> [Attribute] {
         guard !others.isEmpty else { return self }
         let named = Set(others.map(\.name))
-        // The same word in other capitals is the same property, lest there be two of them.
+        // Match names case-insensitively, so that an import doesn't create a second spelling of a property.
         let old = filter { !named.contains($0.name) }.map { ($0.name, $0.name.lowercased()) }
         var all = self
         for other in others {

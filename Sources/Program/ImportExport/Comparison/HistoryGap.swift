@@ -2,25 +2,25 @@ import CLIOutput
 import Ledger
 import LedgerClient
 
-/// Journal rows that a node has dropped, although an import needs them to recognize a delivery.
+/// A period of the journal that a node has deleted, although an import needs it to detect a repeated delivery.
 ///
-/// A retention together with `--volumes-days` can keep fewer days than `DeliveryName.lookback`. A line that the journal
-/// doesn't have may then have been imported all the same.
+/// Retention together with `--volumes-days` can keep fewer days than `DeliveryName.lookback`. A line that is missing
+/// from the journal may then still have been imported before.
 struct HistoryGap: Sendable {
-    /// The time of the oldest row that is left, or nil if no row is left.
+    /// The time of the oldest journal row that is left, or nil if no row is left.
     private var end: LogTime?
 
-    /// Returns the gap, or nil if the node has every row since a time.
+    /// Returns the gap, or nil if the node has every journal row since `time`.
     static func find(
         since time: LogTime,
         _ reader: some LedgerReader,
         from position: Position
     ) async throws(EstoqueError) -> HistoryGap? {
-        // Rows are dropped oldest first, so the journal's first row or any older row proves that none is missing.
+        // Rows are dropped oldest first, so nothing is missing if row 1, or any row older than `time`, still exists.
         let first = try await reader.firstRow(since: time, from: position)
         if first?.sequence == 1 { return nil }
         if try await reader.hasRow(before: time, from: position) { return nil }
-        // An empty journal belongs to a new ledger, unless a dropped row has created a location.
+        // An empty journal means a new ledger, unless there are locations, whose rows must have been dropped.
         if first == nil, try await reader.locations(from: position).isEmpty { return nil }
         return HistoryGap(end: first?.time)
     }

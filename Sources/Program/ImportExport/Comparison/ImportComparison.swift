@@ -5,17 +5,17 @@ import LedgerClient
 import ProcessSupport
 import Synchronization
 
-/// Which delivery a file is, where it doesn't say so itself.
+/// The user's options that say which delivery a file belongs to, and how to check it against earlier imports.
 package struct DeliveryName: Equatable, Sendable {
-    /// What somebody has called it; nil when nobody has.
+    /// The delivery's name from `--import-id`, or nil if none was given.
     var importID: String?
-    /// It has come in before, in part, and is to be finished.
+    /// Whether the file continues a delivery that was partly imported before (`--continue`).
     var isContinued = false
-    /// Its codes are new ones, though the ledger has the same with zeros in front.
+    /// Whether the file's SKUs are new items even if existing SKUs differ only by leading zeros (`--new-codes`).
     var hasNewCodes = false
-    /// The user has confirmed that the delivery is not among the journal rows that the node has dropped.
+    /// Whether the user has confirmed that the delivery is not among the journal rows that the node has dropped.
     var acceptsShortHistory = false
-    /// Deliveries from before it are forgotten.
+    /// The earliest time from which the journal is searched for an earlier import of this delivery.
     var since = LogTime(microseconds: 0)
 
     package init(
@@ -32,14 +32,14 @@ package struct DeliveryName: Equatable, Sendable {
         self.since = since
     }
 
-    /// Papers lie about for some weeks before somebody enters them twice.
+    /// How far back an import looks for duplicates: 60 days, because a delivery note may be entered again weeks later.
     package static let lookback = Milliseconds(60 * 86_400_000)
 }
 
-/// Holds a file's lines against what the ledger has: what is left to be done of them, and under what name.
+/// Compares a file's lines with the ledger, to find which still have to be sent and under which request ids.
 ///
-/// Edits of the catalogue are completed by what is there, and are nothing where it is so already. A
-/// movement that has come in before, under the same document and as often, is there already.
+/// A catalogue edit is merged with the current values, and is dropped if it changes nothing. A stock movement is
+/// dropped if the journal already has it under the same document, as many times as the file has it.
 final class ImportComparison<Reader: LedgerReader>: Sendable {
     private let reader: Reader
     private let position: Position
@@ -47,27 +47,31 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     private let state = Mutex(State())
 
     private struct State {
-        /// Where something came in before; of other documents nothing is kept.
+        /// The earlier journal rows for each document or level that has any.
+        ///
+        /// Keys without earlier rows aren't stored.
         var past: [PastKey: PastLines] = [:]
-        /// Lines without a document are looked for one by one, since some were found.
+        /// Whether to look up every line without a document, because the sample showed that some were imported before.
         var checksEach = false
-        /// The last row of what may have come in before; nil until it is known.
+        /// The last journal row that could belong to an earlier import, or nil until it has been fetched.
         var end: JournalRowStamp?
-        /// `past` has all of it.
+        /// Whether `past` holds the whole relevant journal, so that no further lookups are needed.
         var knowsAll = false
-        /// Nil until the node has been asked whether it has dropped rows.
+        /// The cached result of `HistoryGap.find`, or nil until that has been called.
         var gap: HistoryGap??
-        /// Items that aren't there and were looked for under names like theirs.
+        /// The number of unknown SKUs for which similar SKUs have been looked up.
         private var hintLookups = 0
 
-        /// Enough examples tell what is wrong with all of a file's codes.
+        /// Returns whether another hint may be looked up.
+        ///
+        /// A hundred hints are enough to show what is wrong with a file's SKUs.
         mutating func mayLookUpHint() -> Bool {
             hintLookups += 1
             return hintLookups <= 100
         }
     }
 
-    /// Lines without a document that are looked for before anything is sent.
+    /// The maximum number of lines that are sampled for the checks before anything is sent.
     private static var samplesMax: Int { 256 }
 
     init(_ reader: Reader, at position: Position, _ delivery: DeliveryName) {
@@ -76,16 +80,16 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         self.delivery = delivery
     }
 
-    /// Looks whether lines without a document have come in before.
+    /// Checks the first batch before anything is sent, mainly for lines without a document that were imported before.
     ///
-    /// - Returns: What is to be said of it, where this very file or delivery has.
-    /// - Throws: `FileError` if others like them have, and nobody has said which delivery this is.
+    /// Returns a notice for the user if this same file or delivery was imported before. Throws `FileError` if only
+    /// similar lines were, and the user has not said which delivery this is.
     func begin(_ batch: ImportBatch) async throws -> String? {
         try await checkZeros(batch)
         if let gap = try await gap(for: batch) {
             throw FileError(gap.message + ". Nothing was imported")
         }
-        // Before several batches ask for the same at once.
+        // Load once here, before several concurrent batches request the same rows.
         try await load(of: batch.entries, checksEach: false)
         let lines = batch.entries.filter { $0.pastKey?.isLevel == true }
         guard !lines.isEmpty else { return nil }
@@ -108,7 +112,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             + ", and aren't added again. If this is another delivery, name it: --import-id NAME."
     }
 
-    /// Returns the dropped rows that could hide an earlier import of the batch's lines, if there are any.
+    /// Returns the gap in the journal that could hide an earlier import of the batch's lines, or nil if there is none.
     private func gap(for batch: ImportBatch) async throws -> HistoryGap? {
         guard !delivery.acceptsShortHistory, batch.entries.contains(where: { $0.pastKey != nil })
         else { return nil }
@@ -118,7 +122,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         return gap
     }
 
-    /// Stops where a spreadsheet has taken the zeros off that codes begin with.
+    /// Throws if a spreadsheet seems to have stripped leading zeros from the file's SKUs.
     private func checkZeros(_ batch: ImportBatch) async throws {
         guard !delivery.hasNewCodes else { return }
         var whole: [SKU: [SKU]] = [:]
@@ -142,10 +146,10 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// Those of some lines that have come in before.
+    /// Returns the lines of `sample` that were imported before.
     private func known(_ sample: [ImportEntry], byAnyone: Bool) -> [KnownLine] {
         state.withLock { state in
-            // Whoever looks must not use up what is found.
+            // Work on a copy, because matching a line uses up the journal row that it matched.
             var past = state.past
             return sample.compactMap { entry in
                 guard case .command(let command, var identity) = entry.content,
@@ -157,7 +161,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// What is left to be done of a batch, and what had to be read for it; `exactly` is that of `CurrentState`.
+    /// Returns the batch with only the work that remains, and the ledger rows that were read for the comparison.
+    ///
+    /// `exactly` is passed to `CurrentState`.
     func compare(
         _ batch: ImportBatch,
         exactly: Bool,
@@ -174,7 +180,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
         let checksEach = state.withLock(\.checksEach)
         try await load(of: batch.entries, checksEach: checksEach)
-        // Of movements only that matters, and mostly nothing has come in before.
+        // Fast path: stock movements need no current state, and usually none was imported before.
         if state.withLock(\.past.isEmpty), batch.entries.allSatisfy(\.isMovement) {
             return (batch, nil)
         }
@@ -207,7 +213,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// Says of items that aren't there what they may be called.
+    /// Adds a hint to each "item not found" refusal if a SKU exists that differs only in case or leading zeros.
     func explained(
         _ batch: ImportBatch,
         _ outcomes: [EntryOutcome]
@@ -226,7 +232,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             [sku.text.uppercased(), sku.text.lowercased()].filter { $0 != sku.text }
                 .map(SKU.init(unchecked:)) + sku.withZeros
         }
-        // It is only a hint, so nothing is lost when nobody answers.
+        // Ignore errors, because the lookup only provides a hint.
         let found = try? await reader.items(Set(others.values.joined()), from: position)
         var outcomes = outcomes
         for (index, alike) in others {
@@ -254,7 +260,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         checksEach: Bool
     ) async throws {
         var keys: Set<PastKey> = []
-        // Neighbours mostly have one document.
+        // Consecutive lines usually share a document, so skip repeats cheaply.
         var last: PastKey?
         for entry in entries {
             guard let key = entry.pastKey, checksEach || !key.isLevel, key != last else { continue }
@@ -264,7 +270,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         keys = state.withLock { state in
             state.knowsAll ? [] : keys.filter { state.past[$0] == nil }
         }
-        // Without an end, each question would look through all that this run has sent itself.
+        // Bound the time range, or each query would also scan everything that this run has sent.
         guard !keys.isEmpty, let end = try await end(), delivery.since <= end.time else { return }
         let (times, position) = (delivery.since...end.time, position)
         guard end.sequence > Self.rowsReadMax else { return try await loadAll(in: times) }
@@ -278,8 +284,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// A journal so short is read as a whole: whoever begins with a ledger brings most of the stock at once, and a
-    /// question for each document would take longer.
+    /// The journal size up to which the whole journal is read at once.
+    ///
+    /// A new ledger usually imports most of its stock in one go, and a query for each document would be slower.
     private static var rowsReadMax: UInt64 { 100_000 }
 
     private func loadAll(in times: ClosedRange<LogTime>) async throws {
@@ -298,7 +305,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// The last row of the journal when it was first asked for, which is none of this run's first; nil without any.
+    /// Returns the journal's last row as of the first call, so that it precedes this run's own rows.
+    ///
+    /// Returns nil for an empty journal.
     private func end() async throws -> JournalRowStamp? {
         if let end = state.withLock(\.end) { return end }
         let last = try await reader.lastRow(from: position)
@@ -308,7 +317,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
 }
 
 extension SKU {
-    /// What a code of digits may have been before its zeros in front were taken off, up to the length of a GTIN.
+    /// The SKUs that this numeric SKU could have been before it lost leading zeros, up to the 14 digits of a GTIN.
     fileprivate var withZeros: [SKU] {
         guard text.utf8.first != UInt8(ascii: "0"), text.utf8.count < 14,
             text.utf8.allSatisfy({ UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 })
@@ -319,7 +328,7 @@ extension SKU {
     }
 }
 
-/// A line without a document that came in before.
+/// A line without a document that was imported before, used as the example in a message.
 private struct KnownLine {
     var line: PastLine
     var last: PastRequest?

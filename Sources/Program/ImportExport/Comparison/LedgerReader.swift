@@ -2,52 +2,54 @@ package import Ledger
 import LedgerAPI
 package import LedgerClient
 
-/// What an import asks of the cluster before it changes anything.
+/// The reads that an import needs from the cluster before it changes anything.
 package protocol LedgerReader: Sendable {
-    /// A position that includes everything acknowledged so far.
+    /// Returns a position that includes every write acknowledged so far.
     func position() async throws(EstoqueError) -> Position
-    /// The item with its stock everywhere, as of a position or later; nil when there is none.
+    /// Returns the item with its stock at all locations, as of `position` or later, or nil if it doesn't exist.
     func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem?
-    /// Those of a few items that there are, without their stock, which in a chain is far longer.
+    /// Returns those of the items that exist.
+    ///
+    /// Their stock is left out, because a chain has far more levels than items.
     func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item]
-    /// Nil when there is no such item or location.
+    /// Returns the stock level, or nil if the item or the location doesn't exist.
     func level(_ name: LevelName, from position: Position) async throws(EstoqueError) -> StockLevel?
-    /// What is different about an item at a location; nil when nothing is.
+    /// Returns the offer for an item at a location, or nil if there is none.
     func offer(
         _ sku: SKU,
         at location: LocationID,
         from position: Position
     ) async throws(EstoqueError) -> Offer?
-    /// The location, as of a position or later; nil when there is none.
+    /// Returns the location as of `position` or later, or nil if it doesn't exist.
     func location(_ id: LocationID, from position: Position) async throws(EstoqueError) -> Location?
-    /// The reservation, as of a position or later; nil when there is none.
+    /// Returns the reservation as of `position` or later, or nil if it doesn't exist.
     func reservation(
         _ id: ReservationID,
         from position: Position
     ) async throws(EstoqueError) -> Reservation?
     func locations(from position: Position) async throws(EstoqueError) -> [Location]
-    /// The newest row of the journal; nil when there is none.
+    /// Returns the newest row of the journal, or nil if the journal is empty.
     func lastRow(from position: Position) async throws(EstoqueError) -> JournalRowStamp?
-    /// The oldest row that the node has from a time on; nil when there is none.
+    /// Returns the node's oldest journal row at or after `time`, or nil if there is none.
     func firstRow(
         since time: LogTime,
         from position: Position
     ) async throws(EstoqueError) -> JournalRowStamp?
-    /// Whether the node has a row from before a time.
+    /// Returns whether the node has a journal row from before `time`.
     func hasRow(before time: LogTime, from position: Position) async throws(EstoqueError) -> Bool
-    /// The requests that named a document, or moved a level, in a range of time.
+    /// Returns the journal's requests about `subject`, such as a document or a level, within a time range.
     func requests(
         _ subject: HistoryQuestion.Subject,
         in times: ClosedRange<LogTime>,
         from position: Position
     ) async throws(EstoqueError) -> [PastRequest]
-    /// Why the ledger would refuse a command; nil when it wouldn't.
+    /// Dry-runs a command, and returns the ledger's refusal, or nil if it would succeed.
     func refusal(of command: Command) async throws(EstoqueError) -> Refusal?
-    /// Why whoever imports may not ask for a command; nil when they may.
+    /// Returns why the importing user's role doesn't permit a command, or nil if it does.
     func denial(of command: Command) async throws(EstoqueError) -> Rejection?
 }
 
-/// An item at a location.
+/// Identifies a stock level by its SKU and location id.
 package struct LevelName: Hashable, Sendable {
     var sku: SKU
     var location: LocationID
@@ -76,13 +78,15 @@ extension LedgerReader {
             }
             return found
         } catch {
-            // A node of an earlier version gives one at a time.
+            // A node of an earlier version can only return one item per call.
             guard error.code == .unimplemented else { throw error }
             return try await read(skus) { try await $0.item($1, from: position)?.item }
         }
     }
 
-    /// Asks for several things at once, but never for too many; those that aren't there are left out.
+    /// Runs `query` for all keys, with a limited number in flight.
+    ///
+    /// Keys whose query returns nil are left out.
     func read<Key: Hashable & Sendable, Value: Sendable>(
         _ keys: Set<Key>,
         _ query: @escaping @Sendable (Self, Key) async throws -> Value?

@@ -1,9 +1,9 @@
 import Ledger
 import LedgerClient
 
-/// What a line moves, or one moved that is in the journal.
+/// A change of stock on hand, in a form that lets a file's line be matched with a journal row.
 struct PastLine: Hashable, Sendable {
-    /// As the journal calls it: RECEIVE, ADJUST or COUNT.
+    /// The journal's name for the kind of change: RECEIVE, ADJUST or COUNT.
     var kind: String
     var sku: SKU
     var location: LocationID
@@ -11,7 +11,7 @@ struct PastLine: Hashable, Sendable {
 }
 
 extension PastLine {
-    /// Nil for what isn't one movement of stock on hand.
+    /// Returns nil unless the command is a receipt, adjustment or count with exactly one line.
     init?(_ command: Command) {
         switch command {
         case .receive(let receive): self.init("RECEIVE", receive.lines)
@@ -39,19 +39,19 @@ extension PastLine {
     }
 }
 
-/// Where it would be written that a movement has come in before.
+/// The key under which the journal is searched for an earlier import of a stock movement.
 enum PastKey: Hashable, Sendable {
     case document(Reference)
-    /// It names no document, so only what moved there can tell.
+    /// The movement has no document, so the history of its stock level is searched instead.
     case level(SKU, LocationID)
 
-    /// Nil for what is no movement, and for what can't come twice.
+    /// Returns nil if the command is not a one-line stock movement, or if the ledger itself prevents a repeat.
     init?(_ command: Command) {
         switch command {
         case .receive(let receive): self.init(receive.document, receive.lines)
         case .adjust(let adjust): self.init(adjust.document, adjust.lines)
         case .count(let count):
-            // The ledger itself refuses a count of a level that has changed since.
+            // A count with a version can't be applied twice, because the ledger refuses it once the level has changed.
             guard count.lines.count == 1, let line = count.lines.first, line.bookVersion == nil
             else { return nil }
             self = count.document.map(PastKey.document) ?? .level(line.sku, line.location)
@@ -77,7 +77,7 @@ enum PastKey: Hashable, Sendable {
 }
 
 extension ImportEntry {
-    /// What is there is of no account for it, only whether it has come in before.
+    /// Whether the entry needs no current state from the ledger: it is a receipt or an adjustment, or already settled.
     var isMovement: Bool {
         switch content {
         case .settled, .command(.receive, _), .command(.adjust, _): true
@@ -85,36 +85,37 @@ extension ImportEntry {
         }
     }
 
-    /// What the ledger is to be asked, if anything.
+    /// The command to send for this entry, if there is one.
     var command: Command? {
         if case .command(let command, _) = content { command } else { nil }
     }
 
-    /// Where it would be written that it has come in before.
+    /// The key under which an earlier import of this entry would be found in the journal.
     var pastKey: PastKey? { command.flatMap(PastKey.init) }
 }
 
-/// A row of the journal, as far as it tells whether a line has come in before.
+/// The parts of a journal row that are needed to detect whether a line was imported before.
 package struct PastRequest: Sendable {
     var id: RequestID
     var position: Position
     var isRefused: Bool
-    /// Empty for a refusal.
+    /// The request's stock movements, which are empty for a refusal.
     var lines: [PastLine]
     var document: Reference?
     var time: LogTime
     var actor: Ledger.Actor?
 }
 
-/// What came in before under one document, or without any at one level.
+/// The earlier requests for one `PastKey`: those with one document, or those without a document at one level.
 struct PastLines: Sendable {
     private var isRefused: [RequestID: Bool] = [:]
     private var done: [PastLine: [RequestID]] = [:]
-    /// Of what was done by requests that this import knows no name for, how much it has met with.
+    /// For each distinct movement, how many of its earlier requests have been matched to lines of this import.
     private var matched: [PastLine: Int] = [:]
     private(set) var last: PastRequest?
 
-    /// Lines that say the same and are looked for under their own names.
+    /// The minimum number of identical lines whose request ids are checked, to count this import's own earlier
+    /// requests.
     private static let alikeMax = 64
 
     init(_ requests: [PastRequest]) {
@@ -125,9 +126,11 @@ struct PastLines: Sendable {
         }
     }
 
-    /// Whether a line has come in; if it hasn't, its name is one under which it was never refused.
+    /// Returns whether a line was imported before.
     ///
-    /// With `byAnyone`, also by requests with other names: by hand, or by another program.
+    /// If it wasn't, `identity` advances to a request id that was never refused.
+    /// With `byAnyone`, an equal movement under another request id counts too, such as one entered by hand or by
+    /// another program.
     mutating func isDone(
         _ line: PastLine,
         _ identity: inout ImportIdentity,

@@ -2,14 +2,14 @@ import Ledger
 import LedgerAPI
 package import LedgerClient
 
-/// Finds out what an import would do, and does nothing.
+/// Works out what an import would change, without changing anything.
 ///
-/// Lines are taken in the file's order, and later ones see what earlier ones would have done.
+/// Lines are processed in the file's order, and each sees the effects of the earlier ones.
 package struct DryRun<Reader: LedgerReader> {
     private let reader: Reader
     private let position: Position
     private var ledger = DryRunLedger()
-    /// Why whoever imports may do nothing there, by what commands touch; nil where they may.
+    /// The cached result of the permission check for each set of things that a command touches; nil means allowed.
     private var denials: [Set<CommandReach>?: Rejection?] = [:]
     private let comparison: ImportComparison<Reader>
     package private(set) var effects = DryRunEffects()
@@ -20,9 +20,9 @@ package struct DryRun<Reader: LedgerReader> {
         comparison = ImportComparison(reader, at: position, delivery)
     }
 
-    /// Takes all lines of a source; says what would become of each.
+    /// Processes all lines of a source, and passes each batch with its predicted outcomes to `onBatch`.
     ///
-    /// - Throws: `FileError` where the import would ask something.
+    /// Throws `FileError` wherever the real import would stop and ask for an option.
     package mutating func run(
         _ source: some EntrySource,
         onNotice: (String) -> Void = { _ in },
@@ -67,7 +67,8 @@ package struct DryRun<Reader: LedgerReader> {
         return await comparison.explained(batch, outcomes)
     }
 
-    /// Only the ledger knows what stock is left of what ends, and which item has a barcode.
+    /// Dry-runs on the cluster the edits that depend on rows outside the file: archiving or closing needs the remaining
+    /// stock, and a barcode may belong to another item.
     private func refusalsByLedger(in batch: ImportBatch) async throws -> [Int: Refusal] {
         let indices = batch.entries.indices.filter { index in
             guard batch.entries[index].dependsOnOtherRows else { return false }
@@ -77,15 +78,17 @@ package struct DryRun<Reader: LedgerReader> {
             guard case .command(let command, _) = batch.entries[index].content else { return nil }
             return try await reader.refusal(of: command)
         }.filter { (_, refusal: Refusal) in
-            // An earlier line may have taken it from that item.
+            // Ignore a taken barcode if an earlier line edited its holder, which may have freed it.
             if case .barcodeTaken(_, let holder) = refusal { !ledger.has(holder) } else { true }
         }
     }
 
-    /// What the ledger says to whoever may not ask for a command like this.
+    /// Returns the cached permission denial for a command, or nil if the user may send it.
     private func denial(of command: Command) -> Rejection? { denials[command.reach] ?? nil }
 
-    /// Asks once for all commands that touch the same: an import has one kind of them.
+    /// Checks permissions once for each set of things that commands touch.
+    ///
+    /// That suffices because an import has one kind of command.
     private mutating func loadDenials(of batch: ImportBatch) async throws {
         var samples: [Set<CommandReach>?: Command] = [:]
         for command in batch.entries.compactMap(\.command) where denials[command.reach] == nil {
@@ -101,7 +104,7 @@ package struct DryRun<Reader: LedgerReader> {
 }
 
 extension Rejection {
-    /// What the ledger would say.
+    /// Converts a refusal into a rejection with the ledger's own reason and message.
     init(_ refusal: Refusal) {
         let problem = Problem(refusal)
         self.init(reason: problem.reason.rawValue, message: problem.message)
@@ -128,7 +131,9 @@ extension ImportEntry {
 }
 
 extension UpsertItem {
-    /// An import's edit carries the codes that stay, too.
+    /// Whether the edit replaces barcodes or case codes with a non-empty list.
+    ///
+    /// It checks `fields`, because an import's edit also carries unchanged codes.
     fileprivate var setsCodes: Bool {
         Item.fields.contains { field in
             guard case .codes = field.shape else { return false }

@@ -3,19 +3,19 @@ package import JSON
 import Ledger
 import LedgerAPI
 
-/// What an import would change.
+/// The catalogue changes and stock movements that a dry run has predicted.
 package struct DryRunEffects {
-    /// An item or a location that would be created or changed.
+    /// An item, location or offer that the import would create or change.
     struct Change: Equatable {
-        /// `item` or `location`.
+        /// The kind of entity: `item`, `location` or `offer`.
         var noun: String
         var name: String
         var isNew: Bool
-        /// For example `price 2.50 GBP → 3.00 GBP`.
+        /// A description of each changed field, such as `price 2.50 GBP → 3.00 GBP`.
         var details: [String]
     }
 
-    /// One (sku, location) whose stock would move.
+    /// The predicted change of one item's stock on hand at one location.
     struct Movement: Equatable {
         var sku: SKU
         var location: LocationID
@@ -41,7 +41,7 @@ package struct DryRunEffects {
         )
     }
 
-    /// Something that is so already.
+    /// Counts an edit that would change nothing.
     mutating func noteSame() { same += 1 }
 
     mutating func move(_ line: StockLine, before: Quantity) {
@@ -52,7 +52,7 @@ package struct DryRunEffects {
         ].change += line.quantity
     }
 
-    /// By location and item.
+    /// The predicted stock movements, sorted by location and then by SKU.
     var movements: [Movement] {
         levels.values.sorted { ($0.location, $0.sku) < ($1.location, $1.sku) }
     }
@@ -86,7 +86,9 @@ package struct DryRunEffects {
 }
 
 extension DryRunEffects {
-    /// Rows that people are shown; JSON has all.
+    /// The maximum number of rows in each table.
+    ///
+    /// The JSON output has all rows.
     private static let rowsMax = 20
 
     package var tables: [Table] {
@@ -99,7 +101,7 @@ extension DryRunEffects {
             .left("NAME") { Table.Cell($0.name) },
             .left("DETAILS") { Table.Cell($0.details.joined(separator: ", ")) }
         )
-        // The greatest first: that is where a mistake hurts.
+        // Show the largest movements first, because a mistake there does the most harm.
         let greatest = movements.sorted { $0.change.magnitude > $1.change.magnitude }
         let movementTable = Table(
             of: Array(greatest.prefix(Self.rowsMax)),

@@ -5,23 +5,23 @@ import ProcessSupport
 /// Applies the ledger's rules to in-memory copies of the rows that an import names.
 struct DryRunLedger {
     private var rows = InMemoryLedgerState()
-    /// Whether the ledger has them.
+    /// For each SKU that has been looked up, whether the item exists in the ledger.
     private var queriedItems: [SKU: Bool] = [:]
-    /// Those that were asked for one by one.
+    /// The stock levels that have been fetched individually.
     private var queriedLevels: Set<LevelName> = []
-    /// Of each item whose levels were all asked for, those that no line has named yet.
+    /// For each item whose levels were all fetched, the levels that no line has used yet.
     private var unnamedLevels: [SKU: [LocationID: StockLevel]] = [:]
     private var queriedLocations: Set<LocationID> = []
 
-    /// Items and locations that are kept in mind at most.
+    /// The maximum number of items, and of locations, that a dry run keeps in memory.
     private static let knownMax = 1_000_000
 
-    /// Whether the item's row is here, as earlier lines would have left it.
+    /// Returns whether the dry run has its own copy of the item, which includes the edits of earlier lines.
     func has(_ sku: SKU) -> Bool { rows.itemKey(sku) != nil }
 
     mutating func perform(_ command: Command, noting effects: inout DryRunEffects) throws(Rejection)
     {
-        // Where a version has moved on, an import compares anew: that refuses no line.
+        // Drop the version checks: a real import retries after a version mismatch, so they never refuse a line.
         switch command {
         case .upsertItem(var edit):
             edit.expectedVersion = nil
@@ -68,7 +68,9 @@ struct DryRunLedger {
         return LevelKey(location: location, item: item)
     }
 
-    /// Brings the level among the rows, the first time.
+    /// Returns a level's stock on hand.
+    ///
+    /// On first use, the level is moved from `unnamedLevels` into `rows`.
     private mutating func onHand(_ name: LevelName) -> Quantity {
         guard let key = key(name) else { return 0 }
         if let level = unnamedLevels[name.sku]?.removeValue(forKey: name.location) {
@@ -90,7 +92,7 @@ struct DryRunLedger {
         }
     }
 
-    /// Copies what the commands name and isn't here yet.
+    /// Fetches the ledger rows that the commands refer to and that haven't been copied yet.
     mutating func load(
         of commands: [Command],
         beside read: CurrentState?,
@@ -144,7 +146,7 @@ struct DryRunLedger {
             queriedItems[$0.sku] == true && unnamedLevels[$0.sku] == nil
                 && !queriedLevels.contains($0)
         }
-        // One shop's file needs nothing of the others; a chain's would ask for each item again and again.
+        // For one location, fetch single levels. For several, fetch all of an item's levels at once to save requests.
         if queriedLocations.count == 1 {
             try await load(levels: unknown, beside: read?.levels ?? [:], reader, position)
         } else {

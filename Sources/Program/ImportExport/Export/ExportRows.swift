@@ -3,17 +3,21 @@ package import Ledger
 import LedgerAPI
 package import LedgerClient
 
-/// The records of exports: those of items, locations, offers and stock can be imported again.
+/// The columns and rows of export files.
+///
+/// Exports of items, locations, offers and stock can be imported again.
 package enum ExportRows {
     package static let items = header(Item.briefFields)
     package static let locations = header(Location.briefFields)
     package static let offers = ["sku", "location"] + Offer.briefFields.flatMap(\.columns)
-    /// `counted` is left empty for whoever counts; `book` and `book_version` are what was shown then.
+    /// The columns of a stock export.
+    ///
+    /// `counted` is left empty for staff to fill in, and `book` and `book_version` record the level at export time.
     package static let stock = [
         "sku", "location", "counted", "book", "book_version", "reserved", "allotted",
         "unavailable", "incoming", "safety_stock", "backorder_limit", "available",
     ]
-    /// The same for one location, for people who go along its shelves.
+    /// The columns of one location's count sheet: the stock columns, preceded by shelf and title.
     package static let shelves = ["shelf", "title"] + stock
     package static let reservations = [
         "reservation", "owner", "state", "expires", "order", "sku", "location", "requested",
@@ -25,7 +29,9 @@ package enum ExportRows {
         "request", "batch_index", "reason", "document", "refused",
     ]
 
-    /// The columns of numbers; all others are text, codes too.
+    /// The names of the numeric columns.
+    ///
+    /// All other columns, including codes, are exported as text.
     package static let numbers: Set = [
         "price", "priority", "counted", "book", "book_version", "reserved", "allotted",
         "unavailable", "incoming", "safety_stock", "backorder_limit", "available", "requested",
@@ -37,7 +43,9 @@ package enum ExportRows {
         [Thing.identityNames.column] + fields.flatMap(\.columns)
     }
 
-    /// Of an item, with the values of the properties named; later fields come last, where no reader counts columns.
+    /// Returns an item's row, with the values of the named attributes.
+    ///
+    /// Fields from later releases come last, so that existing columns keep their positions.
     package static func fields(
         _ item: Item,
         attributes: [String],
@@ -70,7 +78,7 @@ package enum ExportRows {
         [entry.shelf, entry.title] + fields(entry.view)
     }
 
-    /// A record for each line.
+    /// Returns one row for each line of a reservation.
     package static func fields(_ reservation: Reservation) -> [[String]] {
         reservation.lines.map { line in
             [
@@ -85,7 +93,7 @@ package enum ExportRows {
         }
     }
 
-    /// A record for each movement, or one for a row that moved nothing.
+    /// Returns one row for each stock movement of a journal entry, or a single row if it moved nothing.
     package static func fields(_ entry: JournalEntry) -> [[String]] {
         let head = [
             "\(entry.sequence)", "\(entry.position.rawValue)", entry.logTime.text, entry.kind,

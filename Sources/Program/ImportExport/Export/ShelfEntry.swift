@@ -9,7 +9,9 @@ package struct ShelfEntry: Comparable, Sendable {
 
     package init(_ view: LevelView) { self.view = view }
 
-    /// A2 comes before A10, and what has no shelf comes last.
+    /// Sorts by shelf in natural order (A2 before A10), then by title.
+    ///
+    /// Entries without a shelf come last.
     package static func < (left: Self, right: Self) -> Bool {
         guard left.shelf.isEmpty == right.shelf.isEmpty else { return right.shelf.isEmpty }
         for (first, second) in [(left.shelf, right.shelf), (left.title, right.title)] {
@@ -24,6 +26,6 @@ package struct ShelfEntry: Comparable, Sendable {
 }
 
 extension [Attribute] {
-    /// What a property says; empty where there is none.
+    /// Returns the value of the named attribute, or an empty string if there is none.
     package func value(of name: String) -> String { first { $0.name == name }?.value ?? "" }
 }

@@ -2,14 +2,14 @@ import CLIOutput
 import Ledger
 import Tabular
 
-/// Where the fields of an item, a location or an offer stand in a file, and how they are read.
+/// Maps the fields of an item, location or offer to a file's columns, and parses their cells.
 struct FieldColumns<Thing: FieldOwner> {
     static var names: [String] { Thing.fields.flatMap(\.columns) }
     static var prefix: String? {
         Thing.fields.contains(where: \.columns.isEmpty) ? "attribute:" : nil
     }
 
-    /// Those that the file has, each with its first column.
+    /// The fields that the file has, each with the index of its first column.
     let fields: [(field: Field<Thing>, index: Int)]
     let numbers: [NumberField]
     private let format: FieldFormat
@@ -38,7 +38,9 @@ struct FieldColumns<Thing: FieldOwner> {
         }
     }
 
-    /// An empty cell says nothing, unless it is to clear what can be empty.
+    /// Returns whether a row sets a field.
+    ///
+    /// An empty cell doesn't, unless `clearsEmpty` is on and the field can be empty.
     func hasValue(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
         switch field.shape {
         case .attributes: clearsEmpty || attributes.contains { !row.isEmpty($0.index) }
@@ -90,7 +92,9 @@ struct FieldColumns<Thing: FieldOwner> {
 }
 
 extension TableRow {
-    /// The named properties of a row; those without a value only if they are to be taken away.
+    /// Returns the row's attributes.
+    ///
+    /// Empty ones are included only with `withEmpty`, where they mean removal.
     fileprivate func attributes(
         _ columns: [(index: Int, name: String)],
         withEmpty: Bool

@@ -2,15 +2,15 @@ package import Ledger
 import ProcessSupport
 import Tabular
 
-/// How to interpret a file's fields, as detected in the file or set by the user.
+/// The settings for parsing a file's fields, as detected in the file or set by the user.
 package struct FieldFormat: Sendable {
-    /// What stands before decimals.
+    /// The decimal separator.
     var decimal = DecimalSign.point
-    /// The currency of prices that name none.
+    /// The currency of prices that have none in the file.
     var currency: String?
-    /// An empty field takes away what is there, and doesn't leave it.
+    /// Whether an empty cell clears the existing value, instead of leaving it unchanged.
     var clearsEmpty = false
-    /// By what names locations go.
+    /// The resolver for the location names that the file uses.
     var locationNames = LocationNames()
 }
 
@@ -18,7 +18,7 @@ package struct FieldFormat: Sendable {
 package struct LocationNames: Sendable {
     private var ids: Set<LocationID> = []
     private var byName: [String: [LocationID]] = [:]
-    /// Ids of digits, without the zeros in front.
+    /// The numeric location ids, keyed by their digits without leading zeros.
     private var byNumber: [Substring: [LocationID]] = [:]
 
     package init(_ locations: [Location] = []) {
@@ -41,7 +41,9 @@ package struct LocationNames: Sendable {
         return text.drop { $0 == "0" }
     }
 
-    /// The only location whose id a number was before a spreadsheet took the zeros off in front.
+    /// Returns the location whose id is `text` with leading zeros added, if exactly one matches.
+    ///
+    /// Spreadsheets strip such zeros.
     func withZeros(_ text: String) -> LocationID? {
         guard let number = Self.number(text), let found = byNumber[number], found.count == 1,
             found[0].text.utf8.count > text.utf8.count
@@ -49,7 +51,9 @@ package struct LocationNames: Sendable {
         return found[0]
     }
 
-    /// The location that a text means; an id that nobody knows is left to the ledger to refuse.
+    /// Resolves an id or display name to a location id.
+    ///
+    /// An unknown id is passed on, for the ledger to refuse.
     func location(_ text: String) throws(Rejection) -> LocationID {
         if let id = LocationID(text), ids.contains(id) { return id }
         let found = byName[ColumnName.simplified(text)] ?? []

@@ -4,7 +4,7 @@ import Ledger
 import ProcessSupport
 import Tabular
 
-/// Reads the texts of fields.
+/// Parsers for the cells of an import file.
 enum FieldText {
     static func identifier<ID: ClientIdentifier>(
         _ text: String,
@@ -21,7 +21,7 @@ enum FieldText {
         return id
     }
 
-    /// A stock-keeping unit, unless a spreadsheet has rounded it.
+    /// Parses a SKU, and refuses a code that a spreadsheet has rounded to scientific notation.
     static func sku(_ text: String) throws(Rejection) -> SKU {
         try refuseRounded(text, "sku", else: .invalidSKU)
         return try identifier(article(text), "sku", else: .invalidSKU)
@@ -42,14 +42,14 @@ enum FieldText {
         }
     }
 
-    /// Accents composed, and one blank where a file has several.
+    /// Normalizes a SKU's text: composes accents (NFC), and collapses whitespace to single spaces.
     private static func article(_ text: String) -> String {
         guard !text.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else { return text }
         return text.precomposedStringWithCanonicalMapping.split(whereSeparator: \.isWhitespace)
             .joined(separator: " ")
     }
 
-    /// `7.89123E+12` is what is left of a barcode.
+    /// Returns whether the text looks like a barcode that a spreadsheet has rounded, such as `7.89123E+12`.
     private static func isRounded(_ text: String) -> Bool {
         let bytes = Array(text.utf8)
         func isDigit(_ byte: UInt8) -> Bool { UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte }
@@ -60,9 +60,10 @@ enum FieldText {
             && bytes[1..<bytes.count - 4].dropFirst().allSatisfy(isDigit)
     }
 
-    /// What a document is called; nil when nothing is.
+    /// Parses a reference, such as a document number.
     ///
-    /// Names in the ledger have no accents and spaces, so `NF 881` is written as `NF-881`.
+    /// Returns nil for an empty cell.
+    /// The ledger's references have no accents or spaces, so `NF 881` becomes `NF-881`.
     static func reference(_ text: String, _ name: String) throws(Rejection) -> Reference? {
         guard !text.isEmpty else { return nil }
         return try identifier(plain(text), name, else: .invalidDocument)
@@ -74,7 +75,7 @@ enum FieldText {
             .split(whereSeparator: \.isWhitespace).joined(separator: "-")
     }
 
-    /// A quantity of a receipt, or with `isSigned` of an adjustment.
+    /// Parses a positive quantity or, with `isSigned`, any non-zero quantity.
     static func quantity(
         _ row: TableRow,
         _ index: Int,
@@ -114,7 +115,9 @@ enum FieldText {
         return number
     }
 
-    /// Nil for what is no whole number.
+    /// Parses a whole number.
+    ///
+    /// Returns nil if the cell doesn't hold one.
     private static func whole(
         _ row: TableRow,
         _ index: Int,
@@ -132,7 +135,9 @@ enum FieldText {
         }
     }
 
-    /// A price that isn't negative; nil when the field is empty.
+    /// Parses a price, which must not be negative.
+    ///
+    /// Returns nil if the cell is empty.
     static func price(
         _ row: TableRow,
         _ index: Int,
@@ -191,13 +196,13 @@ enum FieldText {
         return price
     }
 
-    /// A text for one line: breaks and tabs in a cell become blanks.
+    /// Replaces the line breaks and tabs in a cell's text with spaces.
     static func oneLine(_ text: String) -> String {
         guard text.utf8.contains(where: { 0x09...0x0D ~= $0 }) else { return text }
         return text.split { $0.isNewline || $0 == "\t" }.joined(separator: " ")
     }
 
-    /// Other words for those of `choiceIndex`, without accents.
+    /// English and Portuguese synonyms for the values that `choiceIndex` accepts, written without accents.
     private static let synonyms = [
         "true": "yes", "1": "yes", "y": "yes", "sim": "yes", "s": "yes", "verdadeiro": "yes",
         "false": "no", "0": "no", "n": "no", "nao": "no", "falso": "no",
@@ -207,7 +212,7 @@ enum FieldText {
         "arquivado": "archived", "fechado": "closed", "fechada": "closed",
     ]
 
-    /// Of one of some words, in any case, or in Portuguese.
+    /// Returns the index of `text` in `words`, ignoring case and accents, and accepting `synonyms`.
     static func choiceIndex(
         of text: String,
         in words: [String],

@@ -7,20 +7,24 @@ package import Tabular
 package struct FileAnalysis<Rows: RowMapping>: Sendable {
     private let found: HeaderSearch.Found
     private let encoding: TextEncoding
-    /// What was said and found out; the names of locations are added when they are known.
+    /// The file's format, from the user's options and from detection.
+    ///
+    /// `rows(_:)` adds the location names later.
     private(set) var format: FieldFormat
-    /// The lines of rows that aren't the only ones about their subject, by its hash.
+    /// The line numbers of rows that share their subject (such as a SKU) with another row, keyed by the subject's hash.
     private let repeated: [UInt64: [Int]]
     private let notes: [String]
     /// The positions of the columns that the import reads.
     private let readColumns: [Int]
-    /// The same for the same rows, in whatever order they stand.
+    /// A hash of the file's rows that doesn't depend on their order.
     let digest: String
 
-    /// Lines that are named of those about one thing.
+    /// The maximum number of other lines that the message about a duplicate row lists.
     private static var linesNamedMax: Int { 5 }
 
-    /// - Throws: Where something is ambiguous; nothing has been done then.
+    /// Reads the whole file once to detect its format.
+    ///
+    /// Throws if the format is ambiguous, before anything is imported.
     package init(
         of input: some TableInput,
         as rows: Rows.Type = Rows.self,
@@ -65,15 +69,17 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         digest = "\(sum.0) \(sum.1)"
     }
 
-    /// The rows below the names of the columns, from the first.
+    /// Returns a new reader for the file, with the detected separator and encoding.
+    ///
+    /// It starts at the file's first row.
     func reader(of input: some TableInput) throws(ByteSourceError) -> any TableReader {
         try input.reader(separator: found.separator, encoding: encoding)
     }
 
-    /// What the file calls its columns.
+    /// The column names as the file writes them.
     package var columnTexts: [String] { found.header.texts }
 
-    /// The line that names the columns.
+    /// The line number of the header row.
     var headerLine: Int { found.line }
 
     func rows(_ locationNames: LocationNames) throws(FileError) -> Rows {
@@ -93,7 +99,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         }
     }
 
-    /// Refuses a row that isn't the only one about its subject.
+    /// Refuses a row if another row of the file has the same subject, such as the same SKU.
     func check(_ row: TableRow, _ rows: Rows) throws(Rejection) {
         guard !repeated.isEmpty, !rows.skips(row),
             let lines = repeated[DuplicateDetector.hash(row, rows.subject)]
@@ -107,7 +113,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         )
     }
 
-    /// How the file was understood, where that isn't as exports are written; nil when it is.
+    /// A sentence for the user on how the file was read, or nil if it has the same format as an export.
     package var understood: String? {
         var parts: [String] = []
         switch found.separator {
@@ -152,7 +158,7 @@ package struct FileOptions: Sendable {
 /// Detects UTF-8 text that another program has read as Windows-1252 and saved again.
 private struct MojibakeDetector {
     private var misread: (line: Int, text: String, original: String)?
-    /// One text that can't have come about so clears all of them.
+    /// Whether some non-ASCII text can't be the result of such a misreading, which shows that the file is fine.
     private var isSound = false
 
     mutating func note(_ row: TableRow) {
@@ -196,7 +202,7 @@ private struct DecimalSignDetector {
         case .decimal(.point): if point == nil { point = example }
         case .decimal(.comma): if comma == nil { comma = example }
         case .open:
-            // With three decimals, or with none, there is only one way to read it.
+            // A price isn't ambiguous if its currency has three decimals or none.
             let currency = field.currency.map(row.trimmed)?.uppercased() ?? ""
             let decimals = Price.decimals(of: currency)
             if field.currency == nil || decimals == 2, open == nil { open = example }
@@ -225,7 +231,7 @@ private struct DecimalSignDetector {
     }
 }
 
-/// Finds the rows that have the same subject.
+/// Finds rows that have the same subject, such as the same SKU.
 private struct DuplicateDetector {
     private var first: [UInt64: Int32] = [:]
     private(set) var repeated: [UInt64: [Int]] = [:]

@@ -3,13 +3,15 @@ import NIOPosix
 import Synchronization
 package import Tabular
 
-/// The rows of a file as commands, read on a thread that may wait for a disk or a pipe.
+/// Reads a file's rows as batches of commands.
+///
+/// It reads on a thread pool, because a disk or a pipe may block.
 package final class FileEntries<Rows: RowMapping>: EntrySource {
     private struct State: Sendable {
         var reader: any TableReader
         var identities: ImportIdentities
         var row = TableRow()
-        /// Read already, for the next batch.
+        /// An entry that was read ahead, and is returned next.
         var held: ImportEntry?
         var rowsRead = 0
         var isAtEnd = false
@@ -21,7 +23,9 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     private let limits: ImportLimits
     private let keepsFields: Bool
 
-    /// With `keepsFields`, entries have what stands in their rows.
+    /// Creates the source.
+    ///
+    /// With `keepsFields`, each entry also carries its rows' original cells, for `--mend`.
     package init(
         _ input: some TableInput,
         _ analysis: FileAnalysis<Rows>,
@@ -46,7 +50,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         )
     }
 
-    /// How many rows the file had so far, without those above its own and blank ones.
+    /// The number of data rows read so far, not counting the header, the rows above it, or blank rows.
     package var recordsRead: Int { state.withLock { $0.rowsRead } }
 
     package func next() async throws -> ImportBatch? {
@@ -68,7 +72,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         return batch.entries.isEmpty ? nil : batch
     }
 
-    /// The next entry with all the rows that belong to it.
+    /// Reads the next entry, joining consecutive rows that form one command, such as the lines of a reservation.
     private func wholeEntry(_ state: inout State) throws -> ImportEntry? {
         guard var entry = try state.held ?? self.entry(&state) else { return nil }
         state.held = nil

@@ -1,16 +1,16 @@
 import ProcessSupport
 import Tabular
 
-/// Finds the row that names the columns, below titles and export dates, and what stands between fields.
+/// Finds a file's header row, which may be below titles or export dates, and its field separator.
 enum HeaderSearch {
     struct Found: Sendable {
         var separator: UInt8
-        /// The line on which the names stand.
+        /// The line number of the header row.
         var line: Int
         var header: TableHeader
     }
 
-    /// Rows that may stand above the names.
+    /// The maximum number of non-blank rows that are searched for the header.
     private static let rowsMax = 30
 
     static func find<Rows: RowMapping>(
@@ -18,7 +18,7 @@ enum HeaderSearch {
         of rows: Rows.Type,
         map: ColumnMap
     ) throws -> Found {
-        /// The row that most names were found in, if no row has all that are needed.
+        /// The error of the row with the most known column names, which is reported if no row is a valid header.
         var nearest: (score: Int, error: FileError)?
         var best: (score: Int, found: Found)?
         for separator in input.separators {
@@ -43,11 +43,11 @@ enum HeaderSearch {
         if let best { return best.found }
         let cause =
             nearest?.error.description ?? "the file is empty; its first line must name the columns"
-        // The notes name the sheet that was read, which may be only a cover.
+        // Add the notes, which name the sheet that was read: it may be only a cover sheet.
         throw FileError(([cause] + input.notes).joined(separator: "; "))
     }
 
-    /// How many of the row's fields are names of columns.
+    /// Returns how many of the row's cells are known column names.
     private static func score<Rows: RowMapping>(
         _ row: TableRow,
         of rows: Rows.Type,

@@ -1,20 +1,20 @@
 import Ledger
 import LedgerClient
 
-/// What a line of an import is called, the same whenever the same delivery is imported.
+/// The identity of an import's line, which is the same each time that the same delivery is imported.
 ///
-/// It makes the request ids: a line that was imported before is answered as it was then, so that a
-/// file can be imported again after a cut.
+/// Request ids are derived from it. The ledger answers a repeated id with its original answer, so an interrupted import
+/// can safely run again.
 struct ImportIdentity: Equatable, Sendable {
     private let high: UInt64
     private let low: UInt64
-    /// How many lines that say the same came before it.
+    /// The number of identical lines that precede this one in the file.
     private let occurrence: Int
-    /// How many attempts at it were refused.
+    /// The number of earlier attempts at this line that the ledger refused.
     ///
-    /// A refusal is remembered like any answer. Who has mended its cause and imports the file again
-    /// must not be given yesterday's refusal, so the next attempt has another id. There never is one
-    /// after an attempt that was not refused, so that nothing is imported twice.
+    /// The ledger remembers refusals like any other answer. A user who fixes the cause and imports again must not get
+    /// the old refusal, so each attempt has a new id. Only a refused attempt is followed by another, so nothing is
+    /// imported twice.
     private(set) var attempt = 0
 
     fileprivate init(_ hash: SipHash128, occurrence: Int) {
@@ -28,10 +28,10 @@ struct ImportIdentity: Equatable, Sendable {
         self.occurrence = occurrence
     }
 
-    /// The line's name for another attempt.
+    /// Advances to the next attempt, which has a different request id.
     mutating func tryAgain() { attempt += 1 }
 
-    /// What the lines would be called that say the same, the first `count` of them.
+    /// Returns the identities of the first `count` lines with the same content as this one.
     func alike(_ count: Int) -> [ImportIdentity] {
         (0..<count).map { ImportIdentity(self, occurrence: $0) }
     }
@@ -48,7 +48,7 @@ struct ImportIdentity: Equatable, Sendable {
         return RequestID(unchecked: Self.text(hash.first, hash.last))
     }
 
-    /// A UUID of version 8 (RFC 9562, section 5.8), which the ledger keeps in 16 bytes.
+    /// Formats a hash as a version 8 UUID (RFC 9562, section 5.8), which the ledger stores in 16 bytes.
     private static func text(_ high: UInt64, _ low: UInt64) -> String {
         let high = high & 0xFFFF_FFFF_FFFF_0FFF | 0x0000_0000_0000_8000
         let low = low & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
@@ -56,25 +56,25 @@ struct ImportIdentity: Equatable, Sendable {
     }
 }
 
-/// Makes the identities of one import's lines: by what they say, and how often that came.
+/// Derives the identity of each line of an import from its content and from how often that content has occurred.
 ///
-/// Where a line stands and what the file is called says nothing: rows are sorted and deleted, and files
-/// saved under other names. Movements without a document are of their file, whatever that is called; edits
-/// of the catalogue are compared with what is there, and have names that never were.
+/// Line numbers and file names play no part, because rows get sorted or deleted and files get renamed. A movement
+/// without a document also depends on a hash of the file's rows. Catalogue edits always get fresh ids, because they are
+/// compared with the ledger instead.
 struct ImportIdentities: Sendable {
     private let named: [UInt8]
     private let ofFile: [UInt8]
     private let new: [UInt8]
     private var bytes: [UInt8] = []
     private var seen: Set<UInt64> = []
-    /// Of what came more than once, how often.
+    /// For each hash that occurred more than once, the number of repeats so far.
     private var repeated: [UInt64: Int] = [:]
 
+    /// Creates the identities for one import.
     /// - Parameters:
-    ///   - kind: What is imported; the same file as something else is another import.
-    ///   - importID: Which delivery it is, if somebody has named it; the same lines in another delivery
-    ///     come once more.
-    ///   - file: What tells the file from others.
+    ///   - kind: The kind of import. The same file imported as another kind gets different identities.
+    ///   - importID: The delivery's name, if the user gave one. The same lines under another name are imported again.
+    ///   - file: A hash of the file's rows, which distinguishes it from other files.
     init(kind: String, importID: String?, file: String = "") {
         named = Self.head(kind, importID ?? "")
         ofFile = importID == nil ? Self.head(kind, "", file) : named
@@ -90,12 +90,12 @@ struct ImportIdentities: Sendable {
         return head
     }
 
-    /// The identity of what a line asks for.
+    /// Returns the identity for the next line's command.
     mutating func identity(of command: Command) -> ImportIdentity {
         bytes.removeAll(keepingCapacity: true)
         bytes.append(contentsOf: head(of: command))
         bytes.append(littleEndian: command.payloadDigest())
-        // Wider than the digest, so that no two lines of millions share a name.
+        // Hash more than the 64-bit payload digest, so that no two of millions of lines collide.
         switch command {
         case .receive(let receive): append(receive.lines)
         case .adjust(let adjust): append(adjust.lines)

@@ -1,13 +1,15 @@
 package import Ledger
 import Synchronization
 
-/// Commands that were put together beforehand.
+/// An `EntrySource` for a list of commands that were built in advance.
 package final class ListEntries: EntrySource {
     private let entries: [ImportEntry]
     private let limits: ImportLimits
     private let sent = Mutex(0)
 
-    /// - Precondition: no two are about the same item or location.
+    /// Creates the source.
+    ///
+    /// No two commands may be about the same item or location.
     package init(_ commands: [Command], kind: String, limits: ImportLimits) {
         var identities = ImportIdentities(kind: kind, importID: nil)
         entries = commands.map { command in

@@ -1,14 +1,14 @@
 import CLIOutput
 import Tabular
 
-/// A number as people and spreadsheets write it, taken apart.
+/// A number parsed from the way that people and spreadsheets write it, with separators and a currency sign.
 struct NumberText: Equatable {
-    /// Why a text is no number.
+    /// The reason why a text is not a valid number.
     enum ParseError: Error, Equatable, CustomStringConvertible {
         case notANumber
-        /// `12,90` where decimals stand behind a point, or the other way round.
+        /// The text uses the other decimal separator, such as `12,90` in a file with decimal points.
         case otherSign(DecimalSign)
-        /// A spreadsheet wrote it with an exponent, and left digits out.
+        /// A spreadsheet wrote the number with an exponent, and lost digits.
         case rounded
 
         var description: String {
@@ -24,14 +24,14 @@ struct NumberText: Equatable {
         }
     }
 
-    /// Digits with a point before decimals, if there are any: `-1234.56`.
+    /// The number in plain form, with a decimal point and no other separators, such as `-1234.56`.
     var digits: String
-    /// The currency's sign or code that stood beside it.
+    /// The currency sign or code that was written beside the number, or empty.
     var mark = ""
 
-    /// Takes apart what is written like `R$ 1.234,56`, with `sign` before decimals.
+    /// Parses a text such as `R$ 1.234,56`, with `sign` as the decimal separator.
     ///
-    /// An exponent must leave no doubt about as many decimals as matter.
+    /// A number with an exponent is refused unless its digits cover at least `decimals` decimal places.
     init(_ text: String, _ sign: DecimalSign, decimals: Int = 0) throws(ParseError) {
         if sign == .point, Self.isPlain(text) {
             digits = text
@@ -74,7 +74,7 @@ struct NumberText: Equatable {
             + (fraction.isEmpty ? "" : "." + fraction)
     }
 
-    /// The whole number that it is; nil with parts, or out of range.
+    /// The value as a whole number, or nil if it has a fraction or is out of range.
     var quantity: Int64? {
         let parts = digits.split(separator: ".", maxSplits: 1)
         guard parts.count < 2 || parts[1].utf8.allSatisfy({ $0 == UInt8(ascii: "0") }) else {
@@ -83,7 +83,7 @@ struct NumberText: Equatable {
         return parts.first.flatMap { Int64($0) }
     }
 
-    /// Digits and signs that were typed among Chinese or Japanese letters are wider.
+    /// Converts a full-width digit or sign, as typed in Chinese or Japanese text, to ASCII.
     private static func halfWidth(_ letter: Unicode.Scalar) -> Unicode.Scalar {
         guard 0xFF01...0xFF5E ~= letter.value else { return letter }
         return Unicode.Scalar(letter.value - 0xFEE0) ?? letter
@@ -104,7 +104,7 @@ struct NumberText: Equatable {
         return digits > 0
     }
 
-    /// What stands before the decimal sign and behind it, without the signs between thousands.
+    /// Splits a number at its decimal separator, and removes the thousands separators.
     private static func parts(
         _ letters: ArraySlice<Unicode.Scalar>,
         _ sign: DecimalSign
@@ -120,7 +120,7 @@ struct NumberText: Equatable {
         guard groups.allSatisfy({ $0.allSatisfy(isDigit) }), fraction.allSatisfy(isDigit),
             halves.count == 1 || !(head.isEmpty && fraction.isEmpty)
         else {
-            // A second sign behind the decimals: the signs are the other way round.
+            // A thousands separator after the decimal separator means that the two are swapped.
             let isNumber =
                 NumberShape(text(letters)) == .decimal(sign.other)
                 && letters.allSatisfy { isDigit($0) || $0 == point || $0 == group }
@@ -141,12 +141,12 @@ struct NumberText: Equatable {
 
     private static func isDigit(_ letter: Unicode.Scalar) -> Bool { "0"..."9" ~= letter }
 
-    /// Also the narrow and the unbreakable ones.
+    /// Returns whether a character is whitespace, including the narrow and no-break spaces.
     private static func isSpace(_ letter: Unicode.Scalar) -> Bool {
         letter.properties.isWhitespace
     }
 
-    /// Takes a currency's sign or code off one end, with the spaces beside it.
+    /// Removes a currency sign or code, with the spaces beside it, from one end of `letters`, and returns it.
     private static func takeMark(
         _ letters: inout ArraySlice<Unicode.Scalar>,
         fromEnd: Bool
@@ -166,14 +166,14 @@ struct NumberText: Equatable {
     }
 }
 
-/// The signs that stand for currencies beside numbers.
+/// Maps the currency signs that appear beside numbers to ISO 4217 codes.
 enum CurrencyMark {
     private static let signs = [
         "R$": "BRL", "€": "EUR", "£": "GBP", "US$": "USD", "¥": "JPY", "₹": "INR", "MT": "MZN",
         "KZ": "AOA",
     ]
 
-    /// What calls its unit a dollar or a peso.
+    /// The currencies that are written with a plain `$`: dollars and pesos.
     private static let dollars: Set = [
         "USD", "CAD", "AUD", "NZD", "SGD", "HKD", "MXN", "ARS", "CLP", "COP", "UYU", "NAD",
     ]
@@ -186,7 +186,7 @@ enum CurrencyMark {
         mark == "$" || signs[mark] != nil || Price.isCurrency(mark)
     }
 
-    /// The currency that is meant; nil where several have the sign.
+    /// Returns the ISO 4217 code for a sign or code, or nil if it is unknown or ambiguous, like `$`.
     static func currency(_ mark: String) -> String? {
         signs[mark] ?? (Price.isCurrency(mark) ? mark : nil)
     }

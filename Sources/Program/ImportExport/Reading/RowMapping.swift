@@ -2,42 +2,43 @@ package import Ledger
 package import ProcessSupport
 package import Tabular
 
-/// How the rows of one kind of file become commands.
+/// Converts the rows of one kind of import file into commands.
 package protocol RowMapping: Sendable {
-    /// What the kind is called; part of the lines' identities.
+    /// The name of this kind of file.
+    ///
+    /// It is hashed into the lines' request ids, so it must not change.
     static var kind: String { get }
     static var columns: [TableColumn] { get }
-    /// The beginning of the names of further columns; nil when there are none.
+    /// The prefix of the names of free-form columns, such as `attribute:`, or nil if there are none.
     static var prefix: String? { get }
 
     init(_ header: TableHeader, _ format: FieldFormat) throws(FileError)
 
-    /// What a row asks for.
+    /// Returns the command for a row, which must have passed `check` and must not be skipped.
     ///
-    /// Commands of the catalogue name in `fields` what the row says, and are completed by what the
-    /// ledger has of the rest.
-    ///
-    /// - Precondition: the row has no problem, and says something.
+    /// A catalogue command lists in `fields` what the row sets. Its other values are filled in from the ledger later.
     func command(of row: TableRow) throws(Rejection) -> Command
 
-    /// The row asks for nothing: it isn't filled in yet, as on a list to count by, or tells of what is over.
+    /// Returns whether to skip a row, such as an empty line of a count sheet or a hold that has expired.
     func skips(_ row: TableRow) -> Bool
 
-    /// Takes a further row's command into that of the row before it, where they are one.
+    /// Merges the next row's command into the previous row's if they belong together, and returns whether it did.
     func join(_ next: Command, to command: inout Command) -> Bool
 
-    /// How many columns the file has.
+    /// The number of columns in the file's header.
     var columnCount: Int { get }
-    /// The fields that together name what a row is about, where no two rows can be about the same.
+    /// The indexes of the columns that together must be unique in the file, such as the SKU.
+    ///
+    /// Empty if rows may repeat.
     var subject: [Int] { get }
-    /// The fields with numbers that people may have written.
+    /// The numeric columns, from which the decimal separator is detected.
     var numbers: [NumberField] { get }
 }
 
-/// A field with a number.
+/// A numeric column of an import file.
 package struct NumberField: Sendable {
     var index: Int
-    /// Where the currency stands that it is an amount of.
+    /// For a price, the index of the column that has its currency.
     var currency: Int?
 }
 
@@ -50,7 +51,7 @@ extension RowMapping {
     package func skips(_ row: TableRow) -> Bool { false }
     package func join(_ next: Command, to command: inout Command) -> Bool { false }
 
-    /// What a row asks for, if it and the command are well formed.
+    /// Returns the row's command, after validating it as the ledger would.
     func checkedCommand(of row: TableRow) throws(Rejection) -> Command {
         let command = try command(of: row)
         let request = Request(
@@ -64,7 +65,9 @@ extension RowMapping {
         return command
     }
 
-    /// Refuses a row that can't be taken apart; empty fields behind the last column are none.
+    /// Refuses a row that is malformed or has the wrong number of fields.
+    ///
+    /// Extra empty fields at the end are ignored.
     func check(_ row: TableRow) throws(Rejection) {
         if let problem = row.problem { throw Rejection(.malformedCSV, "\(problem)") }
         guard

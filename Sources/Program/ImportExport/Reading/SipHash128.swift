@@ -1,11 +1,11 @@
-/// SipHash-2-4 with 128 bits of result (Aumasson and Bernstein, 2012), under a fixed key.
+/// SipHash-2-4 with a 128-bit result (Aumasson and Bernstein, 2012), under a fixed key.
 ///
-/// Names lines of files: fast, the same in every process, and wide enough that two lines never
-/// share a name by chance.
+/// It identifies the lines of import files. It is fast, gives the same result in every process, and is wide enough that
+/// two lines never collide by chance.
 struct SipHash128: Equatable, Sendable {
     /// The first eight bytes of the result, little-endian.
     let first: UInt64
-    /// The last eight bytes.
+    /// The last eight bytes of the result, little-endian.
     let last: UInt64
 
     init(_ bytes: Span<UInt8>, key: (UInt64, UInt64) = (0x0065_7571_6F74_7365, 0x0074_726F_706D_69))

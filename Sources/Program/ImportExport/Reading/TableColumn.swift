@@ -1,18 +1,17 @@
 import Foundation
 
-/// A column that a kind of file may have.
+/// A column that one kind of import file may have.
 package struct TableColumn: Sendable {
-    /// What exports call it.
+    /// The column's standard name, which exports use.
     var name: String
     var isRequired = true
-    /// What else it is called, in English and Portuguese, the likeliest first; without accents, capitals
-    /// and spaces.
+    /// Other accepted names in English and Portuguese, most likely first, in the form of `ColumnName.simplified`.
     var alsoCalled: [String] = []
     /// False for a column that exports include for the reader, and imports ignore.
     var isRead = true
 }
 
-/// Names of columns as people tell them apart: `Preço unitário` is `precounitario`.
+/// Normalizes column names for comparison, so that `Preço unitário` becomes `precounitario`.
 enum ColumnName {
     static func simplified(_ text: String) -> String {
         let folded = text.folding(
@@ -22,26 +21,26 @@ enum ColumnName {
         return String(folded.filter { $0.isLetter || $0.isNumber })
     }
 
-    /// What columns of quantities are called that don't say what happens to them.
+    /// Generic names for a quantity column, which don't say whether it is a receipt, an adjustment or a count.
     static let quantities = [
         "quantity", "quantidade", "qty", "qtd", "qtde", "quant", "units", "unidades", "stock",
         "estoque",
     ]
 }
 
-/// What people say about columns that nobody else calls so: `Qty=receive`.
+/// The user's mappings from a file's own column names to standard ones, such as `Qty=receive` from `--map`.
 package struct ColumnMap: Equatable, Sendable {
     package private(set) var names: [(column: String, meaning: String)] = []
 
     package init() {}
 
-    /// The later one counts.
+    /// Adds a mapping, replacing any earlier one for the same column.
     package mutating func add(_ column: String, _ meaning: String) {
         names.removeAll { ColumnName.simplified($0.column) == ColumnName.simplified(column) }
         names.append((column, meaning))
     }
 
-    /// What a column was said to be.
+    /// Returns the standard column to which the user mapped `column`, if any.
     func meaning(of column: String) -> String? {
         names.first { ColumnName.simplified($0.column) == ColumnName.simplified(column) }?.meaning
     }

@@ -2,14 +2,14 @@ import Foundation
 import ProcessSupport
 import Tabular
 
-/// The row that names the columns: which is where.
+/// A file's header row, with each of its columns matched to a standard column.
 package struct TableHeader: Sendable {
-    /// What each field is; nil for those that nothing is read from.
+    /// The standard name of each column, or nil for a column that isn't recognized.
     let names: [String?]
-    /// What the file calls them.
+    /// The column names as the file writes them.
     let texts: [String]
 
-    /// Finds each column by what was said of it, by its own name, or by another that it goes by.
+    /// Matches each column by the user's mapping, or else by its standard name, or else by a synonym.
     init<Rows: RowMapping>(
         _ row: TableRow,
         of rows: Rows.Type,
@@ -21,7 +21,7 @@ package struct TableHeader: Sendable {
         texts = (0..<row.count).map(row.trimmed)
         names = try Self.names(texts, of: rows, map)
         for column in rows.columns where column.isRequired && !names.contains(column.name) {
-            // People follow the hint, so it names a column only if exactly one looks like the missing one.
+            // Users follow the hint blindly, so name a column only if exactly one resembles the missing one.
             let alike = unused.filter {
                 $0.split { !$0.isLetter }.contains { $0.lowercased() == column.name.lowercased() }
             }
@@ -35,10 +35,10 @@ package struct TableHeader: Sendable {
 
     package var count: Int { texts.count }
 
-    /// Where the column is; nil when the file hasn't got it.
+    /// Returns the index of a column, or nil if the file doesn't have it.
     package func index(of name: String) -> Int? { names.firstIndex(of: name) }
 
-    /// Where a column is that the file must have.
+    /// Returns the index of a required column, whose presence the initializer has checked.
     package func required(_ name: String) -> Int {
         guard let index = index(of: name) else {
             preconditionFailure("a header without \(name) is refused")
@@ -46,7 +46,7 @@ package struct TableHeader: Sendable {
         return index
     }
 
-    /// The columns whose names begin so, with the rest of their names.
+    /// Returns the columns whose names start with `prefix`, with the prefix removed.
     func prefixed(_ prefix: String) -> [(index: Int, name: String)] {
         names.enumerated().compactMap { index, name in
             guard let name, name.hasPrefix(prefix) else { return nil }
@@ -54,7 +54,7 @@ package struct TableHeader: Sendable {
         }
     }
 
-    /// The columns that go by another name, as `Loja is location`.
+    /// A note such as `Loja is location` for each column that the file calls by a non-standard name.
     var renamed: [String] {
         zip(texts, names).compactMap { text, name in
             guard let name, text.lowercased() != name.lowercased() else { return nil }
@@ -62,7 +62,7 @@ package struct TableHeader: Sendable {
         }
     }
 
-    /// What the columns are called that nothing is read from.
+    /// The names of the file's columns that weren't recognized.
     var unused: [String] {
         zip(texts, names).filter { $0.1 == nil && !$0.0.isEmpty }.map(\.0)
     }
@@ -109,7 +109,9 @@ package struct TableHeader: Sendable {
         return names
     }
 
-    /// A name written in capitals throughout says nothing about the letters of its end.
+    /// Normalizes a prefixed name such as `attribute:Size`.
+    ///
+    /// If the prefix has capitals, the rest is lower-cased too, since its case is then unreliable.
     private static func prefixed(_ text: String, _ prefix: String) -> String? {
         guard text.lowercased().hasPrefix(prefix), text.count > prefix.count else { return nil }
         let rest = text.dropFirst(prefix.count).drop { $0 == " " }
@@ -124,7 +126,7 @@ package struct TableHeader: Sendable {
 }
 
 extension RowMapping {
-    /// Whether a file of this kind may have such a column.
+    /// Returns whether `name` is a valid column for this kind of file.
     fileprivate static func hasColumn(_ name: String) -> Bool {
         columns.contains { $0.name == name }
             || prefix.map { name.hasPrefix($0) && name.count > $0.count } == true

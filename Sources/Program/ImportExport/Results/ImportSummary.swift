@@ -1,10 +1,10 @@
 package import CLIOutput
 package import ProcessSupport
 
-/// An import's books: what was read, what became of it, and whether that adds up.
+/// The totals of an import, with a check that every line that was read has an outcome.
 package struct ImportSummary {
     var lines: ImportTally
-    /// Counted by the reader, on its own.
+    /// The number of lines that the file reader counted, independently of `lines`.
     var read: Int
     var catalogue: ImportTally?
     var catalogueRead: Int?
@@ -38,12 +38,10 @@ package struct ImportSummary {
         return table
     }
 
-    /// Why the import as a whole counts as failed; nil when it is done.
+    /// Returns the error with which the import exits, or nil if it succeeded.
     ///
-    /// - Parameters:
-    ///   - acceptRefused: Refused lines are taken for done.
-    ///   - rejects: The file that names them; nil when they were named on standard error.
-    /// - Returns: The failure with its exit code.
+    /// With `acceptRefused`, refused lines are not an error. `rejects` is the file that lists them, or nil if they were
+    /// listed on standard error.
     package func failure(acceptRefused: Bool, rejects: String?) -> CommandFailure? {
         for (tally, read) in [(lines, read)] + (catalogue.map { [($0, catalogueRead ?? 0)] } ?? [])
         where tally.unanswered == 0 || tally.total > read {

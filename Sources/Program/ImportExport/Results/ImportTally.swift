@@ -1,13 +1,13 @@
 package import JSON
 
-/// What became of an import's lines, counted.
+/// The number of an import's lines with each outcome.
 package struct ImportTally: Equatable, Sendable {
     private(set) var imported = 0
     private(set) var alreadyThere = 0
     private(set) var skipped = 0
     private(set) var refusedByReason: [String: Int] = [:]
     package private(set) var unanswered = 0
-    /// Why nobody answered.
+    /// The error of the first line that got no answer.
     private(set) var unansweredReason: String?
 
     package init() {}
@@ -26,7 +26,7 @@ package struct ImportTally: Equatable, Sendable {
 
     var refused: Int { refusedByReason.values.reduce(0, +) }
 
-    /// What is said of lines that came in before.
+    /// A note for the user about lines that were already imported, or nil if there are none.
     package var alreadyThereNote: String? {
         guard alreadyThere > 0 else { return nil }
         let (lines, document, them) =
@@ -36,17 +36,19 @@ package struct ImportTally: Equatable, Sendable {
             + "--import-id NAME makes \(them) another delivery."
     }
 
-    /// Every line that was counted.
+    /// The total number of lines, whatever their outcome.
     package var total: Int { imported + alreadyThere + skipped + refused + unanswered }
 
-    /// The reasons by name.
+    /// The number of refused lines for each reason, sorted by reason.
     var reasons: [(reason: String, count: Int)] {
         refusedByReason.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 }
 
 extension ImportTally {
-    /// The books as JSON; `read` is what the reader has counted on its own.
+    /// Returns the totals as JSON.
+    ///
+    /// `read` is the number of lines that the file reader counted independently.
     package func json(read: Int) -> JSONValue {
         [
             "read": .integer(Int64(read)),

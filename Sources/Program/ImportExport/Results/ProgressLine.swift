@@ -2,7 +2,7 @@ import CLIOutput
 import Foundation
 import ProcessSupport
 
-/// One line on a terminal that says how far a long work has come.
+/// A progress bar for a long import or export, on one line of the terminal.
 package struct ProgressLine {
     private let total: Int?
     private let start = ContinuousClock.now
@@ -10,13 +10,14 @@ package struct ProgressLine {
     private let isShown: Bool
     private let file: String?
 
-    /// How often the line changes.
+    /// The minimum time between updates.
     private static let interval = Duration.milliseconds(100)
 
+    /// Creates a progress line.
     /// - Parameters:
-    ///   - total: The file's bytes; nil when nobody knows.
-    ///   - isShown: There is a terminal to show it on.
-    ///   - file: Where the numbers are kept for others to show.
+    ///   - total: The file's size in bytes, or nil if it is unknown.
+    ///   - isShown: Whether there is a terminal to show the line on.
+    ///   - file: A file to which the numbers are also written, for another process to display.
     package init(total: Int?, isShown: Bool, file: String? = nil) {
         self.total = total
         self.isShown = isShown
@@ -31,7 +32,7 @@ package struct ProgressLine {
         if let shownAt, now - shownAt < Self.interval { return }
         shownAt = now
         if let file {
-            // Whoever shows it does without, too.
+            // Ignore errors, because progress is optional for the process that displays it.
             try? "\(bytes) \(total ?? 0) \(lines)"
                 .write(toFile: file, atomically: true, encoding: .utf8)
         }
@@ -41,12 +42,12 @@ package struct ProgressLine {
         )
     }
 
-    /// Gives the line free for something else.
+    /// Clears the progress line, so that other output can follow.
     package func clear() {
         if isShown, shownAt != nil { Terminal.rewriteLine("") }
     }
 
-    /// For example `[#########                     ]  31 %  170000 lines  24100/s  0:15 left`.
+    /// Formats the line, such as `[#########                     ]  31 %  170000 lines  24100/s  0:15 left`.
     static func text(bytes: Int, total: Int?, lines: Int, elapsed: Duration) -> String {
         let seconds = max(Double(elapsed.milliseconds) / 1_000, 0.001)
         let rate = "\(lines) lines  \(Int(Double(lines) / seconds))/s"

@@ -2,11 +2,13 @@ import Ledger
 package import ProcessSupport
 import SystemPackage
 
-/// Where the lines are named that were not imported: a CSV file, or standard error.
+/// Lists the lines that were not imported, in a CSV file or on standard error.
 package struct RejectSink {
     private let file: FileDescriptor?
 
-    /// Begins the file, in place of one that was there.
+    /// Creates or truncates the file at `path`.
+    ///
+    /// With nil, lines go to standard error.
     package init(path: String?) throws(FileError) {
         guard let path else {
             file = nil
@@ -25,7 +27,7 @@ package struct RejectSink {
         try write("line,reason,message\n")
     }
 
-    /// Names the lines of a batch that were refused or not answered.
+    /// Lists the lines of a batch that were refused or got no answer.
     package func name(
         _ batch: ImportBatch,
         _ outcomes: [EntryOutcome],
@@ -71,7 +73,7 @@ package struct RejectSink {
 }
 
 extension EntryOutcome {
-    /// What is said about a line that was not imported.
+    /// The reason and message for a line that was refused or got no answer; nil for any other outcome.
     fileprivate var failureReason: (reason: String, message: String)? {
         switch self {
         case .imported, .alreadyThere, .skipped: nil
@@ -82,7 +84,7 @@ extension EntryOutcome {
 }
 
 extension ImportEntry {
-    /// What a message calls it.
+    /// The entry's name in a message, such as `line 7`, or `item TEA` if it doesn't come from one line.
     fileprivate var name: String {
         guard line == 0, case .command(let command, _) = content else { return "line \(line)" }
         return switch command {

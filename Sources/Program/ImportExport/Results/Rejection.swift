@@ -1,19 +1,19 @@
-/// Why a line of a file was not imported.
+/// The reason why a line of a file was not imported.
 package struct Rejection: Error, Equatable, Sendable {
-    /// A word for programs; the ledger's own reasons come as they are.
+    /// A machine-readable code: either a `Rejection.Reason`, or the ledger's own reason.
     package var reason: String
-    /// In English, for people.
+    /// An English explanation for the user.
     package var message: String
 }
 
 extension Rejection {
-    /// One of the reasons that are found before the ledger is asked.
+    /// Creates a rejection for a problem that the import finds itself, before it sends the line.
     init(_ reason: Reason, _ message: String) {
         self.reason = reason.rawValue
         self.message = message
     }
 
-    /// What is wrong with a line itself.
+    /// The problems that the import finds in a line itself, without sending it to the ledger.
     enum Reason: String, CaseIterable, Sendable {
         case malformedCSV = "MALFORMED_CSV"
         case wrongColumns = "WRONG_COLUMNS"
@@ -29,11 +29,11 @@ extension Rejection {
         case invalidCell = "INVALID_CELL"
         /// The journal no longer has the rows that would show whether the line was imported before.
         case historyDropped = "HISTORY_DROPPED"
-        /// A row says too little for something that isn't there yet.
+        /// The row would create an item or location, but lacks a required field.
         case isNew = "NOT_THERE_YET"
-        /// Two rows say something about the same.
+        /// Another row of the file has the same subject, such as the same SKU.
         case repeated = "REPEATED"
-        /// A count would leave less than nothing.
+        /// A count would make the stock on hand negative.
         case belowZero = "BELOW_ZERO"
     }
 }

@@ -3,9 +3,9 @@ package import Ledger
 package import ProcessSupport
 package import Tabular
 
-/// What a file of items or of locations needs beside the list of fields.
+/// An entity that can be imported from a file: an item or a location.
 package protocol Importable: Entity {
-    /// See ``TableColumn/alsoCalled``.
+    /// The synonyms for each standard column name; see ``TableColumn/alsoCalled``.
     static var otherNames: [String: [String]] { get }
     static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> Identity
 }
@@ -54,7 +54,9 @@ extension Location: Importable {
 package typealias ItemRows = CatalogueRows<Item>
 package typealias LocationRows = CatalogueRows<Location>
 
-/// The identity, and any of the fields; what a file has no column for stays.
+/// Maps the rows of an item or location file: an id column, plus any of the fields.
+///
+/// Fields without a column stay unchanged.
 package struct CatalogueRows<Thing: Importable>: RowMapping {
     package static var kind: String { Thing.noun + "s" }
     package static var prefix: String? { FieldColumns<Thing>.prefix }

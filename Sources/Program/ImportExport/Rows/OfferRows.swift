@@ -2,9 +2,10 @@ package import Ledger
 package import ProcessSupport
 package import Tabular
 
-/// Offers: `sku,location[,price,currency][,attribute:NAME…]`; what a file has no column for stays.
+/// Maps the rows of an offers file, `sku,location[,price,currency][,attribute:NAME…]`.
 ///
-/// An empty field takes back what was different about the item there.
+/// Fields without a column stay unchanged. An empty cell clears the location's value, so the item's own value applies
+/// again.
 package struct OfferRows: RowMapping {
     package static let kind = "offers"
     package static let columns =

@@ -3,15 +3,15 @@ package import Ledger
 import ProcessSupport
 package import Tabular
 
-/// The items and locations that the order lines of Online Retail speak of.
+/// The items and locations that occur in the order lines of the Online Retail data set.
 ///
-/// An item's title is the first good description, at best from a line with a price: lines without
-/// one say things such as "damaged?". Its price is the first that it was sold for.
+/// An item's title is its first usable description, preferably from a line with a price, because lines without one say
+/// things like "damaged?". Its price is the first one at which it was sold.
 package struct OnlineRetailCatalogue: Sendable {
     private struct Entry {
         var sku: SKU
         var title: String?
-        /// The title comes from a line with a price.
+        /// Whether the title came from a line with a price.
         var isSold = false
         var price: Price?
     }
@@ -21,10 +21,12 @@ package struct OnlineRetailCatalogue: Sendable {
     private var locations: [UpsertLocation] = []
     private var known: Set<LocationID> = []
 
-    /// Items that a file may have; more would not be one catalogue in memory.
+    /// The maximum number of items in a file, because the whole catalogue is held in memory.
     static let itemsMax = 1_000_000
 
-    /// Reads a whole file; lines that can't be imported say nothing about the catalogue.
+    /// Reads a whole file.
+    ///
+    /// Lines that can't be imported are ignored.
     package static func read(
         _ input: some TableInput,
         _ analysis: FileAnalysis<OnlineRetailRows>
@@ -35,7 +37,7 @@ package struct OnlineRetailCatalogue: Sendable {
         var row = TableRow()
         while try reader.next(&row) {
             guard row.line > analysis.headerLine, !row.isBlank else { continue }
-            // Lines that are refused are named when they would be imported.
+            // Skip invalid lines here; they are reported later, when the lines are imported.
             guard (try? rows.check(row)) != nil, (try? analysis.checkCells(of: row)) != nil,
                 let line = try? rows.line(of: row)
             else { continue }
@@ -67,7 +69,9 @@ package struct OnlineRetailCatalogue: Sendable {
         if items[index].price == nil { items[index].price = line.price }
     }
 
-    /// Locations, then items, each in the order of the file, as they are without anything else.
+    /// The upserts for all locations and then all items, in file order.
+    ///
+    /// Each replaces the whole entity.
     package var commands: [Command] {
         edits.map { edit in
             switch edit {
@@ -82,7 +86,7 @@ package struct OnlineRetailCatalogue: Sendable {
         }
     }
 
-    /// The same, naming what the file says of them.
+    /// The upserts for all locations and then all items, limited to the fields that the file provides.
     package var edits: [Command] {
         locations.map(Command.upsertLocation)
             + items.map { item in
@@ -98,7 +102,7 @@ package struct OnlineRetailCatalogue: Sendable {
             }
     }
 
-    /// A description that can stand as a title: some letter, nothing that the ledger refuses.
+    /// Returns whether a description is a usable title: it has a letter, no control characters, and isn't too long.
     private static func isGood(_ description: String) -> Bool {
         description.utf8.count <= LedgerLimits.titleBytesMax
             && !description.utf8.contains { $0 < 0x20 || $0 == 0x7F }

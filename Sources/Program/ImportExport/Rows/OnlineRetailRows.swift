@@ -3,25 +3,25 @@ package import Ledger
 package import ProcessSupport
 package import Tabular
 
-/// The order lines of the Online Retail data set (Chen, 2015; https://doi.org/10.24432/C5BW33).
+/// Maps the order lines of the Online Retail data set (Chen, 2015; https://doi.org/10.24432/C5BW33).
 ///
-/// A line with a positive quantity is taken for goods that its country's location received, a
-/// negative one for a correction there, with the invoice as the document.
+/// A positive quantity becomes a receipt at the location of the line's country, and a negative one an adjustment there.
+/// The invoice is the document.
 package struct OnlineRetailRows: RowMapping {
-    /// One order line, read.
+    /// One parsed order line.
     package struct Line: Equatable, Sendable {
         package var sku: SKU
         package var description: String
         package var quantity: Quantity
         package var invoice: Reference
-        /// Empty for many.
+        /// The customer's id, which many lines leave empty.
         package var customer: String
-        /// Nil when the line says none that an item can have: 0, negative, parts of a penny.
+        /// The unit price, or nil if it is zero, negative or has fractions of a penny.
         var price: Price?
         var country: String
         package var location: LocationID
 
-        /// The invoices of cancellations begin with a C.
+        /// Whether the line is a cancellation, whose invoice number starts with C.
         package var isCancellation: Bool { invoice.text.hasPrefix("C") }
     }
 
@@ -71,9 +71,7 @@ package struct OnlineRetailRows: RowMapping {
         )
     }
 
-    /// Reads a record.
-    ///
-    /// - Precondition: it has passed `check`.
+    /// Parses a row, which must have passed `check`.
     package func line(of record: TableRow) throws(Rejection) -> Line {
         let country = record.trimmed(country)
         guard let location = Self.location(of: country) else {
@@ -112,7 +110,7 @@ package struct OnlineRetailRows: RowMapping {
         }
     }
 
-    /// `United Kingdom` becomes `united-kingdom`.
+    /// Derives a location id from a country's name, such as `united-kingdom` from `United Kingdom`.
     package static func location(of country: String) -> LocationID? {
         var id: [UInt8] = []
         for byte in country.utf8 {

@@ -5,10 +5,10 @@ import LedgerAPI
 import ProcessSupport
 package import Tabular
 
-/// Holds: `reservation,owner,sku,location,quantity[,ttl|,expires][,state]`; lines of one reservation that
-/// follow each other are one.
+/// Maps the rows of a file of holds, `reservation,owner,sku,location,quantity[,ttl|,expires][,state]`.
 ///
-/// An export has them all. What it says of reservations that aren't held any more asks for nothing.
+/// Consecutive rows of the same reservation become one hold. An export of reservations can be imported, because rows
+/// whose state isn't HELD are skipped.
 package struct ReservationRows: RowMapping {
     package static let kind = "reservations"
     package static let columns = [
@@ -32,7 +32,7 @@ package struct ReservationRows: RowMapping {
     private let ttl: Int?
     private let expires: Int?
     private let state: Int?
-    /// One moment for all rows, so that those of one reservation end together.
+    /// The current time, read once, so that all rows of a reservation get the same time to live.
     private let now = LogTime.now
 
     package init(_ header: TableHeader, _ format: FieldFormat) {
@@ -106,7 +106,7 @@ package struct ReservationRows: RowMapping {
             )
         )
     }
-    /// How long the hold is to last: as the row says, or until the time that it names.
+    /// Returns the hold's time to live, from the row's `ttl` or `expires` column, or else the default.
     private func ttl(of row: TableRow) throws(Rejection) -> Milliseconds {
         if let text = ttl.map(row.trimmed), !text.isEmpty {
             guard let ttl = try? Arguments.ttl(text) else {
@@ -122,7 +122,7 @@ package struct ReservationRows: RowMapping {
         do { end = try TimeArgument.parsed(text).time } catch {
             throw Rejection(.invalidNumber, "expires \(error)")
         }
-        // No hold lasts longer than the limit; the clocks of two machines may differ.
+        // Clamp to the ledger's limits, because the exporting machine's clock may differ from this one's.
         let left = Milliseconds((max(end, now).microseconds - now.microseconds) / 1_000)
         return min(max(left, LedgerLimits.ttlMin), LedgerLimits.ttlMax)
     }

@@ -2,13 +2,13 @@ package import Ledger
 package import ProcessSupport
 package import Tabular
 
-/// Movements of stock: `sku,location`, and one column that says what its numbers mean.
+/// Maps the rows of a stock file: `sku,location`, and one quantity column whose name says what the numbers mean.
 ///
-/// `receive` adds goods that arrived, `adjust` corrects by a difference with its sign, `counted` is what
-/// a stock-take found, beside the `book` value that it is compared with. A column
-/// named `quantity` would leave open which of them is meant, and has cost others their stock.
+/// `receive` adds goods that arrived, `adjust` applies a signed difference, and `counted` is a stock count that is
+/// compared with the `book` column. A column named just `quantity` is refused, because guessing its meaning wrongly
+/// would corrupt the stock.
 package struct StockRows: RowMapping {
-    /// What the file's numbers mean.
+    /// The meaning of the file's quantity column.
     enum Meaning: String, CaseIterable, Sendable {
         case receive
         case adjust
@@ -50,7 +50,7 @@ package struct StockRows: RowMapping {
                 ]
             ),
         ] + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
-    /// In exports for whoever counts, and passed over when they come back.
+    /// The columns that a stock export includes for information, and that an import ignores.
     private static let shown = [
         "title", "shelf", "reserved", "allotted", "unavailable", "incoming", "safety_stock",
         "backorder_limit", "available",
@@ -120,14 +120,14 @@ package struct StockRows: RowMapping {
         )
     }
 
-    /// Two counts of one level would each be held against the whole book value.
+    /// A count file may have each level only once, because each line is compared with the whole book value.
     package var subject: [Int] { meaning == .counted ? [sku, location] : [] }
 
     package var numbers: [NumberField] {
         [number, book].compactMap { $0.map { NumberField(index: $0) } }
     }
 
-    /// Nothing arrived or differs, or nobody has counted it yet.
+    /// Skips a row whose quantity is empty, and a receipt or adjustment of zero.
     package func skips(_ row: TableRow) -> Bool {
         guard !row.isEmpty(sku) else { return false }
         guard !row.isEmpty(number) else { return true }
@@ -196,9 +196,9 @@ package struct StockRows: RowMapping {
 }
 
 extension TableColumn {
-    /// The item, in files of what happens to items.
+    /// The SKU column of stock, offer and reservation files.
     static let sku = TableColumn(name: "sku", alsoCalled: ItemRows.columns[0].alsoCalled)
-    /// Where it happens.
+    /// The location column of stock, offer and reservation files.
     static let location = TableColumn(
         name: "location",
         alsoCalled: [

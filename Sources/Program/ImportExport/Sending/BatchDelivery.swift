@@ -3,18 +3,18 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Which commands of a batch have been answered, and what is asked next.
+/// Tracks which commands of one batch have been answered, and decides which to send next.
 struct BatchDelivery {
     private var entries: [ImportEntry]
     private let start: Position
     private let attemptsMax: Int
     private var outcomesSoFar: [EntryOutcome?]
     private var attempts: [Int]
-    /// Commands that took for so what isn't: an item was there, or has changed since.
+    /// The indexes of commands that were refused because the ledger had changed, and must be compared with it again.
     private(set) var outdated: [Int] = []
-    /// The entries that the last requests were for.
+    /// The indexes of the entries that the last call sent.
     private var sentIndexes: [Int] = []
-    /// All entries before it are told.
+    /// The index of the first entry without an outcome.
     private var firstOpen = 0
 
     init(_ batch: ImportBatch, start: Position, limits: ImportLimits) {
@@ -27,7 +27,7 @@ struct BatchDelivery {
         }
     }
 
-    /// Takes commands that were compared once more with what is there, in the order of `outdated`.
+    /// Replaces the outdated commands with their newly compared versions, given in the order of `outdated`.
     mutating func take(_ compared: [ImportEntry]) {
         for (index, entry) in zip(outdated, compared) {
             entries[index].content = entry.content
@@ -44,9 +44,8 @@ struct BatchDelivery {
         entries[index].content = .command(command, identity)
     }
 
-    /// What has not been answered, or the first of it, by ``Command/weight``.
-    ///
-    /// - Precondition: nothing is outdated.
+    /// Returns the next unanswered requests, up to a total ``Command/weight`` of about `requestsMax`.
+    /// - Precondition: `outdated` is empty.
     mutating func requests(actor: Ledger.Actor, atMost requestsMax: Int) -> [Request] {
         sentIndexes.removeAll(keepingCapacity: true)
         var requests: [Request] = []
@@ -64,7 +63,9 @@ struct BatchDelivery {
         return requests
     }
 
-    /// Takes the answers to the last requests; says why, if none of them brought anything forward.
+    /// Records the results of the last call.
+    ///
+    /// Returns an error if none of the requests made progress.
     mutating func take(_ results: [Result<Answer, EstoqueError>]) -> EstoqueError? {
         var problem: EstoqueError?
         var progress = false
@@ -78,7 +79,7 @@ struct BatchDelivery {
                 if let refused = error.refused, refused.replayed, refused.position <= start,
                     attempts[index] + 1 < attemptsMax
                 {
-                    // An earlier run was refused this line: its cause may have been mended since.
+                    // This is an earlier run's refusal, replayed. Its cause may be fixed, so retry with a new id.
                     renew(index)
                     progress = true
                 } else if error.refusal?.isOfPresence == true, attempts[index] + 1 < attemptsMax {
@@ -97,19 +98,17 @@ struct BatchDelivery {
         return progress ? nil : problem
     }
 
-    /// What became of each entry.
-    ///
-    /// - Precondition: `requests` is empty.
+    /// The final outcome of each entry, once `requests` has nothing left to send.
     var outcomes: [EntryOutcome] { abandoned("not answered") }
 
-    /// What became of each entry when nobody answers any more.
+    /// Returns each entry's outcome after giving up, with the unfinished ones marked as unanswered.
     func abandoned(_ reason: String) -> [EntryOutcome] {
         outcomesSoFar.map { $0 ?? .unanswered(reason) }
     }
 }
 
 extension Refusal {
-    /// What is there already is another than the command took for granted.
+    /// Whether the refusal means that the ledger's state differs from what the command assumed.
     fileprivate var isOfPresence: Bool {
         switch self {
         case .versionMismatch, .reservationExists: true
@@ -119,6 +118,8 @@ extension Refusal {
 }
 
 extension Command {
-    /// The share of a call that the command takes, so that long commands make a call no slower than short ones.
+    /// The command's cost towards a call's size limit.
+    ///
+    /// It grows with its bytes, so that calls of long commands are no slower.
     var weight: Int { 1 + byteCount / 256 }
 }

@@ -9,7 +9,7 @@ extension EstoqueClient: BatchSender, LedgerReader {
     }
 
     package func position(within timeout: Duration?) async throws(EstoqueError) -> Position {
-        // The answer's stamp is what matters; there needn't be such an item.
+        // Only the read's position matters, so the item need not exist.
         try await availability([SKU(unchecked: "-")], .linearizable, timeout: timeout).position
     }
 
@@ -163,7 +163,7 @@ extension EstoqueClient: BatchSender, LedgerReader {
 }
 
 extension PastRequest {
-    /// Nil for what nobody has requested.
+    /// Returns nil for a journal row that no request caused, such as an expiry.
     fileprivate init?(_ entry: JournalEntry) {
         guard let id = entry.request else { return nil }
         let isRefused = if case .refused = entry.result { true } else { false }

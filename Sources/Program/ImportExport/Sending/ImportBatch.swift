@@ -1,57 +1,61 @@
 import Ledger
 
-/// One line of a file, or some that belong together: what the ledger is to be asked, or why not.
+/// One line of an import file, or several that form one command, with its command or its outcome.
 package struct ImportEntry: Sendable {
-    /// What is to be done with it.
+    /// The entry's stage on the way from a parsed command to an outcome.
     enum Content: Sendable {
-        /// Read, and not named yet.
+        /// The command has been parsed, and has no request id yet.
         case parsed(Command)
         case command(Command, ImportIdentity)
-        /// There is nothing to ask the ledger.
+        /// The outcome is already known, so nothing is sent to the ledger.
         case settled(EntryOutcome)
     }
 
-    /// The line of the file on which it begins.
+    /// The line of the file on which the entry begins.
     var line: Int
-    /// How many rows of the file it is.
+    /// The number of the file's rows that the entry covers.
     package var rows = 1
     var content: Content
-    /// What stands in each of its rows, if somebody wants it back.
+    /// The original cells of each of the entry's rows, if they are needed for `--mend`.
     package var fields: [[String]] = []
 }
 
-/// Some lines that are sent together.
+/// A group of entries that are compared and sent together.
 package struct ImportBatch: Sendable {
     package var entries: [ImportEntry] = []
-    /// How far the file has been read.
+    /// The number of bytes of the file that had been read by the end of this batch.
     package var bytesConsumed = 0
 }
 
-/// What became of a line.
+/// The outcome of importing one entry.
 package enum EntryOutcome: Equatable, Sendable {
     case imported
-    /// An earlier run of the same import has done it, or it says what is so already.
+    /// An earlier run has imported the line, or the line would change nothing.
     case alreadyThere
-    /// Nothing is filled in.
+    /// The line has nothing to import, such as an empty quantity.
     case skipped
     case refused(Rejection)
-    /// Nobody answered; it may be done or not, and the same import tells when it is run again.
+    /// The cluster didn't answer, so the line may or may not be applied.
+    ///
+    /// Running the import again settles it.
     case unanswered(String)
 }
 
-/// Bounds of an import.
+/// The size limits and timeouts of an import.
 package struct ImportLimits: Sendable {
-    /// Commands sent together.
+    /// The maximum number of commands in a batch.
     var entriesPerBatchMax = 1_000
-    /// Bytes of the file in one batch, well under what a node takes in one message.
+    /// The maximum bytes of the file in one batch, which is well below a node's message size limit.
     var bytesPerBatchMax = 512 * 1_024
-    /// Batches that are on their way at once.
+    /// The maximum number of batches in flight.
     var batchesInFlightMax = 4
-    /// How long to go on without any answer.
+    /// The time without any answer after which the import gives up.
     package var timeout = Duration.seconds(30)
-    /// Attempts at a line that earlier runs were refused.
+    /// The maximum number of attempts at one line, counting those that were refused in earlier runs.
     var attemptsMax = 100
-    /// The pause before asking again when nothing was answered; doubles to the other.
+    /// The first delay before retrying a call that got no answer.
+    ///
+    /// It doubles up to `pauseMax`.
     var pauseMin = Duration.milliseconds(20)
     var pauseMax = Duration.seconds(1)
 
@@ -63,8 +67,10 @@ package struct ImportLimits: Sendable {
     package init() {}
 }
 
-/// Where an import's lines come from.
+/// A source of an import's entries, such as a file.
 package protocol EntrySource: Sendable {
-    /// The next lines; nil at the end. One caller at a time.
+    /// Returns the next batch, or nil at the end.
+    ///
+    /// It must not be called concurrently.
     func next() async throws -> ImportBatch?
 }

@@ -4,12 +4,12 @@ import LedgerAPI
 package import LedgerClient
 import Synchronization
 
-/// What takes an import's commands to the ledger.
+/// Sends an import's commands to the ledger.
 package protocol BatchSender: Sendable {
-    /// A position that includes everything acknowledged so far.
+    /// Returns a position that includes every write acknowledged so far.
     func position() async throws(EstoqueError) -> Position
 
-    /// Sends requests together, each for itself; says what became of each, in their order.
+    /// Sends several independent requests in one call, and returns their results in the same order.
     func batch(
         _ requests: [Request],
         timeout: Duration?
@@ -62,15 +62,15 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         }
     }
 
-    /// Runs until the source ends or the cluster stays silent.
+    /// Imports until the source ends or the cluster stops answering.
     ///
-    /// - Throws: `FileError` before anything is sent, if nobody can tell whether it is to be.
+    /// Throws `FileError`, before anything is sent, if it can't tell whether the file was imported before.
     package func run(
         _ source: some EntrySource,
         onNotice: (String) -> Void = { _ in },
         onBatch: (ImportBatch, [EntryOutcome]) throws -> Void
     ) async throws {
-        // Replays from behind it are this run's own, asked again after a lost answer.
+        // A replayed answer from after this position is this run's own retry, not an earlier import.
         let start = try await sender.position()
         let comparison = ImportComparison(sender, at: start, delivery)
         let first = try await source.next()
@@ -103,7 +103,7 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                     try onBatch(oldest.batch, oldest.outcomes)
                     isUnreachable = isUnreachable || oldest.outcomes.contains { $0.isUnanswered }
                 }
-                // What has been read already is told too, so that the books balance.
+                // Report the batch that was read but not sent too, so that the totals add up.
                 if isUnreachable, reported == sent, let batch = next {
                     try onBatch(batch, batch.abandoned(nil, "not sent"))
                     next = nil
@@ -112,7 +112,8 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         }
     }
 
-    /// Sends what is left to be done of a batch until each of its commands is answered or patience is over.
+    /// Compares a batch with the ledger, and sends its remaining commands until all are answered or the timeout
+    /// expires.
     private func deliver(
         _ batch: ImportBatch,
         _ comparison: ImportComparison<Sender>,
@@ -125,14 +126,15 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         while true {
             let problem: EstoqueError?
             do {
-                // Taken out, or each call would copy what is known of all lines.
+                // Move the value out of the optional, or each mutation would copy its arrays.
                 guard var open = delivery.take() else {
                     let remaining = try await comparison.compare(
                         batch,
                         exactly: false,
                         callSize: callSize.current
                     ).remaining
-                    // Before anything can fail: comparing uses up the earlier lines that it finds.
+                    // Save the result at once. The comparison can't be repeated, because it uses up the rows that it
+                    // matches.
                     delivery = BatchDelivery(remaining, start: start, limits: limits)
                     continue
                 }
@@ -185,7 +187,7 @@ extension EntryOutcome {
 }
 
 extension ImportBatch {
-    /// What is told of lines that were read, and maybe sent, when nobody answers any more.
+    /// Returns the batch's outcomes after giving up, with every unfinished entry marked as unanswered.
     fileprivate func abandoned(_ delivery: BatchDelivery?, _ reason: String) -> [EntryOutcome] {
         delivery?.abandoned(reason)
             ?? entries.map { entry in

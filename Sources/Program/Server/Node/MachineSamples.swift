@@ -2,7 +2,9 @@ import Glibc
 import NodeInterface
 import SystemPackage
 
-/// What a node takes of its machine; what can't be read is left out.
+/// Metrics for the node's memory and disk usage.
+///
+/// A value that can't be read is omitted.
 enum MachineSamples {
     static func read(disk directory: String) -> [NodeMetrics.Sample] {
         memory + disk(of: directory)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// How much memory this process may have: the machine's, or what a container or a service is allowed.
+/// Finds the memory available to this process: the machine's memory, or a lower cgroup limit.
 enum MemoryLimit {
     static func bytes(
         ofMachine: Int = Int(clamping: ProcessInfo.processInfo.physicalMemory),
@@ -11,7 +11,7 @@ enum MemoryLimit {
             .reduce(ofMachine, min)
     }
 
-    /// Where the limits of a control group stand, and those of each group above it (cgroups(7)).
+    /// Returns the paths of the memory limit files of a control group and all its ancestors (see cgroups(7)).
     private static func files(of line: Substring) -> [String] {
         let fields = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
         guard fields.count == 3, ["", "memory"].contains(fields[1]) else { return [] }

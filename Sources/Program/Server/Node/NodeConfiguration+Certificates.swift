@@ -8,7 +8,9 @@ import RaftTransport
 import SecureWire
 
 extension NodeConfiguration {
-    /// Refuses a certificate that this node's peers would reject; a node that starts alone is only warned.
+    /// Throws if the node's peers would reject its certificate.
+    ///
+    /// A node without peers only gets a warning.
     func checkCertificate() throws {
         guard hasPeers, let wire, let peerRejection else { return }
         throw ValidationError(
@@ -16,7 +18,7 @@ extension NodeConfiguration {
         )
     }
 
-    /// What `check-config` prints about the certificates.
+    /// The text that `check-config` prints about the certificates.
     var certificateSummary: String {
         guard let wire else { return "none" }
         let warnings = [
@@ -27,7 +29,7 @@ extension NodeConfiguration {
             + warnings.compactMap { $0 }.map { "\nwarning       \($0)" }.joined()
     }
 
-    /// The service that loads renewed certificates, and tests them for the cluster as it is at that time.
+    /// Returns the service that loads renewed certificates, after checking them against the current membership.
     func certificateReloader(
         _ wire: SecureWire,
         of replica: ReplicaNode,
@@ -48,7 +50,9 @@ extension NodeConfiguration {
 
     private var peerRejection: String? { wire?.peerRejection(as: node.id.name, at: hosts) }
 
-    /// The hosts at which peers may know this node; none for a node that joins, since `cluster add` decides that.
+    /// The hosts at which peers may address this node.
+    ///
+    /// It is empty for a joining node, whose address `cluster add` sets.
     private var hosts: [String] {
         guard let member = node.members.first(where: { $0.id == node.id }) else { return [] }
         return [member.address, node.peerAddress].compactMap { $0?.host }

@@ -16,26 +16,26 @@ import Replica
 import SecureWire
 import WebAssets
 
-/// The settings of one node, checked.
+/// The validated settings of one node.
 package struct NodeConfiguration {
     var node: NodeSettings
-    /// The flag that says where it listens for other nodes.
+    /// The flag that set the peer listen address, for use in error messages.
     var peerListenFlag: String
     var rpc: PeerAddress
     var http: PeerAddress
-    /// Where staff import files; nil: nowhere.
+    /// The address of the staff's import page, or nil if the page is disabled.
     var staff: PeerAddress?
-    /// What secures each port; nil: nothing.
+    /// The TLS configuration for all ports, or nil for plaintext.
     var wire: SecureWire?
-    /// Callers may do what they were granted, and nothing else.
+    /// Whether access control is on (`--access roles`), so that callers may do only what they were granted.
     var hasRoles: Bool
     var archive: ArchiveSettings?
-    /// Nil: they are in the data directory.
+    /// The directory given with `--volumes`, or nil if volumes are in the data directory.
     var volumes: VolumesDirectory?
     var log: LogSettings
     var hasAccessLog = false
     var httpLimits = HTTPLimits()
-    /// Who is believed over HTTP when it says for whom it asks.
+    /// The proxies whose `X-Forwarded-For` header is trusted.
     var trustedProxies = TrustedProxies()
     var storefront = Storefront()
     var wireLimits = GRPCLimits()
@@ -55,7 +55,7 @@ package struct NodeConfiguration {
             members: try Self.members(try settings.required("members")),
             clusterName: settings.text("cluster") ?? "estoque"
         )
-        // An address for everybody is none to be reached at.
+        // Peers can't dial a wildcard address, so advertise this node's address from --members instead.
         node.peerAddress = peer.isWildcard ? node.members.first { $0.id == id }?.address : peer
         node.isJoining = try settings.flag("join")
         let isNamed = node.members.contains { $0.id == id }
@@ -82,7 +82,7 @@ package struct NodeConfiguration {
         }
         if let watchers = try settings.number("watchersMax", in: 1...100_000) {
             httpLimits.feed.watchersMax = watchers
-            // Reads need connections too.
+            // Leave as many connections for reads as for watchers.
             httpLimits.connectionsMax = max(httpLimits.connectionsMax, 2 * watchers)
         }
         if let retained = try settings.number("changesKept", in: 16...10_000_000) {
@@ -98,7 +98,7 @@ package struct NodeConfiguration {
         node.limits.viewBytesMax =
             mebibytes.map { $0 << 20 }
             ?? min(max(node.limits.viewBytesMax, MemoryLimit.bytes() / 8), 4 << 30)
-        // Anybody can ask for items that don't exist; those take a small part of it.
+        // Anyone can query items that don't exist, so cap the entry count to keep those to a small share.
         node.limits.viewItemsMax = max(node.limits.viewItemsMax, node.limits.viewBytesMax / 4_096)
         let buffers = try settings.number("bufferMemory", in: 1...65_536)
         httpLimits.bufferBytesMax =
@@ -150,10 +150,10 @@ package struct NodeConfiguration {
         try checkCertificate()
     }
 
-    /// One port speaks gRPC and HTTP.
+    /// Whether gRPC and HTTP are served on the same port.
     var sharesPort: Bool { rpc == http && rpc.port != 0 }
 
-    /// How the node's ports are secured, at any time.
+    /// A function that returns the current security status of the node's ports, including certificate expiry.
     var ports: @Sendable () -> PortStatus {
         let beyond = [node.peerListen, rpc, sharesPort ? nil : http, staff].compactMap { $0 }
             .filter { !LoopbackHost.isOne($0.host) }
@@ -168,7 +168,7 @@ package struct NodeConfiguration {
         }
     }
 
-    /// What `check-config` prints.
+    /// The text that `estoque node check-config` prints.
     package var summary: String {
         """
         id            \(node.id)
@@ -209,7 +209,9 @@ package struct NodeConfiguration {
         }
     }
 
-    /// An open node knows no names, so that everybody would be a visitor.
+    /// Reads the limits on anonymous callers' holds.
+    ///
+    /// They are off by default without roles, because every caller is then anonymous.
     private static func visitors(_ settings: Settings, hasRoles: Bool) throws -> VisitorLimits {
         let usual = hasRoles ? VisitorLimits.standard : VisitorLimits()
         let holds = 1...VisitorLimits.countedMax
@@ -283,7 +285,9 @@ package struct NodeConfiguration {
         return id
     }
 
-    /// `HOST:PORT`, with an IPv6 host in brackets.
+    /// Parses `HOST:PORT`, with an IPv6 host in brackets.
+    ///
+    /// `flag` names the option in the error message.
     package static func address(_ text: String, _ flag: String) throws -> PeerAddress {
         guard let address = PeerAddress(text) else {
             throw ValidationError("\(flag) '\(text)' must be HOST:PORT")

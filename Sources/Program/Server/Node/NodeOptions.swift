@@ -1,7 +1,9 @@
 import ArgumentParser
 import Foundation
 
-/// The flags of a node; what is left out comes from the environment or the file.
+/// The command-line flags of a node.
+///
+/// A setting without a flag comes from the environment or the settings file.
 package struct NodeOptions: ParsableArguments {
     @Option(help: "A JSON file with settings.")
     var config: String?
@@ -222,7 +224,7 @@ package struct NodeOptions: ParsableArguments {
     @Option(help: "text or json.")
     var logFormat: String?
 
-    /// The settings by their names in file and environment.
+    /// The value of each flag, keyed by the setting's name in the settings file.
     var flags: [String: String?] {
         [
             "id": id, "data": data, "peerAddress": peerAddress, "rpcAddress": rpcAddress,
@@ -241,7 +243,7 @@ package struct NodeOptions: ParsableArguments {
         ]
     }
 
-    /// Flags over environment over file; anything missing or wrong is named.
+    /// Merges the flags, the environment and the file, in that order of precedence, and validates the result.
     package func resolve() throws -> NodeConfiguration {
         let environment = ProcessInfo.processInfo.environment
         return try NodeConfiguration(Settings(flags: flags, environment: environment, file: config))

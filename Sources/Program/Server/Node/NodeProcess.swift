@@ -21,7 +21,9 @@ import SecureWire
 import ServiceLifecycle
 import UnixSignals
 
-/// One node as a process: the replica, its gRPC server on the same loop, its HTTP server on others.
+/// The process of one node.
+///
+/// The replica and its gRPC server share one event loop, and the HTTP server has its own loops.
 package struct NodeProcess {
     let configuration: NodeConfiguration
 
@@ -128,7 +130,8 @@ package struct NodeProcess {
         let archive = configuration.archive.map {
             ArchiveService($0, of: node, in: data, logger: logger)
         }
-        // Stopped in reverse order: others are sent elsewhere, the calls in flight end, then the node does.
+        // Services stop in reverse order: first clients are sent elsewhere, then calls in flight end, then the node
+        // stops.
         var running: [any Service] = [
             ReplicaService(node: node),
             NodeHTTPServer(
@@ -154,7 +157,8 @@ package struct NodeProcess {
                 }
             ),
         ]
-        // The HTTP server waits for the end of all connections that it has accepted.
+        // With a shared port, gRPC must stop first, because the HTTP server waits for every connection that it
+        // accepted.
         running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
         if let archive { running.insert(archive, at: 1) }
         if let wire = configuration.wire {
@@ -233,7 +237,9 @@ package struct NodeProcess {
 }
 
 extension Authorizer {
-    /// Whoever has the token of this machine is an admin here; all others are in the ledger.
+    /// Creates a node's authorizer.
+    ///
+    /// The holder of the node's own token is an admin, and all other grants come from the ledger.
     convenience init(of node: ReplicaNode, admin token: BearerToken, _ logger: Logger) {
         node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
         self.init(node.access, logger: logger) {
@@ -244,7 +250,7 @@ extension Authorizer {
     }
 }
 
-/// Closes the node's files in good order when the process stops.
+/// Shuts the node down cleanly when the process stops.
 private struct ReplicaService: Service {
     let node: ReplicaNode
 
@@ -266,7 +272,7 @@ private struct DrainService: Service {
     }
 }
 
-/// Ends the process when the node must not go on.
+/// Ends the process when the node halts, and limits how long a normal shutdown may take.
 private struct HaltService: Service {
     struct Halted: Error, CustomStringConvertible {
         let halt: ReplicaHalt
@@ -282,8 +288,8 @@ private struct HaltService: Service {
         for await halt in halts.cancelOnGracefulShutdown() {
             throw Halted(halt: halt)
         }
-        // This is the first to be told to stop. A disk that doesn't answer holds whoever waits for it; what
-        // was acknowledged is safe without a good end.
+        // This service is told to stop early in a shutdown. A hung disk could block the rest forever, so exit after a
+        // deadline. Acknowledged writes are safe without a clean shutdown.
         let seconds = Self.stopSeconds
         DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(seconds)) { [logger] in
             logger.warning("files did not close in \(seconds) s: ends without that")

@@ -8,9 +8,10 @@ import Foundation
 struct Settings {
     private let values: [String: String]
 
-    /// `flags` has a key for every known setting.
+    /// Merges the three sources of settings.
     ///
-    /// Any other name in the environment or the file is an error.
+    /// `flags` must have a key for every known setting, because any other name in the environment or the file is an
+    /// error.
     init(flags: [String: String?], environment: [String: String], file: String?) throws {
         let names = Set(flags.keys)
         let fromEnvironment = try Self.read(environment: environment, names)
@@ -22,7 +23,7 @@ struct Settings {
 
     func text(_ name: String) -> String? { values[name].flatMap { $0.isEmpty ? nil : $0 } }
 
-    /// A setting that is true, false or left out.
+    /// Returns a Boolean setting, which is false if it isn't set.
     func flag(_ name: String) throws -> Bool {
         switch text(name) {
         case nil, "false": return false
@@ -31,7 +32,9 @@ struct Settings {
         }
     }
 
-    /// A number within bounds, if it is set.
+    /// Returns a numeric setting, or nil if it isn't set.
+    ///
+    /// Throws if it is outside `bounds`.
     func number(_ name: String, in bounds: ClosedRange<Int>) throws -> Int? {
         guard let text = text(name) else { return nil }
         guard let number = Int(text), bounds.contains(number) else {
@@ -42,7 +45,7 @@ struct Settings {
         return number
     }
 
-    /// A limit within bounds that `none` switches off, or the usual one if it isn't set.
+    /// Returns a limit within `bounds`, nil if the setting is `none`, or `usual` if it isn't set.
     func limit(_ name: String, in bounds: ClosedRange<Int>, usual: Int?) throws -> Int? {
         guard let text = text(name) else { return usual }
         if text == "none" { return nil }
@@ -112,12 +115,12 @@ extension Settings {
         return values
     }
 
-    /// `peerAddress` is `ESTOQUE_PEER_ADDRESS`.
+    /// Converts a setting's name to its environment variable, such as `peerAddress` to `ESTOQUE_PEER_ADDRESS`.
     private static func variableName(of name: String) -> String {
         "ESTOQUE_" + separatingWords(of: name, by: "_").uppercased()
     }
 
-    /// `peerAddress` is `--peer-address`.
+    /// Converts a setting's name to its flag, such as `peerAddress` to `--peer-address`.
     private static func flagName(of name: String) -> String {
         "--" + separatingWords(of: name, by: "-").lowercased()
     }

@@ -23,7 +23,7 @@ extension StoppedNode {
         defer { work.removeIfTemporary() }
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let node = try await start(in: DataDirectory(path: work.path), on: loop)
-        // Others on this machine can reach the port, too.
+        // Require a token, because other users of this machine can reach the port too.
         let token = try AdminToken.prepare(in: work.path)
         let authorizer = Authorizer(of: node, admin: token, Self.logger)
         var router = GRPCRouter()
@@ -67,7 +67,7 @@ extension StoppedNode {
         settings.clusterID = cluster.id
         settings.volumeArchive = VolumeArchive(beside: DataDirectory(path: data).database)
         settings.volumeArchive.isReadOnly = true
-        // It never leads, so nothing is written and no hold expires.
+        // Keep this node from becoming the leader, so that it writes nothing and expires no holds.
         settings.limits.electionTicks = 1 << 30
         return try await ReplicaNode.start(settings, on: loop, logger: Self.logger) { _ in }
     }

@@ -5,14 +5,15 @@ import Node
 import RaftLog
 import Threads
 
-/// The directory that `--volumes` names, as a start finds it.
+/// The directory given with `--volumes`, and whether it was usable when the node started.
 ///
-/// Nodes share it, so all find it gone at once, as when its server is the last to come back after a power cut. That
-/// keeps none from starting that has used it before; for any other it is a mistake in the settings.
+/// Nodes may share the directory, so all can find it missing at once, for example while a file server restarts after a
+/// power cut. A node that has used the directory before starts anyway. For any other node, a missing directory is a
+/// configuration error.
 struct VolumesDirectory {
     private let path: String
     private let data: DataDirectory
-    /// Nil: it doesn't answer.
+    /// Whether the directory exists and is writable, or nil if the check timed out.
     private let isWritable: Bool?
 
     init(_ path: String, of data: DataDirectory, timeout: Duration) throws {
@@ -30,7 +31,9 @@ struct VolumesDirectory {
         (try? PosixFileSystem().contents(of: data.shelf)) == Array(path.utf8)
     }
 
-    /// Once the node has its data directory.
+    /// Warns if the directory is unreachable, and otherwise records its path in the data directory.
+    ///
+    /// Call it after the node has started.
     func noteStart(_ logger: Logger) {
         guard isWritable == true else {
             return logger.warning(
@@ -38,11 +41,12 @@ struct VolumesDirectory {
                 metadata: ["directory": "\(path)"]
             )
         }
-        // Earlier releases left volumes readable. The share may be slow, and each node changes the files that it owns.
+        // Earlier releases left volumes readable by all users. Each node fixes the files that it owns, on a separate
+        // thread because a network share may be slow.
         PlatformThread(name: "volume-modes") { [path] in
             _ = PrivateFiles.restrict(["*.volume*"], in: path)
         }
-        // A node starts on a full disk too; the next start writes it.
+        // Ignore errors, because a node must start on a full disk too. The next start tries again.
         if !wasUsed {
             try? PosixFileSystem().replace(data.shelf, in: data.path, with: Array(path.utf8))
         }

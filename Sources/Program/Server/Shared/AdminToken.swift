@@ -3,13 +3,14 @@ import Foundation
 package import LedgerAPI
 import ProcessSupport
 
-/// The token of a node's or an agent's own machine: whoever can read its file is an admin there.
+/// The token in the data directory of a node or agent.
 ///
-/// So the first admin comes in, and one who has lost every other way.
+/// Anyone who can read its file is an admin of that process.
+/// This is how the first admin gets access, and how an admin who has lost all other credentials gets it back.
 package enum AdminToken {
     package static func path(in directory: String) -> String { "\(directory)/admin.token" }
 
-    /// The one in a data directory, which is made where there is none.
+    /// Reads the admin token from a data directory, and creates it first if it is missing.
     package static func prepare(in directory: String) throws -> BearerToken {
         let path = path(in: directory)
         if !FileManager.default.fileExists(atPath: path) {
@@ -22,7 +23,7 @@ package enum AdminToken {
         }
     }
 
-    /// Puts one into a node's data directory, where it is found at the start.
+    /// Writes a token to `admin.token` in a data directory, readable only by its owner.
     package static func save(_ token: BearerToken, in directory: String) throws {
         let path = path(in: directory)
         let made = FileManager.default.createFile(

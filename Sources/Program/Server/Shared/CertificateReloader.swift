@@ -10,12 +10,16 @@ import ServiceLifecycle
 /// Loads renewed certificates while the process runs, and warns before they expire.
 package struct CertificateReloader: Service {
     private static let interval = Duration.seconds(10)
-    /// From so many days before their end; the alert for the metric begins then, too.
+    /// The number of days before expiry at which warnings begin.
+    ///
+    /// The Prometheus alert uses the same number.
     package static let daysToAct = 14
 
     let wire: SecureWire
     let logger: Logger
-    /// A node's role changes with its cluster's members.
+    /// Returns the role that a certificate must be valid for.
+    ///
+    /// It is a function because a node's peers can change.
     var role: @Sendable () -> SecureWire.Role = { .agent }
 
     func run() async throws {
@@ -56,7 +60,9 @@ package struct CertificateReloader: Service {
         }
     }
 
-    /// A node that was started alone may have a certificate that peers reject, and may have been given peers since.
+    /// Logs if peers would reject this node's certificate.
+    ///
+    /// A node can start alone with such a certificate, and get peers later.
     private func logPeerRejection(as role: SecureWire.Role) {
         guard case .node(let node, let hosts, let hasPeers) = role,
             let reason = wire.peerRejection(as: node, at: hosts)
@@ -68,7 +74,9 @@ package struct CertificateReloader: Service {
         )
     }
 
-    /// Changes once a day; an agent has no metrics that would tell of this.
+    /// Returns a warning if the certificates are invalid or expire soon.
+    ///
+    /// The text changes daily, so it is logged daily; agents have no metrics that would show the expiry.
     static func warning(of wire: SecureWire, at now: Date) -> String? {
         if let lapse = wire.lapse(at: now) {
             return "the certificates \(lapse): put new ones into their folder, or correct the clock"
@@ -78,14 +86,14 @@ package struct CertificateReloader: Service {
         return "the certificates end \(end(inDays: days)): put new ones into their folder"
     }
 
-    /// After so many whole days.
+    /// Phrases a number of whole days until expiry, such as `in 3 days`.
     package static func end(inDays days: Int) -> String {
         days == 0 ? "within a day" : days == 1 ? "in a day" : "in \(days) days"
     }
 }
 
 extension SecureWire {
-    /// What a server's connections need below their protocol.
+    /// Returns the function that sets up TLS on each connection that a server accepts.
     func preparation(for callers: Callers) -> @Sendable (any Channel) throws -> Void {
         { channel in try self.accept(channel, from: callers) }
     }

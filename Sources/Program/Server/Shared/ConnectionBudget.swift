@@ -9,35 +9,36 @@ import ProcessSupport
 ///
 /// The clients of a failed node move to the next one, so a burst that could exhaust one node would bring down all.
 struct ConnectionBudget {
-    /// A node's HTTP port.
+    /// The limits of a node's HTTP port.
     private(set) var http: HTTPLimits
-    /// The staff's port of a node, or the tills' of an agent.
+    /// The limits of a node's staff port, or of an agent's HTTP port for tills.
     private(set) var staffOrTills = ListenerLimits()
     private(set) var rpc: GRPCLimits
 
-    /// For segments of the log, databases, peers and event loops.
+    /// The number of file descriptors reserved for log segments, databases, peer connections and event loops.
     private static let ownFiles = 384
 
-    /// Of a node.
+    /// Creates the budget of a node.
     init(http: HTTPLimits, rpc: GRPCLimits, hasStaff: Bool) {
         (self.http, self.rpc) = (http, rpc)
         if !hasStaff { staffOrTills.connectionsMax = 0 }
     }
 
-    /// Of a store's agent.
+    /// Creates the budget of a store's agent.
     init() {
         (http, rpc) = (HTTPLimits(), GRPCLimits())
         (http.connectionsMax, http.spareConnectionsMax) = (0, 0)
     }
 
-    /// Raises the process's limit of files, and fits into what that gives.
+    /// Raises the process's limit on open files, and reduces the connection limits if that is still not enough.
     mutating func fit(logger: Logger) {
         let wanted = filesWanted
         let files = FileLimit.raise(to: max(wanted, FileLimit.usual))
         guard files < wanted else { return }
         let before = rpc.connectionsMax
         fit(files: files)
-        // Agents and followers of changes keep their connections; other visitors can take turns.
+        // Warn only if agents or watchers are affected: they hold their connections, while other clients can take
+        // turns.
         let affectsClients =
             rpc.connectionsMax < before || http.connectionsMax < http.feed.watchersMax
         logger.log(
@@ -51,13 +52,15 @@ struct ConnectionBudget {
         )
     }
 
-    /// With so many nothing is cut down.
+    /// The number of file descriptors that allows all configured connection limits.
     var filesWanted: Int {
         let held = http.heldConnectionsMax
         return held + max(held, Self.ownFiles + staffOrTillFiles + rpcFiles)
     }
 
-    /// A node's HTTP port gets half at most, that for people a third of the rest, and gRPC what is left.
+    /// Divides `files` descriptors among the ports.
+    ///
+    /// A node's HTTP port gets at most half, the staff or till port a third of the rest, and gRPC the remainder.
     mutating func fit(files: Int) {
         http.fit(files: files)
         var left = files - http.heldConnectionsMax - min(Self.ownFiles, files / 4)
@@ -68,7 +71,8 @@ struct ConnectionBudget {
         rpc.connectionsMax = min(rpc.connectionsMax, left - rpc.overflowConnectionsMax)
     }
 
-    /// Each connection may bring a file, or make the process call a node.
+    /// Two descriptors for each staff or till connection, because each may also open an upload file or a call to a
+    /// node.
     private var staffOrTillFiles: Int { 2 * staffOrTills.connectionsMax }
     private var rpcFiles: Int { rpc.connectionsMax + rpc.overflowConnectionsMax }
 }

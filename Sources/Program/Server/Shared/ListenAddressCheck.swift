@@ -5,7 +5,7 @@ import RaftTransport
 
 /// Checks that a process can listen on its addresses, before the process reports that it has started.
 enum ListenAddressCheck {
-    /// Fails for the first address that is another's, and names the flag that changes it.
+    /// Throws for the first address that can't be resolved, is in use or isn't local, and names the flag to change.
     static func refuse(
         _ program: String,
         _ addresses: [(address: PeerAddress?, flag: String)]
@@ -33,18 +33,20 @@ enum ListenAddressCheck {
                 throw CommandFailure(
                     "\(beginning), which is no address of this machine; behind NAT or in a container say \(remedy)"
                 )
-            // Whatever else is wrong is told by whoever listens in earnest.
+            // The real listener reports any other error when it binds.
             default: continue
             }
         }
     }
 
-    /// It binds and doesn't listen: who called just then would be let in, and never be answered.
+    /// Tries to bind the address, and returns the error number if that fails.
+    ///
+    /// It doesn't listen, because a client that connected at that moment would never get an answer.
     private static func failure(at resolved: SocketAddress) -> CInt? {
         let probe = socket(resolved.protocol.rawValue, CInt(SOCK_STREAM.rawValue), 0)
         guard probe >= 0 else { return errno }
         defer { close(probe) }
-        // Connections of an earlier run that still linger don't take the address.
+        // Ignore connections of an earlier run that linger in TIME_WAIT.
         var reuses: CInt = 1
         setsockopt(probe, SOL_SOCKET, SO_REUSEADDR, &reuses, socklen_t(MemoryLayout<CInt>.size))
         return resolved.withSockAddr { bind(probe, $0, socklen_t($1)) == 0 ? nil : errno }

@@ -2,7 +2,7 @@ import ArgumentParser
 import Logging
 import ProcessSupport
 
-/// How much a node or a store's agent logs, and in which format.
+/// The log level and log format of a node or a store's agent.
 struct LogSettings {
     let level: Logger.Level
     let isJSON: Bool

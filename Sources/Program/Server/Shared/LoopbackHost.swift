@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Addresses that no other machine reaches.
+/// Recognizes loopback hosts, which no other machine can reach.
 enum LoopbackHost {
     static func isOne(_ host: String) -> Bool {
         guard let number = (try? SocketAddress(ipAddress: host, port: 0))?.ipAddress else {

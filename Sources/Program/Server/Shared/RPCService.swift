@@ -8,9 +8,9 @@ import ServiceLifecycle
 
 /// The gRPC server of a node.
 enum RPCService: Service {
-    /// At a port of its own, on the node's loop.
+    /// Listens on a port of its own, and runs on the node's event loop.
     case listening(GRPCAcceptor, at: PeerAddress, SecureWire?, on: any EventLoopGroup)
-    /// With the connections that the HTTP server hands over, on that one's loops.
+    /// Shares the HTTP port: takes the connections that the HTTP server hands over, on that server's event loops.
     case sharing(GRPCAcceptor)
 
     private static let grace = TimeAmount.seconds(2)
@@ -35,7 +35,7 @@ enum RPCService: Service {
 }
 
 extension GRPCRouter {
-    /// The ledger's services, with those that every gRPC server should have.
+    /// Creates a router with the ledger's services, plus the standard health and reflection services.
     init(_ services: LedgerServices, _ health: ServiceHealth, on loop: any EventLoop) throws {
         self.init()
         services.register(in: &self)

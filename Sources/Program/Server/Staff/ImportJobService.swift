@@ -16,7 +16,7 @@ import Threads
 /// Tokens are never saved, so after a restart a signed-in user must resume the job.
 actor ImportJobService: ImportService {
     private let directory: String
-    /// Where the ledger is asked.
+    /// The gRPC address to which the child processes send their imports.
     private let node: String
     private let certificates: String?
     private let hasRoles: Bool
@@ -25,9 +25,11 @@ actor ImportJobService: ImportService {
     private var running: [String: ChildProcess] = [:]
     private var isStopping = false
 
-    /// Imports that are kept; the oldest go.
+    /// The maximum number of imports to retain.
+    ///
+    /// The oldest are deleted first.
     private static let retainedMax = 50
-    /// Files that are worked on at once.
+    /// The maximum number of checks and imports that run at the same time.
     private static let runningMax = 4
     static let bytesMax = 1 << 30
 
@@ -47,7 +49,9 @@ actor ImportJobService: ImportService {
 
     // MARK: - Beginning and end
 
-    /// Finds what there is, and goes on with what was under way, if it may.
+    /// Loads the saved imports at startup.
+    ///
+    /// Interrupted jobs restart automatically, unless roles are on.
     func open() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         for name in names {
@@ -55,7 +59,7 @@ actor ImportJobService: ImportService {
                 let order = try? JSONDecoder().decode(StaffImportJob.self, from: data),
                 order.id == name
             else {
-                // A file that never came to its end.
+                // The directory has no valid `order.json`, so its upload never finished.
                 try? FileManager.default.removeItem(atPath: path(name))
                 continue
             }
@@ -69,7 +73,7 @@ actor ImportJobService: ImportService {
         }
     }
 
-    /// Leaves it to somebody with a token.
+    /// Marks an interrupted job as waiting, so that a signed-in user can resume it with their token.
     private func breakOff(_ order: StaffImportJob) {
         var order = order
         if order.phase == .checking {
@@ -81,7 +85,9 @@ actor ImportJobService: ImportService {
         try? save(order)
     }
 
-    /// Ends what is under way; the next start goes on with it.
+    /// Stops all running jobs.
+    ///
+    /// The next start of the node resumes them.
     func close() async {
         isStopping = true
         for child in running.values { await child.stop(within: .seconds(2)) }
@@ -121,7 +127,7 @@ actor ImportJobService: ImportService {
         }
     }
 
-    /// A file that is being written.
+    /// An upload in progress, which writes its chunks to the import's directory.
     private actor Upload: ImportUpload {
         private let order: StaffImportJob
         private let caller: ImportCaller?
@@ -220,7 +226,9 @@ actor ImportJobService: ImportService {
         return try start(order, isResumed: isResumed, by: caller)
     }
 
-    /// One that the caller may know of.
+    /// Returns the job with this id.
+    ///
+    /// A job that the caller may not see is reported as unknown.
     private func order(
         _ id: String,
         for caller: ImportCaller?
@@ -284,7 +292,7 @@ actor ImportJobService: ImportService {
         }
     }
 
-    /// Tells something in the program's place.
+    /// Writes an error message to the job's `errors` file, as if the child process had printed it.
     private func writeError(_ text: String, of order: StaffImportJob) {
         try? Data(text.utf8).write(to: URL(filePath: "\(path(order.id))/errors"))
     }
@@ -296,7 +304,7 @@ actor ImportJobService: ImportService {
         let isCheck = order.phase == .checking
         order.phase =
             code == 0 ? (isCheck ? .checked : .imported) : (isCheck ? .needsInput : .stopped)
-        // What can't be written down now is known until the node ends, and found out again then.
+        // If saving fails, the phase is still right in memory, and a restart runs the job again.
         try? save(order)
     }
 
@@ -324,7 +332,8 @@ actor ImportJobService: ImportService {
             json = json + ["message": .string(Self.message(errors))]
         }
         var rendered = json.rendered
-        // The report is an object already, on one line; a failure in its place is in the message.
+        // Splice in the child's report, which is already one line of JSON. Skip a failure object, which `message`
+        // covers.
         if running[id] == nil, let report = text("said", id), report.hasPrefix("{"),
             !report.hasPrefix(#"{"outcome":"#)
         {
@@ -350,7 +359,7 @@ actor ImportJobService: ImportService {
             .map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// What the program said at last, without its own name before it.
+    /// Returns the last 4,000 characters of the child's error output, without the `estoque: ` prefixes.
     private static func message(_ errors: String) -> String {
         let text = errors.trimmingCharacters(in: .whitespacesAndNewlines)
         return String(text.suffix(4_000)).replacingOccurrences(of: "estoque: ", with: "")
@@ -358,13 +367,15 @@ actor ImportJobService: ImportService {
 }
 
 extension StaffImportJob {
-    /// Everybody sees their own, and admins see all; without roles nobody is asked who they are.
+    /// Returns whether the caller may see this job.
+    ///
+    /// Users see their own jobs and admins see all. Without roles, everyone sees all.
     fileprivate func isSeen(by caller: ImportCaller?) -> Bool {
         guard let caller else { return true }
         return caller.isAdmin || owner == caller.name
     }
 
-    /// What is told of it in any case.
+    /// The job's basic fields as JSON, which both the list and the detail replies include.
     fileprivate var json: JSONValue {
         let options = options.sorted { $0.key < $1.key }
             .map { JSONValue.Member(name: $0.key, value: .string($0.value)) }

@@ -2,24 +2,24 @@ import Foundation
 
 /// An import that staff have uploaded, as saved in its `order.json`.
 struct StaffImportJob: Codable, Equatable, Sendable {
-    /// How far it has come.
+    /// The stage that an import has reached.
     enum Phase: String, Codable, Sendable {
-        /// What it would do is being found out.
+        /// A dry run is finding out what the import would change.
         case checking
-        /// That is known, and a person decides.
+        /// The dry run has finished, and the user decides whether to import.
         case checked
-        /// Something has to be said about the file first.
+        /// The check failed, and the user must supply options or another file.
         case needsInput = "asks"
         case importing
         case imported
-        /// It broke off, and can go on.
+        /// The import was interrupted, and can be resumed.
         case stopped
     }
 
-    /// The kinds of files, by the names of their commands.
+    /// The kinds of file that staff can import, named like the subcommands of `estoque import`.
     static let kinds = ["items", "locations", "offers", "stock", "reservations"]
 
-    /// What can be said about a file, and the option that says it.
+    /// The options with a value that the page can send, mapped to their command-line flags.
     private static let valueOptions = [
         "decimal": "--decimal", "currency": "--currency", "sheet": "--sheet",
         "columns": "--map", "delivery": "--import-id",
@@ -30,30 +30,34 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     ]
 
     var id: String
-    /// What staff call the file.
+    /// The file's name as it was uploaded.
     var name: String
     var kind: String
-    /// Who brought it; nil where everybody may do everything.
+    /// The user who uploaded the file, or nil if roles are off.
     var owner: String?
     var phase = Phase.checking
     var options: [String: String] = [:]
-    /// Seconds since 1970, by the node's clock.
+    /// The time of the upload in seconds since 1970, by the node's clock.
     var takenAt: Int64
 
-    /// The keys of `order.json`, which earlier releases have written too.
+    /// The keys of `order.json`.
+    ///
+    /// They must not change, because earlier releases wrote the same file.
     private enum CodingKeys: String, CodingKey {
         case id, name, kind, owner, phase, takenAt
         case options = "wishes"
     }
 
-    /// The file's name in the import's directory: its ending may say what it is.
+    /// The name under which the upload is saved.
+    ///
+    /// It keeps the extension, which may indicate the format.
     var file: String {
         let ending = name.split(separator: ".").last.map { $0.lowercased() } ?? ""
         let isPlain = ending.allSatisfy { $0.isASCII && $0.isLetter }
         return isPlain && ending.count < 6 && name.contains(".") ? "file.\(ending)" : "file"
     }
 
-    /// The command line that does it, behind the program's name.
+    /// Returns the arguments of the `estoque import` command that runs this job.
     func arguments(in directory: String, node: String, isResumed: Bool) -> [String] {
         var arguments = [
             "import", kind, "\(directory)/\(file)", "--node", node, "--actor", "staff",
@@ -64,7 +68,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
         if phase == .checking { arguments.append("--dry-run") }
         for (name, value) in options.sorted(by: { $0.key < $1.key }) {
             if let option = Self.valueOptions[name] {
-                // One argument, so that nothing that staff type is an option of its own.
+                // Join flag and value into one argument, so that user input can't be taken for another flag.
                 for line in value.split(whereSeparator: \.isNewline) {
                     arguments.append("\(option)=\(line)")
                 }
@@ -78,7 +82,9 @@ struct StaffImportJob: Codable, Equatable, Sendable {
         return arguments
     }
 
-    /// What is wrong with what was said about the file; nil: nothing.
+    /// Validates the options that the page sent.
+    ///
+    /// Returns an error message, or nil if they are valid.
     static func problem(about options: [String: String]) -> String? {
         for (name, value) in options.sorted(by: { $0.key < $1.key }) {
             if flags[name] != nil {

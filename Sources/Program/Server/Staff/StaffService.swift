@@ -8,7 +8,7 @@ import RaftTransport
 import SecureWire
 import ServiceLifecycle
 
-/// The page on which staff bring in files, as a part of the node's process.
+/// The service that runs the staff's import page inside the node's process.
 struct StaffService: Service {
     private let service: ImportJobService
     private let server: ImportServer
@@ -26,7 +26,7 @@ struct StaffService: Service {
         on loops: any EventLoopGroup,
         logger: Logger
     ) {
-        // An address for everybody is none to ask at.
+        // A wildcard address can't be dialled, so connect through loopback.
         let node = PeerAddress(
             host: ledger.isWildcard ? "127.0.0.1" : ledger.host,
             port: ledger.port

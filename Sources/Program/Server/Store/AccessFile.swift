@@ -4,9 +4,11 @@ import Ledger
 import ProcessSupport
 import SystemPackage
 
-/// Who may do what at a store, as the cluster said it last: its agent goes on with that while it is cut off.
+/// The agent's on-disk cache of the store's access grants, which it uses while it can't reach the cluster.
 struct AccessFile {
-    /// Why it can't be used; the cluster is asked again in any case.
+    /// The reason why the file can't be used.
+    ///
+    /// The agent then waits for the cluster to send the grants.
     struct Unusable: Error, CustomStringConvertible {
         let description: String
     }
@@ -15,7 +17,7 @@ struct AccessFile {
         struct Grant: Codable {
             var name: String
             var role: String
-            /// SHA-256 of each.
+            /// The SHA-256 digest of each token.
             var tokens: [Data]
         }
 
@@ -38,7 +40,9 @@ struct AccessFile {
         self.location = location
     }
 
-    /// Nil when there is none.
+    /// Reads the cached grants.
+    ///
+    /// Returns nil if the file doesn't exist.
     func read() throws(Unusable) -> [AccessGrant]? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         do {
@@ -77,7 +81,7 @@ struct AccessFile {
         )
     }
 
-    /// Keeps all of it, or what was there before.
+    /// Replaces the file atomically, so that it has either all of the new grants or all of the old ones.
     func write(_ grants: [AccessGrant]) throws {
         let contents = Contents(
             version: Self.version,

@@ -9,11 +9,13 @@ struct AgentStateLogger: Service {
     /// Suppresses log lines that would repeat a state or a cause.
     struct ChangeFilter {
         private var word: String?
-        /// Since the state began: attempts go round the nodes, each with a failure of its own.
+        /// The causes logged since the state began.
+        ///
+        /// Retries cycle through the nodes, and each may fail differently.
         private var causes: Set<String> = []
         private static let causesMax = 8
 
-        /// Whether that is something new.
+        /// Records a state and its cause, and returns whether either is new and should be logged.
         mutating func note(_ word: String, cause: String?) -> Bool {
             let hasChanged = word != self.word
             if hasChanged { (self.word, causes) = (word, []) }
@@ -26,7 +28,7 @@ struct AgentStateLogger: Service {
     let logger: Logger
 
     func run() async throws {
-        // Only cancellation ends it; that the agent has ended is for its own service to tell.
+        // Only cancellation ends this loop. If the agent stops, its own service reports that.
         try? await cancelWhenGracefulShutdown {
             var filter = ChangeFilter()
             while true {

@@ -4,27 +4,27 @@ package import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// One question over HTTP on a connection of its own, and the whole answer.
+/// A minimal HTTP client that sends one request on a new connection, and reads the whole response.
 package struct HTTPExchange: Sendable {
     private typealias HTTPChannel = NIOAsyncChannel<HTTPClientResponsePart, HTTPClientRequestPart>
 
-    /// What came back.
+    /// The status code and body of a response.
     package struct Answer: Equatable, Sendable {
         package var status: Int
         package var body: [UInt8]
     }
 
-    /// Why there is no answer that could be used.
+    /// The reason why a response is unusable.
     package enum Failure: Error, Equatable {
-        /// The connection was closed before the answer was whole.
+        /// The connection was closed before the response was complete.
         case incomplete
         case tooLong
     }
 
     let address: NodeAddress
-    /// By which the server knows who asks.
+    /// The bearer token to send, if any.
     var token: BearerToken?
-    /// Whatever is there and doesn't answer is left then.
+    /// The timeout for connecting, and again for the response, after which the connection is closed.
     package var timeout = TimeAmount.seconds(5)
 
     package init(address: NodeAddress, token: BearerToken? = nil) {
@@ -33,12 +33,11 @@ package struct HTTPExchange: Sendable {
 
     private static let bytesMax = 65_536
 
-    /// Asks for what is there.
     package func get(_ path: String) async throws -> Answer {
         try await send(HTTPRequestHead(version: .http1_1, method: .GET, uri: path), nil)
     }
 
-    /// Sends JSON; the same key again is the same request.
+    /// Posts JSON with `key` as its idempotency key, so that a retry is not applied twice.
     package func post(_ path: String, json: String, key: String) async throws -> Answer {
         var head = HTTPRequestHead(version: .http1_1, method: .POST, uri: path)
         head.headers.add(name: "content-type", value: "application/json")
@@ -68,8 +67,8 @@ package struct HTTPExchange: Sendable {
         return try await channel.executeThenClose { answers, outbound in
             var parts = [HTTPClientRequestPart.head(request)]
             if let body { parts.append(.body(.byteBuffer(body))) }
-            // All at once: with the last byte the server has its question, and may have answered and
-            // closed the connection before a further write.
+            // Write all parts at once. The server may reply and close the connection as soon as it has the last byte,
+            // which would make a further write fail.
             try await outbound.write(contentsOf: parts + [.end(nil)])
             var answer = Answer(status: 0, body: [])
             for try await part in answers {

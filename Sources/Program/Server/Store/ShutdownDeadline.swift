@@ -17,10 +17,10 @@ struct ShutdownDeadline: Service {
             try await gracefulShutdown()
             code = EXIT_SUCCESS
         } catch {
-            // The group was cancelled, since one of its services failed.
+            // The group was cancelled because one of its services failed.
             code = EXIT_FAILURE
         }
-        // On a thread that nobody else can hold up.
+        // Use a Dispatch thread, which a blocked task or event loop can't delay.
         DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(Self.limit)) { [logger] in
             logger.warning("stopped without waiting any longer for what is still under way")
             _exit(code)

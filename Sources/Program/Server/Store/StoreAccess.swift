@@ -8,13 +8,15 @@ import ServiceLifecycle
 import StoreAgent
 import Synchronization
 
-/// Who may do what at a store whose agent doesn't let everybody do everything.
+/// The access grants of a store's agent that runs with `--access roles`.
 ///
-/// The cluster says it for as long as it can be reached, and what it said last holds while it can't.
+/// The agent polls the cluster for the grants. While the cluster is unreachable, the last grants stay in effect.
 final class StoreAccess: Service {
-    /// A revocation is known here after one and a half of these at most.
+    /// The polling interval.
+    ///
+    /// With jitter, a revocation takes effect here within one and a half intervals.
     private static let interval = Duration.seconds(10)
-    /// While nobody is known.
+    /// The polling interval until the agent has any grants.
     private static let firstInterval = Duration.seconds(1)
 
     private let book = GrantTable()
@@ -23,7 +25,7 @@ final class StoreAccess: Service {
     private let cluster: GRPCClusterConnection
     private let logger: Logger
 
-    /// Begins with what was kept; whoever can read the agent's directory is let in besides.
+    /// Loads the cached grants from disk, and admits the holder of the directory's `admin.token` as an admin.
     init(
         of location: LocationID,
         in directory: String,
@@ -47,7 +49,7 @@ final class StoreAccess: Service {
         }
     }
 
-    /// Lets in who is known.
+    /// An authorizer that checks callers against the store's current grants.
     var authorizer: Authorizer {
         Authorizer(book, logger: logger) { [self] in
             isKnown.load(ordering: .acquiring)
@@ -59,10 +61,10 @@ final class StoreAccess: Service {
         }
     }
 
-    /// Asks the cluster again and again, until the process stops.
+    /// Polls the cluster for grants, and saves any change to disk, until the process stops.
     func run() async throws {
         var saved = isKnown.load(ordering: .acquiring) ? book.all : nil
-        // The same complaint is told once.
+        // Log a repeated error only once.
         var lastProblem = ""
         while !Task.isShuttingDownGracefully {
             var problem = ""
@@ -74,7 +76,7 @@ final class StoreAccess: Service {
                     saved = grants
                 }
             } catch let error as EstoqueError where error.isAbsence {
-                // What it said last holds.
+                // The cluster is unreachable, so the last grants stay in effect.
             } catch {
                 problem = "\(error)"
             }
@@ -89,11 +91,13 @@ final class StoreAccess: Service {
         }
     }
 
-    /// Waits until it is time to ask again; false when the process stops.
+    /// Sleeps until the next poll.
+    ///
+    /// Returns false if the process is stopping.
     private func pause() async -> Bool {
         let interval = isKnown.load(ordering: .acquiring) ? Self.interval : Self.firstInterval
         do {
-            // Apart from other agents that lost the cluster together.
+            // Add jitter, so that agents that lost the cluster together don't all poll at once.
             try await cancelWhenGracefulShutdown {
                 try await Task.sleep(for: interval * Double.random(in: 0.5...1.5))
             }
@@ -110,6 +114,6 @@ final class StoreAccess: Service {
 }
 
 extension EstoqueError {
-    /// Nobody answers; that ends by itself.
+    /// Whether the cluster didn't answer, which is temporary and needs no log message.
     fileprivate var isAbsence: Bool { code == .unavailable || code == .deadlineExceeded }
 }

@@ -8,7 +8,7 @@ import ProcessSupport
 import RaftTransport
 import SecureWire
 
-/// The settings of a store's agent, checked.
+/// The validated settings of a store's agent.
 package struct StoreConfiguration {
     var location: LocationID
     var data: String
@@ -17,24 +17,24 @@ package struct StoreConfiguration {
     var http: PeerAddress
     var settings: AgentSettings
     var takesOver: Bool
-    /// Callers may do what the cluster has granted them, and nothing else.
+    /// Whether access control is on (`--access roles`), so that callers may do only what the cluster has granted them.
     var hasRoles: Bool
-    /// What secures the way to the cluster, and that of tills elsewhere; nil: nothing.
+    /// The TLS configuration for the link to the cluster and for tills on other machines, or nil for plaintext.
     var wire: SecureWire?
-    /// By what the cluster knows the store, beside a certificate.
+    /// The bearer token with which the agent identifies itself to the cluster, if any.
     var token: BearerToken?
     var log: LogSettings
 }
 
 /// The flags of a store's agent.
 package struct StoreOptions: ParsableArguments {
-    /// What is done about a sale beyond the rights while the store is cut off.
+    /// The values of `--policy`, which decides about a sale beyond the allotment while the store is offline.
     enum Policy: String, ExpressibleByArgument, CaseIterable {
         case block
         case overdraw
     }
 
-    /// Who may do what here.
+    /// The values of `--access`.
     enum Access: String, ExpressibleByArgument, CaseIterable {
         case open
         case roles
@@ -116,7 +116,9 @@ package struct StoreOptions: ParsableArguments {
     @Option(name: .customLong("log-format"), help: "text or json.")
     var logFormat = "text"
 
-    /// Everything that is wrong is named with its flag.
+    /// Validates the flags and returns the agent's configuration.
+    ///
+    /// Each error names the flag that is wrong.
     package func resolve() throws -> StoreConfiguration {
         var nodes: [NodeAddress] = []
         for address in node.flatMap(\.addresses) where !nodes.contains(address) {

@@ -19,8 +19,10 @@ import StoreAgent
 import TillHTTP
 import UnixSignals
 
-/// A store's agent as a process: its database on a thread of its own, tills over HTTP and gRPC, and the
-/// cluster through a client.
+/// The process of a store's agent.
+///
+/// It runs the database on a thread of its own, serves tills over HTTP and gRPC, and connects to the cluster as a
+/// client.
 package struct StoreProcess {
     let configuration: StoreConfiguration
 
@@ -36,7 +38,7 @@ package struct StoreProcess {
         let loops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let nodes = configuration.nodes
         let actor = Ledger.Actor(unchecked: configuration.location.text)
-        // The client gives up before the agent does, and so knows what it gave up.
+        // The client times out before the agent does, so that the client knows which call failed.
         let callTimeout = Duration.milliseconds(
             Int64(clamping: configuration.settings.callTimeout.rawValue / 5 * 4)
         )
@@ -44,7 +46,7 @@ package struct StoreProcess {
         options.spreadBy = configuration.location.text
         options.certificates = configuration.wire.map { ClientCertificates($0) }
         options.token = configuration.token
-        // Two seconds of a line of 128 kbit/s: behind a long feed every call would else time out.
+        // 32 KiB is two seconds on a 128 kbit/s link. With more, every call would time out behind a long change feed.
         options.aheadBytesMax = 32 << 10
         let binding = LedgerBinding(in: configuration.data)
         let cluster = GRPCClusterConnection(
@@ -94,7 +96,8 @@ package struct StoreProcess {
                 ]
             )
         }
-        // Stopped in reverse order: no new work, then the calls in flight, then the agent.
+        // Services stop in reverse order: first no new work is accepted, then calls in flight end, then the agent
+        // stops.
         var running: [any Service] = [
             agent, till, TillRPCService(server: rpc, health: health), http,
             StoreProfilePoller(cluster: cluster, agent: agent),
@@ -120,7 +123,8 @@ package struct StoreProcess {
         directory.release()
     }
 
-    /// Tills on this machine need no TLS; those elsewhere do, if the cluster has it.
+    /// Returns the TLS setup for a listening address, or nil if the address is loopback or the agent has no
+    /// certificates.
     private func preparation(
         of address: PeerAddress,
         for callers: SecureWire.Callers
@@ -135,7 +139,9 @@ package struct StoreProcess {
         return wire.preparation(for: callers)
     }
 
-    /// Before anything else: a second agent is to touch nothing.
+    /// Locks the data directory.
+    ///
+    /// This comes first, so that a second agent on the same directory changes nothing.
     private func takeDirectory() throws -> LockedAgentDirectory {
         do throws(DatabaseError) {
             return try AgentDirectory(configuration.data).take()
@@ -188,7 +194,7 @@ package struct StoreProcess {
         }
     }
 
-    /// What only the cluster can answer.
+    /// Forwards a request that the agent can't answer itself to the cluster.
     private static func forward(
         _ request: Request,
         _ timeout: Duration,
@@ -203,7 +209,7 @@ package struct StoreProcess {
     }
 }
 
-/// The gRPC server of a store.
+/// The service that shuts down an agent's gRPC server when the process stops.
 private struct TillRPCService: Service {
     let server: GRPCServer
     let health: ServiceHealth

@@ -13,10 +13,10 @@ package struct StoreProfilePoller: Service {
     }
 
     package func run() async throws {
-        // Only cancellation ends it.
+        // Only cancellation ends this loop.
         try? await cancelWhenGracefulShutdown {
             while true {
-                // Cut off, what was told last holds.
+                // While the cluster is unreachable, the last profile stays in effect.
                 if let shop = try? await cluster.shop() { agent.describe(shop) }
                 try await Task.sleep(for: .seconds(Double.random(in: 10...20)))
             }

@@ -1,12 +1,12 @@
-/// Bounds on what a CSV file may hold, so that reading one takes the same memory whatever is in it.
+/// Size limits for CSV files, which keep the reader's memory bounded whatever a file contains.
 package struct CSVLimits: Sendable {
-    /// Bytes of one record with its quotes and line ends.
+    /// The maximum bytes of one record, including its quotes and line ends.
     var recordBytesMax = 1_024 * 1_024
-    /// Bytes of one field, unquoted.
+    /// The maximum bytes of one field, after unquoting.
     var fieldBytesMax = 64 * 1_024
-    /// Fields of one record.
+    /// The maximum number of fields in one record.
     var fieldsMax = 256
-    /// Bytes that are read from the file at once.
+    /// The number of bytes to read from the file at a time.
     var chunkBytes = 256 * 1_024
 
     package init() {}

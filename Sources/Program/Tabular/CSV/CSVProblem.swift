@@ -1,19 +1,19 @@
-/// Why a record of a CSV file can't be used.
+/// The reason why a record of a CSV file is unusable.
 package enum CSVProblem: Equatable, Sendable, CustomStringConvertible {
-    /// A quoted field ends, and then there is more text before the comma.
+    /// More text follows a field's closing quote, before the separator.
     case textAfterQuote
-    /// A quote in a field that doesn't begin with one.
+    /// An unquoted field contains a quote.
     case quoteInField
-    /// A carriage return that ends no line.
+    /// A carriage return is not followed by a line feed.
     case strayCarriageReturn
-    /// A quote opens a field and nothing closes it, within the record's limit or the file.
+    /// A quoted field is not closed before the record's size limit or the end of the file.
     case unclosedQuote
     case recordTooLong(max: Int)
     case fieldTooLong(max: Int)
     case tooManyFields(max: Int)
     case invalidUTF8
 
-    /// In English, for people.
+    /// An English phrase that describes the problem to the user.
     package var description: String {
         switch self {
         case .textAfterQuote: "text after a closing quote"

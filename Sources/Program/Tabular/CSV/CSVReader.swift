@@ -1,25 +1,25 @@
 /// Reads a CSV file record by record, in constant memory.
 ///
-/// A malformed record costs the line it begins on and no more: reading goes on with the next line, so
-/// that one missing quote doesn't swallow the rest of the file.
+/// A malformed record loses only the line on which it begins. Reading continues at the next line, so one missing quote
+/// doesn't swallow the rest of the file.
 package struct CSVReader<Source: ByteSource>: Sendable {
     private var source: TextSource<Source>
     private let scanner: CSVScanner
     private var buffer: [UInt8] = []
-    /// Where the next record begins in `buffer`.
+    /// The offset in `buffer` at which the next record begins.
     private var start = 0
     private var isAtEnd = false
     private var isStarted = false
     /// The line that the next record begins on.
     private var line = 1
-    /// Bytes of the file that lie behind.
+    /// The number of bytes of text that have been read so far.
     package private(set) var bytesConsumed = 0
-    /// The same as bytes of the file on disk, which may be packed.
+    /// The number of bytes of the file on disk that have been read so far, before any decompression.
     package var fileBytesConsumed: Int { source.compressedBytesRead ?? bytesConsumed }
 
-    /// What letters beyond ASCII have been so far.
+    /// The evidence about the file's encoding that its non-ASCII bytes have given so far.
     private(set) var letters = EncodingEvidence()
-    /// Rows that are no UTF-8 are Windows-1252.
+    /// Whether to decode rows that are not valid UTF-8 as Windows-1252.
     private let allowsWindows1252: Bool
 
     package init(
@@ -33,10 +33,12 @@ package struct CSVReader<Source: ByteSource>: Sendable {
         self.allowsWindows1252 = allowsWindows1252
     }
 
-    /// The text came as UTF-16.
+    /// Whether the file is encoded as UTF-16.
     var isUTF16: Bool { source.isUTF16 }
 
-    /// Reads the next record, usable or with its problem; false at the end of the file.
+    /// Reads the next record, and returns false at the end of the file.
+    ///
+    /// A malformed record has its `problem` set.
     package mutating func next(_ record: inout TableRow) throws(ByteSourceError) -> Bool {
         if !isStarted { try skipByteOrderMark() }
         while true {
@@ -105,7 +107,9 @@ package struct CSVReader<Source: ByteSource>: Sendable {
         }
     }
 
-    /// Gets more bytes behind those that are not read yet; false at the end of the file.
+    /// Appends more of the file to the unread bytes in `buffer`.
+    ///
+    /// Returns false at the end of the file.
     private mutating func fill() throws(ByteSourceError) -> Bool {
         guard !isAtEnd else { return false }
         buffer.removeSubrange(..<start)
@@ -130,13 +134,13 @@ package struct CSVReader<Source: ByteSource>: Sendable {
     }
 }
 
-/// What the non-ASCII bytes read so far show about the encoding of a text.
+/// The evidence about a text's encoding, from the non-ASCII bytes that have been read so far.
 struct EncodingEvidence: Equatable, Sendable {
-    /// Some row has them as UTF-8.
+    /// Whether some row has non-ASCII characters that are valid UTF-8.
     var hasUTF8 = false
-    /// Some row is no UTF-8.
+    /// Whether some row is not valid UTF-8.
     var hasOthers = false
 
-    /// No row contradicts the code page of Windows.
+    /// Whether the text is Windows-1252: some rows aren't valid UTF-8, and none has non-ASCII UTF-8.
     var isWindows1252: Bool { hasOthers && !hasUTF8 }
 }

@@ -1,4 +1,4 @@
-/// Finds the end of one record (RFC 4180) and takes its fields apart; pure, without memory of its own.
+/// A stateless scanner that finds the end of one CSV record (RFC 4180), and splits the record into fields.
 ///
 /// ```
 ///            "               "
@@ -7,21 +7,23 @@
 ///   │             └──────────────────┘ (an escaped quote)
 ///   └─ any other byte ▶ plain ──▶ , or line end
 /// ```
-/// Lines end with LF or CRLF; the last one may end with the file. Spaces around a field, or around its
-/// quotes, are none of it; those within quotes are.
+/// Lines end with LF or CRLF, and the last line needs no line end. Spaces around a field or around its quotes are
+/// dropped. Spaces within quotes are kept.
 ///
 /// Spreadsheets quote the fields of tab-separated files, but other programs don't. With tabs, a quote that can't be
 /// quoting is therefore ordinary text, as in `TV 32" LED`.
 struct CSVScanner: Sendable {
-    /// What the bytes began with.
+    /// The result of scanning the start of the input.
     enum Scan: Equatable {
-        /// A record of that many bytes with its line end.
+        /// A complete record that takes up `bytes`, including its line end.
         case record(bytes: Int)
-        /// The record's end is not among the bytes.
+        /// The input ends before the record does, so the caller must supply more bytes.
         case needsMore
-        /// No record; only the line it began on is lost, so reading goes on after these bytes.
+        /// The record is malformed.
+        ///
+        /// Only its first line is lost, so reading continues after `bytes`.
         case malformed(CSVProblem, bytes: Int)
-        /// The line itself is too long; it ends somewhere after these bytes.
+        /// The line is too long, and ends somewhere after `bytes`.
         case endlessLine(bytes: Int)
     }
 
@@ -35,16 +37,15 @@ struct CSVScanner: Sendable {
     }
 
     var limits: CSVLimits
-    /// What stands between fields.
+    /// The byte that separates fields.
     var separator = UInt8(ascii: ",")
 
     /// Scans one record from the start of `input`.
-    ///
     /// - Parameters:
-    ///   - input: Not empty.
-    ///   - isWhole: Nothing comes after `input`.
+    ///   - input: The unread bytes, which must not be empty.
+    ///   - isWhole: Whether `input` reaches to the end of the file.
     ///   - record: Receives the fields.
-    /// - Returns: How far the record reaches, or why there is none.
+    /// - Returns: The record's length, or the reason why there is no record.
     func scan(_ input: Span<UInt8>, isWhole: Bool, into record: inout TableRow) -> Scan {
         let result = scan(input, isWhole: isWhole, hasQuoting: true, into: &record)
         guard separator == Byte.tab, case .malformed(.textAfterQuote, _) = result else {
@@ -69,7 +70,7 @@ struct CSVScanner: Sendable {
             index += 1
             switch (state, byte) {
             case (.quoted, Byte.quote):
-                // Two literal quotes on different lines would swallow the lines between them.
+                // Otherwise two literal quotes on different lines would swallow the lines between them.
                 guard separator != Byte.tab || !quoted.hasTab || !quoted.hasLineEnd else {
                     return malformed(.unclosedQuote, input, isWhole: isWhole)
                 }
@@ -89,7 +90,7 @@ struct CSVScanner: Sendable {
                 return .record(bytes: index)
             case (_, Byte.carriageReturn):
                 guard index < input.count else {
-                    // A lone one at the end of the file is taken for its last line end.
+                    // A lone carriage return at the end of the file counts as a line end.
                     guard isWhole else { return shortage(input, isWhole: isWhole, state) }
                     endField(after: state, &record)
                     return .record(bytes: index)
@@ -139,7 +140,7 @@ struct CSVScanner: Sendable {
         record.endField()
     }
 
-    /// The bytes ended before the record did.
+    /// Handles input that ends before the record does: asks for more, or reports the record as malformed.
     private func shortage(_ input: Span<UInt8>, isWhole: Bool, _ state: State) -> Scan {
         if input.count < limits.recordBytesMax, !isWhole { return .needsMore }
         let problem: CSVProblem =

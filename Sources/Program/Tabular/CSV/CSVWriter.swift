@@ -10,13 +10,13 @@ package struct CSVWriter {
 
     private static let bufferBytes = 256 * 1_024
 
-    /// Begins the file, which takes the place of one that is there when it is closed; `-` is standard output.
+    /// Starts a file, which replaces any existing one when it is closed; `-` is standard output.
     package init(_ path: String) throws(FileError) {
         name = path
         file = try AtomicFile(path)
     }
 
-    /// Appends a record; fields are quoted where they must be.
+    /// Appends a record, and quotes the fields that need it.
     package mutating func write(_ fields: [String]) throws(FileError) {
         for (index, field) in fields.enumerated() {
             if index > 0 { buffer.append(UInt8(ascii: ",")) }
@@ -26,7 +26,7 @@ package struct CSVWriter {
         if buffer.count >= Self.bufferBytes { try flush() }
     }
 
-    /// Appends what is no record, but a part of another kind of file.
+    /// Appends raw bytes, for writing another format such as a workbook.
     package mutating func write(bytes: [UInt8]) throws(FileError) {
         buffer += bytes
         if buffer.count >= Self.bufferBytes { try flush() }
@@ -61,7 +61,9 @@ package struct CSVWriter {
         buffer.removeAll(keepingCapacity: true)
     }
 
-    /// Writes what is left; only then is the file there, or another than it was.
+    /// Writes the remaining bytes.
+    ///
+    /// Only then does the file appear, or replace the old one.
     package mutating func close() throws(FileError) {
         try flush()
         try file.finish()

@@ -1,17 +1,21 @@
-/// Keeps text that looks like a formula text.
+/// Escapes text that a spreadsheet would otherwise evaluate as a formula.
 ///
-/// Spreadsheets compute what a CSV file has in its cells, whatever it was meant to be: `=1+1`, and `+351 912` too.
-/// Such text is written behind an apostrophe, and read without it.
+/// Spreadsheets evaluate CSV cells such as `=1+1`, and even `+351 912`. Such text is written with a leading apostrophe,
+/// which reading removes again.
 package enum FormulaGuard {
-    /// The text as a cell of a CSV file has it.
+    /// Returns the text for a CSV cell, with a leading apostrophe if it looks like a formula.
     static func cell(_ text: String) -> String { isComputed(text.utf8) ? "'" + text : text }
 
-    /// The text as a cell of a workbook has it, whose type says already that it is text.
+    /// Returns the text for a workbook cell.
+    ///
+    /// The cell's type already marks it as text, so only text that looks escaped needs escaping.
     static func typedCell(_ text: String) -> String {
         text.utf8.first == apostrophe ? cell(text) : text
     }
 
-    /// A cell of unknown meaning, as another file has it: numbers stay numbers.
+    /// Escapes a cell that is copied from another file.
+    ///
+    /// Signed numbers, and cells that are already escaped, stay unchanged.
     package static func sameCell(_ cell: String) -> String {
         let rest = cell.utf8.dropFirst()
         let isNumber =
@@ -22,12 +26,14 @@ package enum FormulaGuard {
         return isNumber || cell.utf8.first == apostrophe ? cell : Self.cell(cell)
     }
 
-    /// The text that such a cell stands for.
+    /// Returns a cell's original text, without the apostrophe that escaping added.
     static func text<Bytes: BidirectionalCollection<UInt8>>(_ cell: Bytes) -> Bytes.SubSequence {
         cell.first == apostrophe && isComputed(cell) ? cell.dropFirst() : cell[...]
     }
 
-    /// Text with an apostrophe of its own gets another, so that it keeps the first.
+    /// Returns whether the text looks like a formula.
+    ///
+    /// Leading apostrophes are ignored, so that they survive a round trip.
     private static func isComputed(_ text: some Collection<UInt8>) -> Bool {
         guard let first = text.first(where: { $0 != apostrophe }) else { return false }
         return signs.contains(first)

@@ -1,7 +1,7 @@
-/// Text as other systems write it, handed on as UTF-8 in lines that end with LF.
+/// A `ByteSource` that converts UTF-16 text to UTF-8, and CR line ends to LF.
 ///
-/// UTF-16 is known by its byte-order mark, or by the zeros between its letters; lines of old Macs by
-/// ending with CR alone. What is UTF-8 or a code page already passes as it is.
+/// UTF-16 is detected by its byte-order mark, or by the zero bytes between its letters. CR line ends, as on old Macs,
+/// are detected by the absence of LF. UTF-8 and Windows-1252 text passes through unchanged.
 struct TextSource<Source: ByteSource>: ByteSource {
     private enum Form {
         case asItIs
@@ -11,14 +11,14 @@ struct TextSource<Source: ByteSource>: ByteSource {
     private var source: Source
     private var form: Form?
     private var endsLinesWithCR = false
-    /// Read to look at, and not handed on yet.
+    /// The bytes that were read to detect the encoding, and have not been passed on yet.
     private var head: [UInt8] = []
     private var rawBytesRead = 0
-    /// A byte or a unit whose other half is to come.
+    /// The first byte of a UTF-16 code unit whose second byte hasn't been read yet.
     private var half: UInt8?
     private var surrogate: UInt16?
 
-    /// How much of the beginning is looked at.
+    /// The number of leading bytes that are examined to detect the encoding.
     private static var headBytes: Int { 4_096 }
 
     init(_ source: Source) { self.source = source }
@@ -29,7 +29,7 @@ struct TextSource<Source: ByteSource>: ByteSource {
         return nil
     }
 
-    /// The text came as UTF-16.
+    /// Whether the source is encoded as UTF-16.
     var isUTF16: Bool { if case .utf16? = form { true } else { false } }
 
     mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int {
@@ -38,7 +38,7 @@ struct TextSource<Source: ByteSource>: ByteSource {
         switch form {
         case .utf16(let bigEndian)?:
             var raw: [UInt8] = []
-            // A piece may be the first half of a letter, and give nothing yet.
+            // A chunk may hold only half of a character, and produce no output yet.
             while buffer.count == start {
                 raw.removeAll(keepingCapacity: true)
                 guard try readRaw(into: &raw, max: max) > 0 else {
@@ -120,14 +120,16 @@ struct TextSource<Source: ByteSource>: ByteSource {
         }
     }
 
-    /// The text broke off within a letter.
+    /// Emits an invalid byte if the UTF-16 text ended in the middle of a character.
     private mutating func finish(_ buffer: inout [UInt8]) {
         guard half != nil || surrogate != nil else { return }
         (half, surrogate) = (nil, nil)
         append(nil, to: &buffer)
     }
 
-    /// What is no letter becomes a byte that no UTF-8 has, so that its row is named.
+    /// Appends a character as UTF-8.
+    ///
+    /// An invalid character becomes the byte 0xFF, so that its row is reported as malformed.
     private func append(_ scalar: Unicode.Scalar?, to buffer: inout [UInt8]) {
         guard let scalar, let bytes = UTF8.encode(scalar) else { return buffer.append(0xFF) }
         buffer.append(contentsOf: bytes)

@@ -23,7 +23,7 @@ final class AnonymousFile: Sendable {
         unlink(path)
     }
 
-    // Nothing in it is needed any more.
+    // Errors from closing don't matter, because the content is discarded.
     deinit { try? descriptor.close() }
 
     func append(_ bytes: [UInt8]) throws(ByteSourceError) {
@@ -32,14 +32,14 @@ final class AnonymousFile: Sendable {
         }
     }
 
-    /// Reads it from the beginning.
+    /// Opens the file for reading from its beginning.
     func open() throws(ByteSourceError) -> OwnedFile { try OwnedFile(path, keeping: self) }
 
-    /// Where this process alone finds it.
+    /// A path by which this process, and no other, can open the unlinked file.
     var path: String { "/proc/self/fd/\(descriptor.rawValue)" }
 }
 
-/// A file that is closed when nobody reads it any more.
+/// A `FileSource` that closes its file when the last copy of this value is released.
 struct OwnedFile: ByteSource {
     private final class Closer: Sendable {
         let file: FileSource
@@ -60,7 +60,7 @@ struct OwnedFile: ByteSource {
         closer = Closer(file, spool)
     }
 
-    /// How many bytes it has, packed if it is; nil for a pipe.
+    /// The file's size on disk, before any decompression, or nil for a pipe.
     var bytes: Int? { file.bytes }
 
     var compressedBytesRead: Int? { file.compressedBytesRead }

@@ -1,9 +1,9 @@
-/// Where bytes come from, one chunk after the other.
+/// A source of bytes that is read chunk by chunk.
 package protocol ByteSource: Sendable {
-    /// Appends at most `max` bytes to `buffer`; 0 at the end.
+    /// Appends at most `max` bytes to `buffer`, and returns their number, which is 0 at the end.
     mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int
 
-    /// How many bytes of a packed file lie behind; nil where what is read is the file itself.
+    /// The number of bytes read from the underlying file, or nil if the source doesn't decompress or convert them.
     var compressedBytesRead: Int? { get }
 }
 
@@ -11,7 +11,7 @@ extension ByteSource {
     package var compressedBytesRead: Int? { nil }
 }
 
-/// The file can't be read.
+/// An error that prevents a file from being read.
 package struct ByteSourceError: Error, CustomStringConvertible {
     package var description: String
 }

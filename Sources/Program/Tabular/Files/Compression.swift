@@ -2,7 +2,7 @@ import SystemPackage
 
 /// A file's compression format, detected from its first bytes and not from its name.
 enum Compression: String, CaseIterable {
-    // The raw values are the programs that unpack.
+    // The raw values are the names of the programs that decompress each format.
     case gzip
     case xz
 
@@ -13,7 +13,9 @@ enum Compression: String, CaseIterable {
         }
     }
 
-    /// The packing that bytes begin like; nil when they are none.
+    /// Detects the format from a file's first bytes.
+    ///
+    /// Returns nil if they are not compressed.
     init?(beginning bytes: some Collection<UInt8>) {
         guard let compression = Self.allCases.first(where: { bytes.starts(with: $0.magic) }) else {
             return nil
@@ -21,7 +23,9 @@ enum Compression: String, CaseIterable {
         self = compression
     }
 
-    /// The packing of a file; nil for others, and for pipes, whose bytes can't be read twice.
+    /// Detects a file's format.
+    ///
+    /// Returns nil for an uncompressed file, and for a pipe, whose bytes can't be read twice.
     init?(of descriptor: FileDescriptor) {
         var bytes = [UInt8](repeating: 0, count: 6)
         guard

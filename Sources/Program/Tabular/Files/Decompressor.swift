@@ -7,20 +7,19 @@ import SystemPackage
 /// The child shares this process's file descriptor, so the descriptor's offset shows its progress. If this process
 /// dies, the child's output pipe closes and the child exits.
 final class Decompressor: Sendable {
-    /// What comes out.
+    /// The pipe from which the decompressed bytes are read.
     let output: FileDescriptor
-    /// How large the file is.
+    /// The size of the compressed file.
     let bytes: Int?
     private let file: FileDescriptor
     private let compression: Compression
     private let name: String
     private let child: Mutex<pid_t?>
 
-    /// - Parameters:
-    ///   - compression: How the file is packed.
-    ///   - file: The file, which may be at any offset.
-    ///   - name: What messages call it.
-    /// - Throws: When the program is not there or can't be started.
+    /// Starts decompressing `file` from its beginning, whatever its offset is.
+    ///
+    /// `name` is used in error messages.
+    /// Throws if the decompression program is missing or can't be started.
     init(_ compression: Compression, _ file: FileDescriptor, name: String) throws(ByteSourceError) {
         self.compression = compression
         self.file = file
@@ -50,12 +49,14 @@ final class Decompressor: Sendable {
         child = Mutex(pid)
     }
 
-    /// How many packed bytes have been read.
+    /// The number of compressed bytes that the child has read so far.
     var bytesRead: Int? { (try? file.seek(offset: 0, from: .current)).map { Int($0) } }
 
-    /// Nothing more comes; throws unless that is because all of the file has come.
+    /// Call this when the output ends.
+    ///
+    /// It throws unless the child decompressed the whole file.
     func checkEnd() throws(ByteSourceError) {
-        // Both programs end with 2 after a warning, which they have printed: all that there was has come.
+        // Both programs exit with 2 after printing a warning, and their output is then complete.
         guard let status = reap(), ![0, 2 << 8].contains(status) else { return }
         throw ByteSourceError(
             description: "\(name) can't be unpacked to its end: it is damaged or cut off, "
@@ -63,14 +64,14 @@ final class Decompressor: Sendable {
         )
     }
 
-    /// Ends it, wherever it is.
+    /// Stops the child, even if it hasn't finished, and reaps it.
     func close() {
-        // It gets SIGPIPE as soon as it writes.
+        // Closing the pipe kills the child with SIGPIPE at its next write.
         try? output.close()
         _ = reap()
     }
 
-    /// Waits for the child's end; nil when that has been done.
+    /// Waits for the child to exit, and returns its status, or nil if it has already been reaped.
     private func reap() -> Int32? {
         child.withLock { child in
             guard let pid = child else { return nil }

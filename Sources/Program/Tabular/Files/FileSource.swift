@@ -1,6 +1,8 @@
 import SystemPackage
 
-/// A file, or standard input; a file that gzip or xz has packed is unpacked on the way.
+/// A `ByteSource` for a file or standard input.
+///
+/// A gzip or xz file is decompressed as it is read.
 package struct FileSource: ByteSource {
     private let descriptor: FileDescriptor
     private let unpacker: Decompressor?
@@ -32,7 +34,7 @@ package struct FileSource: ByteSource {
         }
     }
 
-    /// How many bytes the file has, packed if it is; nil for a pipe.
+    /// The file's size on disk, before any decompression, or nil for a pipe.
     var bytes: Int? {
         guard unpacker == nil else { return unpacker?.bytes }
         guard let end = try? descriptor.seek(offset: 0, from: .end),
@@ -53,7 +55,7 @@ package struct FileSource: ByteSource {
         } catch {
             throw ByteSourceError(description: "\(name) can't be read: \(error)")
         }
-        // A file that breaks off must not pass for one that ends.
+        // A truncated compressed file must not be mistaken for a complete one.
         if count == 0 { try unpacker?.checkEnd() }
         buffer.append(contentsOf: chunk[..<count])
         return count
@@ -62,7 +64,7 @@ package struct FileSource: ByteSource {
     package func close() {
         unpacker?.close()
         guard descriptor != .standardInput else { return }
-        // Nothing was written, so nothing can be lost.
+        // Errors from closing don't matter, because the file was only read.
         try? descriptor.close()
     }
 }

@@ -1,8 +1,8 @@
 import Foundation
 
-/// Numbers of cells as texts: exactly as far as workbooks keep them, and without exponents.
+/// Converts a workbook's numeric cells to text, without exponents and with the precision that spreadsheets keep.
 enum CellNumber {
-    /// `text` is as the file has it, such as `7.891234567895E12`.
+    /// Returns the text that a spreadsheet shows for a stored number such as `7.891234567895E12`, in the cell's format.
     static func text(_ text: String, _ format: CellFormat, from1904: Bool) -> String {
         guard let number = Double(text), number.isFinite else { return text }
         switch format {
@@ -15,7 +15,7 @@ enum CellNumber {
         }
     }
 
-    /// With 15 digits, which is what spreadsheets have: `0.1 + 0.2` is 0.3 there.
+    /// Formats a number with 15 significant digits, as spreadsheets do, so that `0.1 + 0.2` gives 0.3.
     private static func plain(_ number: Double) -> String {
         if number == number.rounded(), abs(number) < 1e15 { return String(Int64(number)) }
         guard
@@ -29,10 +29,12 @@ enum CellNumber {
         )
     }
 
-    /// `2026-12-18`, with its time where it has one; nil for what no calendar has.
+    /// Formats a spreadsheet's day number as a date such as `2026-12-18`, with its time if it has one.
+    ///
+    /// Returns nil if it is out of range.
     private static func date(_ number: Double, from1904: Bool) -> String? {
         guard number >= 0, number < 2_958_466 else { return nil }
-        // In 1900 there was no 29 February, but spreadsheets count it.
+        // The offset for the 1900 system includes 29 February 1900, which spreadsheets wrongly count.
         let days = from1904 ? number - 24_107 : number - 25_569
         let date = Date(timeIntervalSince1970: (days * 86_400).rounded())
         let text = date.formatted(

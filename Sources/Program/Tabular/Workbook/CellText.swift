@@ -2,7 +2,9 @@
 ///
 /// `HHHH` is a UTF-16 code unit. Text that looks like an escape has its underscore escaped, as `_x005F_`.
 enum CellText {
-    /// Replaces the escapes in UTF-8 text; half a surrogate pair stays as it is written.
+    /// Replaces the escapes in UTF-8 text.
+    ///
+    /// An unpaired surrogate stays as it is written.
     static func unescaped(_ bytes: [UInt8]) -> [UInt8] {
         guard bytes.contains(underscore) else { return bytes }
         var text: [UInt8] = []
@@ -43,20 +45,21 @@ enum CellText {
 
     private static let underscore = UInt8(ascii: "_")
 
-    /// Whether XML 1.0 has no way to hold the character.
+    /// Returns whether XML 1.0 can't represent the character.
     private static func isForbidden(_ scalar: Unicode.Scalar) -> Bool {
         scalar.value < 0x20 && !["\t", "\n", "\r"].contains(scalar)
             || 0xFFFE...0xFFFF ~= scalar.value
     }
 
-    /// Whether the text would be read as an escape; the escape of a following character would complete it too.
+    /// Returns whether the start of `bytes` would be read back as an escape, even if only the next character's own
+    /// escape completes it.
     private static func looksEscaped(_ bytes: ArraySlice<UInt8>) -> Bool {
         guard digits(bytes) != nil else { return false }
         let next = String(decoding: bytes.dropFirst(6).prefix(3), as: UTF8.self).unicodeScalars
         return next.first.map { $0 == "_" || isForbidden($0) } ?? false
     }
 
-    /// The character that is escaped at the start of the bytes, and the length of its escapes.
+    /// Returns the character that is escaped at the start of `bytes`, and the number of bytes that its escapes take.
     private static func escape(_ bytes: ArraySlice<UInt8>) -> (Unicode.Scalar, length: Int)? {
         guard let first = unit(bytes) else { return nil }
         if let scalar = Unicode.Scalar(first) { return (scalar, 7) }
@@ -72,7 +75,7 @@ enum CellText {
         bytes.dropFirst(6).first == underscore ? digits(bytes) : nil
     }
 
-    /// The number in a leading `_xHHHH`.
+    /// Returns the number `HHHH` if `bytes` starts with `_xHHHH`.
     private static func digits(_ bytes: ArraySlice<UInt8>) -> UInt16? {
         guard bytes.first == underscore, bytes.count >= 6, bytes.starts(with: "_x".utf8) else {
             return nil
@@ -86,7 +89,7 @@ enum CellText {
 struct RichText {
     private(set) var bytes: [UInt8] = []
     private var run: [UInt8]?
-    /// A phonetic guide is stored beside the text and is no part of it.
+    /// Whether the scanner is inside a phonetic guide, which is stored beside the text but isn't part of it.
     private var isPhonetic = false
 
     mutating func take(_ event: XMLScanner.Event) {

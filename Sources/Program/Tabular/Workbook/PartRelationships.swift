@@ -2,13 +2,15 @@
 struct PartRelationships {
     private var links: [(id: String, type: String, path: String)] = []
 
-    /// The path of the file that lists the links of a part; the empty path stands for the whole workbook.
+    /// Returns the path of the `.rels` file that lists a part's links.
+    ///
+    /// The empty path stands for the whole workbook.
     static func path(for part: String) -> String {
         let steps = part.split(separator: "/").map(String.init)
         return (steps.dropLast() + ["_rels", "\(steps.last ?? "").rels"]).joined(separator: "/")
     }
 
-    /// Takes an event from the file that lists the links of `part`.
+    /// Processes an XML event from the `.rels` file of `part`.
     mutating func take(_ event: XMLScanner.Event, of part: String) {
         guard case .start("Relationship", let attributes) = event, let id = attributes["Id"],
             let target = attributes["Target"], attributes["TargetMode"] != "External"

@@ -1,9 +1,9 @@
 /// One cell of a sheet, collected from its XML.
 struct SheetCell {
-    /// What a cell contains.
+    /// The content of a cell.
     struct Value {
         var text: [UInt8]
-        /// Its type says that it is a number, with a decimal point.
+        /// Whether the workbook types the cell as a number, which always has a decimal point as its separator.
         var isNumber = false
         var problem: CellProblem?
     }
@@ -26,7 +26,7 @@ struct SheetCell {
         style = attributes["s"].flatMap { Int($0) } ?? 0
     }
 
-    /// Takes an event from inside the cell's element.
+    /// Processes an XML event from inside the cell's element.
     mutating func take(_ event: XMLScanner.Event) {
         switch event {
         case .start("v", _): (stored, isInValue) = ([], true)

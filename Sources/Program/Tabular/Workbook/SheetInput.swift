@@ -1,13 +1,13 @@
 import ProcessSupport
 import SystemPackage
 
-/// One sheet of a workbook, unpacked into a file that nobody else sees.
+/// One sheet of a workbook, unpacked into an unlinked temporary file.
 struct SheetInput: TableInput {
     let separators = [UInt8(ascii: ",")]
     let notes: [String]
     private let rows: AnonymousFile
 
-    /// Unpacks the sheet of a name, or the first that is shown.
+    /// Unpacks the named sheet, or else the first visible one.
     init(
         _ file: FileDescriptor,
         name: String,

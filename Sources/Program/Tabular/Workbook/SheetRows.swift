@@ -1,14 +1,15 @@
-/// Makes the rows of a sheet out of its XML, as CSV of a kind of its own.
+/// Converts a sheet's XML into an internal CSV format, so that the sheet is unpacked once, can be read repeatedly, and
+/// is never wholly in memory.
 ///
-/// The first field is the row's number. Every other field that isn't empty begins with a byte that says whether it
-/// is text, a number or a `CellProblem`. So a sheet is unpacked once, read several times, and never in memory whole.
+/// The first field is the row's number. Every other non-empty field begins with a byte that marks it as text, a number
+/// or a `CellProblem`.
 struct SheetRows {
     /// The sheet contradicts itself, so any reading of it could drop or misplace values.
     struct Invalid: Error {
         var cause: String
     }
 
-    /// Stands before fields that are numbers by their type.
+    /// The marker byte in front of fields that the workbook types as numbers.
     static let numberMark = UInt8(0x01)
     private static let textMark = UInt8(0x02)
 
@@ -17,22 +18,24 @@ struct SheetRows {
     private var column = 0
     private var cell: SheetCell?
     private var cells: [(column: Int, value: SheetCell.Value)] = []
-    /// By column, the last row that an uncomputed array formula fills; only its first cell holds the formula.
+    /// For each column, the last row that an uncomputed array formula fills.
+    ///
+    /// Only the array's first cell holds the formula.
     private var arrays: [Int: (lastRow: Int, value: SheetCell.Value)] = [:]
     private(set) var hiddenRows = 0
     /// The first range of merged cells that spans several rows.
     private(set) var mergedRows: String?
 
-    /// What rows of spreadsheets can have.
+    /// The maximum number of columns that spreadsheets allow.
     private static let columnsMax = 16_384
 
     init(_ workbook: Workbook) { self.workbook = workbook }
 
-    /// Takes a part of the sheet; gives a row when it is whole.
+    /// Processes an XML event of the sheet, and returns a CSV line whenever a row is complete.
     mutating func take(_ event: XMLScanner.Event) throws(Invalid) -> [UInt8]? {
         switch event {
         case .start("row", let facts):
-            // A row whose number is not above the header's would be skipped as a title.
+            // Require ascending rows: a row numbered below the header would be skipped as a title.
             let number = facts["r"].map { Int32($0).map(Int.init) ?? 0 } ?? row + 1
             guard number > row else { throw Invalid(cause: "the row after \(row) is out of order") }
             (row, column) = (number, 0)
@@ -90,7 +93,7 @@ struct SheetRows {
             line.append(UInt8(ascii: "\""))
         }
         line.append(UInt8(ascii: "\n"))
-        // The CSV reader would resume inside such a row, and take lines of its text for rows.
+        // After an overlong row, the CSV reader would resume inside it and mistake its text for rows.
         let limit = CSVLimits().recordBytesMax
         guard line.count <= limit else {
             throw Invalid(cause: "row \(row) is longer than \(limit) bytes")
@@ -100,13 +103,13 @@ struct SheetRows {
 
     private typealias Position = (column: Int, row: Int)
 
-    /// Reads a range such as `C2:D9`.
+    /// Parses a cell range such as `C2:D9`.
     private static func range(_ text: String) -> (first: Position, last: Position)? {
         let corners = text.split(separator: ":").compactMap(position)
         return corners.count == 2 ? (corners[0], corners[1]) : nil
     }
 
-    /// Reads an address: `C5` is in the third column and the fifth row.
+    /// Parses a cell address such as `C5`, which is column 3 and row 5.
     private static func position(_ address: Substring) -> Position? {
         let letters = address.utf8.prefix { UInt8(ascii: "a")...UInt8(ascii: "z") ~= $0 | 0x20 }
         guard 1...3 ~= letters.count else { return nil }

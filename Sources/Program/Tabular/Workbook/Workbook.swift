@@ -1,7 +1,7 @@
 import Foundation
 import ProcessSupport
 
-/// A workbook of Excel, LibreOffice or Google (`.xlsx`): which sheets it has, and what its cells mean.
+/// An `.xlsx` workbook from Excel, LibreOffice or Google Sheets: its sheets, cell formats and shared strings.
 struct Workbook {
     struct Sheet {
         var name: String
@@ -12,12 +12,13 @@ struct Workbook {
     private let archive: ZipArchive
     private let name: String
     private(set) var sheets: [Sheet] = []
-    /// Days are counted from 1904, as old Macs did, and not from 1900.
+    /// Whether dates count days from 1904, as on old Macs, instead of from 1900.
     private(set) var countsFrom1904 = false
-    /// The program that wrote the workbook didn't compute its formulas, so a stored 0 is only a placeholder.
+    /// Whether the program that wrote the workbook didn't compute its formulas, so that a stored 0 is only a
+    /// placeholder.
     private(set) var needsCalculation = false
     private(set) var formats: [CellFormat] = []
-    /// The texts that cells name by number.
+    /// The shared strings, which cells refer to by index.
     private(set) var texts = SharedTexts()
 
     init(_ archive: ZipArchive, name: String) throws(ByteSourceError) {
@@ -32,12 +33,12 @@ struct Workbook {
         if styles != nil || archive.has("xl/styles.xml") {
             try readFormats(styles ?? "xl/styles.xml")
         }
-        // A missing table of texts is an error only when a cell refers to it.
+        // A missing table of shared strings is an error only if a cell refers to it.
         let texts = parts.path(type: "sharedStrings") ?? "xl/sharedStrings.xml"
         if archive.has(texts) { try readTexts(texts) }
     }
 
-    /// The sheet of a name, in any letter case; without one, the first that is shown.
+    /// Returns the sheet with the given name, ignoring case, or the first visible sheet if no name is given.
     func sheet(named wanted: String?, in file: String) throws(ByteSourceError) -> Sheet {
         let found =
             wanted.map { name in
@@ -80,7 +81,7 @@ struct Workbook {
             case .start("sheet", let facts):
                 let title = CellText.unescaped(Array((facts["name"] ?? "").utf8))
                 let isHidden = facts["state"] ?? "visible" != "visible"
-                // Leaving a visible sheet out would import the next one in its place.
+                // Skipping a missing visible sheet would silently import the next one instead.
                 guard let path = facts["id"].flatMap(parts.path(id:)) else {
                     if isHidden { return }
                     throw ByteSourceError.damagedWorkbook(name, "one of its sheets is missing")
@@ -156,7 +157,7 @@ struct Workbook {
     }
 }
 
-/// Many texts, by number.
+/// A workbook's table of shared strings, stored compactly and accessed by index.
 struct SharedTexts {
     private var bytes: [UInt8] = []
     private var ends: [Int] = []
@@ -172,10 +173,10 @@ struct SharedTexts {
     }
 }
 
-/// What a number in a cell is shown as, as far as it changes what it says.
+/// The aspects of a cell's number format that change the cell's meaning.
 enum CellFormat: Equatable {
     case number
-    /// With zeros before it, as codes have them.
+    /// The number is padded with leading zeros to this many digits, as codes are.
     case padded(Int)
     case date
 
@@ -188,7 +189,7 @@ enum CellFormat: Equatable {
             self = code.count > 1 ? .padded(code.count) : .number
             return
         }
-        // Letters in quotes and brackets are text, colours and currencies.
+        // Ignore letters in quotes and brackets, which are literal text, colours and currencies.
         var shown = ""
         var closing: Character?
         var isEscaped = false

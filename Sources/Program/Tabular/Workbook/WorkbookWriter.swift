@@ -1,16 +1,16 @@
 import ProcessSupport
 
-/// Makes a workbook of one sheet (`.xlsx`), row by row.
+/// Writes an `.xlsx` workbook with one sheet, row by row.
 ///
-/// Whatever is no number by its column is text, and is marked as text, so that spreadsheets neither shorten
-/// codes nor take a title for a formula.
+/// Cells outside the numeric columns are typed as text, so that spreadsheets neither round codes nor evaluate a title
+/// as a formula.
 struct WorkbookWriter {
     private let rows: AnonymousFile
     private var buffer: [UInt8] = []
     private var row = 0
 
     private static let bufferBytes = 256 * 1_024
-    /// What spreadsheets open.
+    /// The maximum number of rows that spreadsheets can open.
     private static let rowsMax = 1_048_576
 
     init() throws(ByteSourceError) {
@@ -18,7 +18,9 @@ struct WorkbookWriter {
         buffer += Self.sheetStart.utf8
     }
 
-    /// Appends a record, in which `isNumber` tells the numbers from texts.
+    /// Appends a row.
+    ///
+    /// `isNumber` says for each field whether it is a number or text.
     mutating func write(_ fields: [String], isNumber: [Bool]) throws {
         row += 1
         guard row <= Self.rowsMax else {
@@ -45,7 +47,7 @@ struct WorkbookWriter {
         buffer.removeAll(keepingCapacity: true)
     }
 
-    /// Puts the workbook together.
+    /// Writes the complete workbook to `sink`, as a ZIP archive.
     mutating func finish(to sink: ZipWriter.Sink) throws {
         buffer += "</sheetData></worksheet>".utf8
         try flush()
@@ -117,7 +119,7 @@ struct WorkbookWriter {
                 + "<fill><patternFill patternType=\"gray125\"/></fill>"
                 + "</fills><borders count=\"1\"><border/></borders><cellStyleXfs count=\"1\"><xf/>"
                 + "</cellStyleXfs><cellXfs count=\"2\"><xf numFmtId=\"0\" xfId=\"0\"/>"
-                // 49 is text.
+                // Number format 49 is the built-in format for text.
                 + "<xf numFmtId=\"49\" xfId=\"0\" applyNumberFormat=\"1\"/></cellXfs>"
                 + "<cellStyles count=\"1\"><cellStyle name=\"Normal\" xfId=\"0\" builtinId=\"0\"/>"
                 + "</cellStyles></styleSheet>"

@@ -1,15 +1,15 @@
-/// Takes XML apart as it comes, as far as workbooks need it: elements, attributes and text.
+/// A streaming XML parser with only what workbooks need: elements, attributes and text.
 ///
-/// Names come without their prefixes. What declares entities of its own is refused.
+/// Namespace prefixes are removed from names. A document with a DTD, which could declare entities, is refused.
 struct XMLScanner {
-    /// What was found.
+    /// A start tag, a run of text or an end tag.
     enum Event {
         case start(String, [String: String])
         case text([UInt8])
         case end(String)
     }
 
-    /// It is no XML, or none that a workbook has.
+    /// The input is not well-formed XML, or uses a feature that workbooks don't.
     struct ParseError: Error {}
 
     private var buffer: [UInt8] = []
@@ -18,10 +18,10 @@ struct XMLScanner {
     private var depth = 0
     private var hasRoot = false
 
-    /// What one tag, or one text, may have.
+    /// The maximum size of one tag or one run of text.
     private static let tokenBytesMax = 16 * 1_024 * 1_024
 
-    /// Takes further bytes, and tells everything that is whole by now.
+    /// Appends more input, and emits an event for every token that is complete.
     mutating func take(_ bytes: [UInt8], _ emit: (Event) throws -> Void) throws {
         buffer.removeSubrange(..<start)
         start = 0
@@ -38,7 +38,7 @@ struct XMLScanner {
         guard hasRoot, depth == 0 else { throw ParseError() }
     }
 
-    /// Where the tag or text ends that begins here; nil when that is still to come.
+    /// Returns the end of the tag or text that begins at `start`, or nil if it is still incomplete.
     private func tokenEnd() -> Int? {
         guard buffer[start] == UInt8(ascii: "<") else {
             return buffer[start...].firstIndex(of: UInt8(ascii: "<"))
@@ -46,7 +46,7 @@ struct XMLScanner {
         let head = buffer[start...].prefix(9)
         if head.starts(with: "<!--".utf8) { return end(of: "-->") }
         if head.starts(with: "<![CDATA[".utf8) { return end(of: "]]>") }
-        // It may become either of them.
+        // Wait for more input, because this may still become a comment or a CDATA section.
         if head.count < 9, head.starts(with: "<!".utf8) { return nil }
         var quote: UInt8?
         for index in start..<buffer.count {
@@ -74,7 +74,9 @@ struct XMLScanner {
         return nil
     }
 
-    /// What a tag or text says; the beginning of an element that ends with its own tag is told before.
+    /// Parses one tag or text into an event.
+    ///
+    /// For a self-closing tag, it emits the start and returns the end.
     private mutating func token(
         _ range: Range<Int>,
         _ emit: (Event) throws -> Void
@@ -129,7 +131,7 @@ struct XMLScanner {
         return attributes
     }
 
-    /// Text without `&amp;` and its like.
+    /// Replaces XML entities such as `&amp;` with their characters.
     private static func unescaped(_ bytes: ArraySlice<UInt8>) throws -> [UInt8] {
         guard bytes.contains(UInt8(ascii: "&")) else { return Array(bytes) }
         var text: [UInt8] = []

@@ -3,7 +3,7 @@ import Foundation
 import ProcessSupport
 import SystemPackage
 
-/// The files in a ZIP archive, as workbooks are: found by the directory at its end, read one by one.
+/// Reads the files of a ZIP archive, such as a workbook, using the central directory at its end.
 ///
 /// Deflate has no checksum of its own, so each file is compared with the CRC-32 and the size in the directory.
 struct ZipArchive {
@@ -21,11 +21,11 @@ struct ZipArchive {
     /// The files by their normalized paths.
     private var entries: [String: Entry] = [:]
 
-    /// What unpacked files may have together; a small archive can hold endless ones.
+    /// The maximum unpacked size of one file, which guards against ZIP bombs.
     private static let unpackedBytesMax = 4 * 1_024 * 1_024 * 1_024
     private static let chunkBytes = 256 * 1_024
 
-    /// Whether bytes are the beginning of an archive.
+    /// Returns whether `bytes` starts with the signature of a ZIP archive.
     static func begins(_ bytes: some Collection<UInt8>) -> Bool {
         bytes.starts(with: [0x50, 0x4B, 0x03, 0x04])
     }
@@ -155,7 +155,7 @@ struct ZipArchive {
         _ take: ([UInt8]) throws(ByteSourceError) -> Void
     ) throws(ByteSourceError) {
         var stream = z_stream()
-        // Negative: the bytes have no header of zlib's own.
+        // Negative window bits mean raw deflate, without a zlib header.
         guard
             inflateInit2_(&stream, -15, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK
         else { throw ByteSourceError(description: "\(name) can't be unpacked: no memory") }
@@ -247,12 +247,12 @@ extension ByteSourceError {
 }
 
 extension [UInt8] {
-    /// Two bytes, little-endian.
+    /// Reads two bytes as a little-endian number.
     fileprivate func half(at offset: Int) -> Int {
         Int(self[offset]) | Int(self[offset + 1]) << 8
     }
 
-    /// Four bytes, little-endian.
+    /// Reads four bytes as a little-endian number.
     fileprivate func word(at offset: Int) -> Int {
         half(at: offset) | half(at: offset + 2) << 16
     }

@@ -1,7 +1,7 @@
 import CZlib
 import ProcessSupport
 
-/// Writes a ZIP archive from its beginning to its end, so that it may go into a pipe.
+/// Writes a ZIP archive sequentially, without seeking, so that the output can be a pipe.
 struct ZipWriter {
     private struct Entry {
         var path: String
@@ -10,25 +10,27 @@ struct ZipWriter {
         var bytes: Int
         var offset: Int
 
-        /// Checksum, packed size and size, as both headers have them.
+        /// The checksum, compressed size and size, each with its width in bytes, as the ZIP headers store them.
         var sizes: [(UInt64, Int)] {
             [(UInt64(checksum), 4), (UInt64(compressedBytes), 4), (UInt64(bytes), 4)]
         }
     }
 
-    /// Takes the archive's next bytes.
+    /// A function that receives the archive's next bytes.
     typealias Sink = ([UInt8]) throws -> Void
 
     private var entries: [Entry] = []
     private var offset = 0
 
     private static let chunkBytes = 256 * 1_024
-    /// Sizes and checksum follow the contents; names are UTF-8.
+    /// The ZIP flags: sizes and checksum follow each file's contents, and names are UTF-8.
     private static let flags: UInt64 = 0x0808
-    /// 1 January 1980, so that equal contents make equal archives.
+    /// The fixed file date, 1 January 1980, so that equal contents give identical archives.
     private static let date: UInt64 = 0x0021_0000
 
-    /// Adds a file; `next` gives its contents piece by piece, and nil at their end.
+    /// Adds a file.
+    ///
+    /// `next` returns its contents chunk by chunk, and nil at the end.
     mutating func add(
         _ path: String,
         to sink: Sink,
@@ -47,7 +49,7 @@ struct ZipWriter {
                 &stream,
                 Z_BEST_SPEED,
                 Z_DEFLATED,
-                // Negative: without a header of zlib's own.
+                // Negative window bits mean raw deflate, without a zlib header.
                 -15,
                 8,
                 Z_DEFAULT_STRATEGY,
@@ -88,7 +90,7 @@ struct ZipWriter {
         entries.append(entry)
     }
 
-    /// Writes the directory.
+    /// Writes the central directory, which ends the archive.
     mutating func finish(to sink: Sink) throws {
         let start = offset
         for entry in entries {
@@ -110,7 +112,7 @@ struct ZipWriter {
         )
     }
 
-    /// Writes numbers, little-endian, each with how many bytes it has.
+    /// Writes each number as little-endian with its given width in bytes, followed by `rest`.
     private mutating func write(
         _ numbers: [(UInt64, Int)],
         _ rest: [UInt8],

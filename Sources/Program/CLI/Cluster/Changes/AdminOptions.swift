@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIArguments
 
-/// What every change of the cluster takes.
+/// The options shared by all commands that change the cluster's members or its leader.
 struct AdminOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
@@ -11,10 +11,15 @@ struct AdminOptions: ParsableArguments {
     )
     var isNotAwaited = false
 
-    /// Catching up may take long; whoever makes no progress is given up by the leader.
+    /// The default for `--timeout`.
+    ///
+    /// It is generous because a new node may need long to catch up, and the leader gives up on a node that makes no
+    /// progress anyway.
     private static let limitDefault = Duration.seconds(600)
 
-    /// Does it, says how it goes on, and ends with what became of it.
+    /// Runs the task, shows its progress, and prints the result.
+    ///
+    /// Throws if the task failed.
     func run(_ task: AdminTask) async throws {
         let result = try await connection.withClusterAdmin { admin in
             var run = AdminRun(

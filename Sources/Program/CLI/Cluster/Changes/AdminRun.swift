@@ -3,30 +3,30 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Has a task done: looks, asks, and watches until it is done or can't be.
+/// Runs an `AdminTask`: reads the cluster's status, requests the change, and polls until it succeeds or fails.
 ///
-/// What is asked is bound to the configuration that was seen before, so that two admins can't cross each
-/// other, and a change whose answer got lost isn't made twice.
+/// The request is conditional on the configuration that was read first. This keeps two admins from making conflicting
+/// changes, and keeps a change whose reply was lost from being made twice.
 struct AdminRun<Admin: ClusterAdmin> {
     let task: AdminTask
     let admin: Admin
-    /// For everything together.
+    /// The timeout for the whole task, including the wait for it to finish.
     let limit: Duration
-    /// Whether to watch it to its end.
+    /// Whether to poll until the change has finished, instead of returning once the leader accepts it.
     let isWaiting: Bool
     var progress: ChangeProgress
 
     private let start = ContinuousClock.now
 
-    /// So long a leader may be looked for before the task is begun.
+    /// The timeout for finding a leader and having it accept the task.
     private static var requestTimeout: Duration { .seconds(15) }
-    /// So long nobody need say anything before the watch ends.
+    /// Polling stops if no node has replied for this long.
     private static var idleTimeout: Duration { .seconds(30) }
     private static var pause: Duration { .milliseconds(100) }
 
     private var elapsed: Duration { ContinuousClock.now - start }
 
-    /// Has it done, or finds out why not.
+    /// Runs the task and returns its outcome, whether it succeeded or failed.
     mutating func run() async -> AdminResult {
         let before = await newest()
         var result: AdminResult
@@ -39,7 +39,7 @@ struct AdminRun<Admin: ClusterAdmin> {
         return result
     }
 
-    /// The members as the leader sees them, or else as whoever has heard most of them.
+    /// Returns the leader's status report or, without a leader, the report with the newest membership configuration.
     private func newest() async -> NodeReport? {
         if let report = await admin.leaderReport() { return report }
         return await admin.nodes().compactMap(\.report)
@@ -88,7 +88,7 @@ struct AdminRun<Admin: ClusterAdmin> {
         return end
     }
 
-    /// Where the change is, if its answer got lost and the status shows it all the same.
+    /// Returns the log position of a change whose reply was lost, if the error's metadata shows that it was made.
     private static func begun(_ error: EstoqueError, after seen: NodeReport?) -> UInt64? {
         guard error.isOutcomeUnknown, let seen,
             error.problem.metadata[MetadataName.isChangeSeen] == "true",
@@ -101,7 +101,7 @@ struct AdminRun<Admin: ClusterAdmin> {
 
     private mutating func watch(_ goal: ChangeGoal, accepted: UInt64) async -> AdminResult {
         let end = await follow { reports in
-            // A node that has less of the log than another may not know of the end yet.
+            // Check every report, because a node that lags may not know yet that the change has finished.
             var phase: ChangePhase?
             for report in reports {
                 switch goal.verdict(in: report, accepted: accepted) {
@@ -164,7 +164,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             if let report = reports.first(where: { $0.leader == target }) {
                 return .over(.done, report)
             }
-            // Only a leader knows that nothing is on its way any more.
+            // Only the leader knows whether the transfer has been abandoned.
             if let report = reports.first(where: { $0.role == "leader" }),
                 report.transferTarget != target
             {
@@ -200,7 +200,7 @@ struct AdminRun<Admin: ClusterAdmin> {
         case outOfTime(ChangePhase, NodeReport?)
     }
 
-    /// Looks again and again, by the leader's word or else by anybody's, until it is over or the time is.
+    /// Polls the leader's status, or every node's if there is no leader, until the change ends or the timeout expires.
     private mutating func follow(_ read: ([NodeReport]) -> Observation) async -> End {
         var lastSeenAt = elapsed
         var last: NodeReport?
@@ -239,7 +239,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             reason: reason,
             message: message,
             accepted: accepted,
-            // What a removed node knows of the others is not so any more.
+            // A removed node's view of the members is out of date.
             report: report.flatMap { $0.isRemoved ? nil : $0 },
             elapsed: elapsed
         )

@@ -3,13 +3,13 @@ import JSON
 import LedgerClient
 import ProcessSupport
 
-/// What an admin wants done.
+/// A membership change or leadership transfer that an admin has requested.
 enum AdminTask: Equatable, Sendable {
     case change(MemberChange)
-    /// Another leader: this voter, or the best one.
+    /// Transfers leadership to the given voter or, if nil, to the most up-to-date voter.
     case transfer(to: String?)
 
-    /// The command's word for it.
+    /// The name of the subcommand that runs this task.
     var verb: String {
         switch self {
         case .change(.add): "add"
@@ -21,7 +21,7 @@ enum AdminTask: Equatable, Sendable {
         }
     }
 
-    /// Whom it is about: who comes, goes, or is to lead.
+    /// The node that the task adds, removes, promotes, demotes or makes the leader.
     var node: String? {
         switch self {
         case .change(.add(let node, _, _)), .change(.remove(let node)),
@@ -32,18 +32,18 @@ enum AdminTask: Equatable, Sendable {
         }
     }
 
-    /// The voter whose place is taken.
+    /// The voter that is being replaced, or nil if the task is not a replacement.
     var replaced: String? {
         guard case .change(.replace(let old, _, _)) = self else { return nil }
         return old
     }
 }
 
-/// What became of a task.
+/// The outcome of an `AdminTask`.
 struct AdminResult: Equatable, Sendable {
     enum Outcome: String, Sendable {
         case done
-        /// Begun, and not waited for.
+        /// The leader accepted the change, and the command did not wait for it to finish (`--no-wait`).
         case accepted
         /// The leader gave up: the new voter did not catch up, or the new leader did not take over.
         case givenUp = "given_up"
@@ -56,17 +56,17 @@ struct AdminResult: Equatable, Sendable {
 
     var task: AdminTask
     var outcome: Outcome
-    /// The reason of an error, as everywhere; or why the leader gave up.
+    /// The error's reason code, or the reason why the leader gave up.
     var reason: String?
-    /// What happened, in a sentence.
+    /// A sentence that describes the outcome to the user.
     var message: String
-    /// Where the leader's log has the first entry of the change.
+    /// The position of the change's first entry in the leader's log.
     var accepted: UInt64?
-    /// How the cluster stood at the end, by its leader's word where there was one.
+    /// The cluster's status at the end of the task, from the leader if there was one.
     var report: NodeReport?
     var elapsed: Duration
 
-    /// What the command fails with, unless it succeeded.
+    /// The error with which the command exits, or nil if the task succeeded.
     var failure: CommandFailure? {
         switch outcome {
         case .done, .accepted: nil
@@ -104,7 +104,7 @@ struct AdminResult: Equatable, Sendable {
         ]
     }
 
-    /// Prints what there is to say on standard output, then fails if the task did.
+    /// Prints the result on standard output, and then throws if the task failed.
     func finish(as output: OutputFormat) throws {
         if output == .json {
             Terminal.out(json.rendered)
@@ -118,6 +118,6 @@ struct AdminResult: Equatable, Sendable {
 }
 
 extension ClusterReports {
-    /// One node's word.
+    /// Wraps a single node's report, treating it as the leader's.
     init(_ report: NodeReport) { self.init(queried: [], leader: report) }
 }

@@ -1,6 +1,6 @@
 import LedgerClient
 
-/// What the members shall be when a change is done.
+/// The membership state that a change is meant to reach.
 enum ChangeGoal: Equatable, Sendable {
     case voter(String)
     case learner(String)
@@ -18,7 +18,7 @@ enum ChangeGoal: Equatable, Sendable {
             }
     }
 
-    /// Who is to get a vote.
+    /// The node that the change makes a voter, if any.
     var newVoter: String? {
         switch self {
         case .voter(let node), .replaced(_, by: let node): node
@@ -26,7 +26,7 @@ enum ChangeGoal: Equatable, Sendable {
         }
     }
 
-    /// Who is to have no vote, and so can't lead.
+    /// The node that has no vote after the change, and therefore can't remain the leader.
     private var voteless: String? {
         switch self {
         case .gone(let node), .replaced(let node, by: _), .learner(let node): node
@@ -34,7 +34,7 @@ enum ChangeGoal: Equatable, Sendable {
         }
     }
 
-    /// Who is to be no member.
+    /// The node that the change removes from the cluster, if any.
     private var leaver: String? {
         switch self {
         case .gone(let node), .replaced(let node, by: _): node
@@ -52,7 +52,7 @@ enum ChangeGoal: Equatable, Sendable {
         }
     }
 
-    /// For people: what is so now.
+    /// The message to print once the change has succeeded.
     var achievement: String {
         switch self {
         case .voter(let node): "\(node) is a voter."
@@ -64,21 +64,24 @@ enum ChangeGoal: Equatable, Sendable {
     }
 }
 
-/// What a node's status says of a change.
+/// The state of a membership change, according to one node's status report.
 enum ChangeVerdict: Equatable, Sendable {
     case inProgress(ChangePhase)
     case done
     /// The leader gave up waiting for the new voter, which stays a learner.
     case givenUp(NodeReport.GivenUp)
-    /// The log has the change's place, and nothing of the change: it went with its leader before it was
-    /// committed, or another change took it back.
+    /// The log is committed past the change's position, but the change has no effect.
+    ///
+    /// Either the leader stepped down before the change was committed, or another change reverted it.
     case undone
 }
 
 extension ChangeGoal {
-    /// Reads a status: `accepted` is where the leader had the first entry of the change.
+    /// Works out the state of the change from a status report.
+    ///
+    /// `accepted` is the position of the change's first entry in the leader's log.
     func verdict(in report: NodeReport, accepted: UInt64) -> ChangeVerdict {
-        // What a removed node last knew is older than what it was told at the door.
+        // A removed node learned of its removal when peers rejected it, so its member list is out of date.
         if report.isRemoved, report.role != "leader" {
             return leaver == report.node ? .done : .inProgress(.unseen(by: report.node))
         }

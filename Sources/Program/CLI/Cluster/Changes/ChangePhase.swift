@@ -1,29 +1,29 @@
-/// How far a change of the cluster has come.
+/// The step that a membership change or leadership transfer has reached.
 enum ChangePhase: Equatable, Sendable {
-    /// Its entry is in the leader's log.
+    /// The change's entry is in the leader's log.
     case begun(at: UInt64)
     case catchingUp(CatchingUp)
-    /// Two sets of voters decide together.
+    /// The cluster is in joint consensus, so decisions need a majority of both the old and the new voters.
     case deciding(old: [String], new: [String])
-    /// The members are as wanted; the leader has no vote any more, and hands over.
+    /// The membership change is complete, but the leader lost its vote in it and is still handing over.
     case handingOver(from: String)
-    /// Leadership is on its way.
+    /// The leader is transferring leadership to this node.
     case transferring(to: String)
-    /// This node can't tell.
+    /// The node that replied has been removed, so it can't see the change's progress.
     case unseen(by: String)
-    /// Nobody says how things stand.
+    /// No node has replied to the status query.
     case silence
 
-    /// A learner on its way to a vote.
+    /// The progress of a learner that must catch up before it becomes a voter.
     struct CatchingUp: Equatable, Sendable {
         var node: String
         var round: UInt32?
         var match: UInt64?
         var target: UInt64?
-        /// The log no longer has what it lacks: it is brought a copy of the state first.
+        /// Whether the learner first needs a snapshot, because the leader's log has dropped entries that it lacks.
         var isReceivingSnapshot = false
         var state: NodeReport.SnapshotProgress?
-        /// Why it isn't reached, if it isn't.
+        /// The learner's address and connection state, if the leader can't reach it.
         var connectionError: String?
     }
 
@@ -43,14 +43,14 @@ enum ChangePhase: Equatable, Sendable {
         )
     }
 
-    /// For example `n4 is brought a copy of the state, 120 of 280 MB`.
+    /// Returns progress text such as `n4 is receiving a snapshot, 120 of 280 MB`.
     static func snapshotText(to node: String, _ state: NodeReport.SnapshotProgress?) -> String {
         let text = "\(node) is brought a copy of the state"
         guard let state else { return text }
         return text + ", \(state.sentBytes / 1_000_000) of \(state.bytes / 1_000_000) MB"
     }
 
-    /// The same for as long as there is no news for a log of what happened.
+    /// A key that changes only when the phase deserves a new line in non-interactive progress output.
     var kind: String {
         switch self {
         case .begun: "begun"

@@ -1,10 +1,11 @@
 import CLIOutput
 import ProcessSupport
 
-/// Says on standard error how a change goes on: one line that changes on a terminal, a line for each step
-/// elsewhere, nothing where programs read.
+/// Shows the progress of a cluster change on standard error.
+///
+/// A terminal gets one line that is updated in place, a pipe or file gets a line for each step, and JSON output gets no
+/// progress at all.
 struct ChangeProgress {
-    /// How progress is displayed.
     enum Style {
         case line
         case steps
@@ -29,7 +30,9 @@ struct ChangeProgress {
         self.rewrite = rewrite
     }
 
-    /// What suits the output: programs get the result and nothing else.
+    /// Chooses the progress style for an output format.
+    ///
+    /// With JSON output, only the result is printed.
     static func suiting(_ output: OutputFormat) -> ChangeProgress {
         guard output == .table else { return ChangeProgress(.silent) }
         return ChangeProgress(Terminal.errIsTerminal ? .line : .steps)
@@ -57,18 +60,18 @@ struct ChangeProgress {
         guard progress.isReceivingSnapshot else {
             return entries.perSecond.map { "  \($0) entries/s" } ?? ""
         }
-        // Nothing moves while the copy is verified and exchanged: that is no speed.
+        // No bytes move while the snapshot is verified and installed, and "0 MB/s" would mislead.
         guard let rate = bytes.perSecond, rate > 0 else { return "" }
         return "  \(rate / 1_000_000) MB/s"
     }
 
-    /// Gives the line free for something else.
+    /// Clears the progress line, so that other output can follow.
     mutating func end() {
         if isLineShown { rewrite("") }
         isLineShown = false
     }
 
-    /// For example `1:05`.
+    /// Formats a duration as minutes and seconds, such as `1:05`.
     static func clock(_ elapsed: Duration) -> String {
         let seconds = elapsed.milliseconds / 1_000
         let rest = seconds % 60
@@ -76,7 +79,7 @@ struct ChangeProgress {
     }
 }
 
-/// How fast a learner catches up, over the last seconds.
+/// Measures how fast a learner catches up, averaged over the last three seconds.
 struct CatchUpSpeed {
     private var seen: [(match: UInt64, at: Duration)] = []
     private static let window = Duration.seconds(3)
@@ -87,7 +90,7 @@ struct CatchUpSpeed {
         seen.removeAll { $0.at < elapsed - Self.window }
     }
 
-    /// Entries a second; nil while nobody can say.
+    /// The entries or bytes received per second, or nil if there are too few samples.
     var perSecond: UInt64? {
         guard let first = seen.first, let last = seen.last, last.at > first.at,
             last.match >= first.match

@@ -4,11 +4,13 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// A cluster as its admin's commands see it.
+/// The operations that the `estoque cluster` commands need from a cluster.
 protocol ClusterAdmin: Sendable {
-    /// What each node that was given says of itself.
+    /// Queries each node given with `--node` for its own status.
     func nodes() async -> [QueriedNode]
-    /// What the leader says, whichever node passes it on; nil when there is none, or nobody answers.
+    /// Fetches the leader's status through any node.
+    ///
+    /// Returns nil if there is no leader or no node replies.
     func leaderReport() async -> NodeReport?
     func change(
         _ change: MemberChange,
@@ -22,7 +24,7 @@ protocol ClusterAdmin: Sendable {
 }
 
 extension ClusterAdmin {
-    /// What each node that was given says, and what the leader does.
+    /// Fetches the status of each given node and of the leader, concurrently.
     func clusterReports() async -> ClusterReports {
         async let leader = leaderReport()
         let queried = await nodes()
@@ -33,13 +35,13 @@ extension ClusterAdmin {
 /// The status reports of a cluster's nodes, collected at one time.
 struct ClusterReports: Sendable {
     var queried: [QueriedNode]
-    /// What the leader says of itself and of the others.
+    /// The leader's report, which covers itself and the other members.
     var leader: NodeReport?
 
-    /// Everything that was said, the leader's word first.
+    /// All reports that were received, with the leader's first.
     var reports: [NodeReport] { (leader.map { [$0] } ?? []) + queried.compactMap(\.report) }
 
-    /// The failure to tell of when nobody says anything.
+    /// The error to report when no node returned its status.
     var silence: CommandFailure {
         if let refusal = queried.compactMap(\.refusal).first { return CommandFailure(refusal) }
         let reasons = queried.compactMap { node in
@@ -61,15 +63,16 @@ struct QueriedNode: Sendable {
     var refusal: EstoqueError?
 }
 
-/// The cluster behind some addresses.
+/// A `ClusterAdmin` that talks to real nodes through `EstoqueClient`.
 struct ClientClusterAdmin: ClusterAdmin {
     let client: EstoqueClient
     let addresses: [NodeAddress]
-    /// How long one node may take to tell how it stands.
+    /// The timeout for one node's status query.
     let timeout: Duration
 
-    /// How long a leader may take to tell how it stands, through another node; then the nodes themselves are
-    /// asked, who know nearly as much.
+    /// The timeout for fetching the leader's status through another node.
+    ///
+    /// It is short because the nodes' own reports are an almost equally good fallback.
     private static let leaderTimeout = Duration.milliseconds(500)
 
     func nodes() async -> [QueriedNode] {

@@ -1,7 +1,6 @@
 import ArgumentParser
 import LedgerClient
 
-/// A node joins.
 struct ClusterAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
@@ -48,7 +47,6 @@ struct ClusterAdd: AsyncParsableCommand {
     }
 }
 
-/// A node goes.
 struct ClusterRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
@@ -73,7 +71,6 @@ struct ClusterRemove: AsyncParsableCommand {
     func run() async throws { try await options.run(.change(.remove(node))) }
 }
 
-/// A node takes another one's place.
 struct ClusterReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replace",
@@ -113,7 +110,6 @@ struct ClusterReplace: AsyncParsableCommand {
     }
 }
 
-/// A learner gets a vote.
 struct ClusterPromote: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "promote",
@@ -133,7 +129,6 @@ struct ClusterPromote: AsyncParsableCommand {
     func run() async throws { try await options.run(.change(.promote(node))) }
 }
 
-/// A voter loses its vote.
 struct ClusterDemote: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demote",
@@ -154,7 +149,6 @@ struct ClusterDemote: AsyncParsableCommand {
     func run() async throws { try await options.run(.change(.demote(node))) }
 }
 
-/// Another node leads.
 struct ClusterTransferLeader: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer-leader",

@@ -3,13 +3,13 @@ import LedgerClient
 import ProcessSupport
 import Raft
 
-/// A node with the address where the others reach it, as people type it: `n4=10.0.0.4:7001`.
+/// A command-line argument with a node's name and peer address, such as `n4=10.0.0.4:7001`.
 struct MemberArgument: Equatable, Sendable {
     var node: String
-    /// Nil where only a name is given.
+    /// The peer address, or nil if only a name was given.
     var address: String?
 
-    /// Reads `ID=HOST:PORT`, or `ID` alone.
+    /// Parses `ID=HOST:PORT`, or `ID` alone.
     init(_ text: String) throws {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         node = try Self.name(String(parts.first ?? ""))
@@ -22,7 +22,7 @@ struct MemberArgument: Equatable, Sendable {
         self.address = "\(address)"
     }
 
-    /// One that must have an address.
+    /// Parses `ID=HOST:PORT`, and throws if the address is missing.
     static func withAddress(_ text: String) throws -> MemberArgument {
         let member = try MemberArgument(text)
         guard member.address != nil else {
@@ -34,7 +34,7 @@ struct MemberArgument: Equatable, Sendable {
         return member
     }
 
-    /// A node's name.
+    /// Returns `text` if it is a valid node name, and throws otherwise.
     static func name(_ text: String) throws -> String {
         guard let id = NodeID(text) else {
             throw ValidationError(

@@ -1,9 +1,8 @@
 import LedgerClient
 
-/// Explains the outcome of a membership change from the leader's view of the member.
+/// Advice that explains the outcome of a membership change, based on the leader's view of the member.
 ///
-/// The command line does this, not the leader, so that it also works with a leader of an earlier
-/// version.
+/// The command line produces the advice, not the leader, so that it also works with a leader of an earlier version.
 extension MemberChange {
     /// The node that is to join, and the address that was given for it.
     private var newcomer: (node: String, address: String?)? {
@@ -14,7 +13,9 @@ extension MemberChange {
         }
     }
 
-    /// Explains a `NODE_ALREADY_SO` refusal; nil if the report does not show the member.
+    /// Explains a `NODE_ALREADY_SO` refusal.
+    ///
+    /// Returns nil if the report does not list the member.
     func explainExistingMember(in report: NodeReport?) -> String? {
         let node = AdminTask.change(self).node
         guard let member = report?.members.first(where: { $0.node == node }) else { return nil }
@@ -27,7 +28,9 @@ extension MemberChange {
                 ?? "To make it a voter, run 'estoque cluster promote \(member.node)'.")
     }
 
-    /// Explains why a learner does not have the address that was given; nil if it has.
+    /// Explains why a learner did not get the address that the admin gave.
+    ///
+    /// Returns nil if it has that address.
     func explainUnchangedAddress(in report: NodeReport?) -> String? {
         guard let (node, address) = newcomer, let address,
             let member = report?.members.first(where: { $0.node == node }),
@@ -41,7 +44,7 @@ extension MemberChange {
         return "Its address was not changed to \(address): \(cause)"
     }
 
-    /// Reports the removal of a learner that the leader has sent nothing; nil for any other change.
+    /// Returns the message for removing a learner that never received an entry, or nil for any other change.
     func explainUnusedRemoval(before report: NodeReport?) -> String? {
         guard case .remove(let node) = self,
             let member = report?.members.first(where: { $0.node == node }),

@@ -2,7 +2,6 @@ import ArgumentParser
 import CLIOutput
 import ProcessSupport
 
-/// Writes the certificates and settings of a new cluster.
 struct ClusterInit: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",

@@ -6,7 +6,7 @@ import SecureWire
 extension ClusterPlan {
     /// Creates `directory` with all folders in it, or leaves nothing behind.
     func write(to directory: String) throws {
-        // Only this user may enter it, since it holds every private key.
+        // Only this user may enter the directory, because it holds every private key.
         guard mkdir(directory, 0o700) == 0 else {
             let code = errno
             throw CommandFailure(
@@ -74,7 +74,7 @@ extension ClusterPlan {
     }
 
     private func nodeSettings(of server: Server) -> String {
-        // On a Debian server its own name often resolves to 127.0.1.1, which no other machine reaches.
+        // On Debian a server's own host name often resolves to 127.0.1.1, which other machines can't reach.
         let listen =
             CertifiedHost.address(server.host) == nil
             ? Server(name: server.name, host: "0.0.0.0") : server

@@ -25,7 +25,7 @@ struct ClusterPlan {
     let servers: [Server]
     let admin: String
 
-    /// Reads arguments of the form `ID=HOST`.
+    /// Parses and validates node arguments of the form `ID=HOST`, and the admin's name.
     init(nodes: [String], admin: String) throws {
         servers = try nodes.map(Self.server)
         self.admin = admin

@@ -1,18 +1,18 @@
 import LedgerAPI
 
 extension NodeReport {
-    /// What a node makes of the members' clocks.
+    /// A node's assessment of the members' wall clocks.
     struct Clocks: Equatable, Sendable {
         struct Wrong: Equatable, Sendable {
             var node: String
-            /// Below zero it is behind.
+            /// How far this member's clock is ahead of the others; negative if it is behind.
             var aheadMilliseconds: Int64
         }
 
         var wrong: [Wrong] = []
-        /// No majority of them agrees.
+        /// Whether no majority of the members' clocks agree with each other.
         var isDisputed = false
-        /// So far the ledger's time is ahead of them.
+        /// How far the ledger's time is ahead of the members' clocks.
         var ledgerAheadMilliseconds: UInt64 = 0
     }
 }
@@ -24,7 +24,7 @@ extension NodeReport.Clocks {
         ledgerAheadMilliseconds = proto.ledgerAheadMs
     }
 
-    /// What an admin should do about clocks, and what to expect until then.
+    /// The warnings about wrong clocks that `estoque cluster status` prints.
     var warnings: [String] {
         var warnings = wrong.map { clock in
             let side = clock.aheadMilliseconds < 0 ? "behind" : "ahead of"
@@ -50,7 +50,7 @@ extension NodeReport.Clocks {
         return warnings
     }
 
-    /// The largest unit that says enough.
+    /// Formats a duration in the largest unit of which it has at least two, such as `90 minutes`.
     private static func span(_ milliseconds: UInt64) -> String {
         let seconds = max(1, (milliseconds + 500) / 1_000)
         let units: [(size: UInt64, name: String)] = [

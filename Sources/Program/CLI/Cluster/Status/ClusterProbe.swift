@@ -3,18 +3,20 @@ package import LedgerAPI
 package import LedgerClient
 import ProcessSupport
 
-/// Asks each node of a cluster about itself.
+/// A client that queries each node of a cluster individually for its status and its digest.
 package final class ClusterProbe: Sendable {
-    /// In whose name the program asks by itself.
+    /// The actor name under which the program sends its own requests.
     package static let actor = Ledger.Actor(unchecked: "estoque-load")
     package let addresses: [NodeAddress]
-    /// Nil: the cluster speaks plain text.
+    /// The client's TLS certificates, or nil if the cluster uses plaintext.
     package let certificates: ClientCertificates?
     private let client: EstoqueClient
 
-    /// How long a node may take to tell its state; one that is down doesn't hold up the others.
+    /// The timeout for a status query.
+    ///
+    /// It is short so that a node that is down doesn't delay the others.
     private static let statusTimeout = Duration.milliseconds(500)
-    /// A digest reads the whole database.
+    /// The timeout for a digest, which is long because computing one reads the whole database.
     static let digestTimeout = Duration.seconds(3_600)
 
     package init(
@@ -26,7 +28,7 @@ package final class ClusterProbe: Sendable {
         self.certificates = certificates
         var options = ClientOptions()
         options.connectTimeout = Self.statusTimeout
-        // A second attempt at a digest would begin anew, so the first has all the time that there is.
+        // A retry would restart the digest from the beginning, so the first attempt gets the whole timeout.
         options.attemptTimeout = Self.digestTimeout
         options.backoffMax = .milliseconds(100)
         options.certificates = certificates
@@ -34,7 +36,9 @@ package final class ClusterProbe: Sendable {
         client = EstoqueClient(nodes: addresses, actor: Self.actor, options: options)
     }
 
-    /// The state of each node, asked at the same time; nil for those that don't answer or aren't asked.
+    /// Queries the nodes' statuses concurrently.
+    ///
+    /// An element is nil if that node did not reply or was not in `indices`.
     package func statuses(of indices: [Int]? = nil) async -> [ProtoGetStatusResponse?] {
         await withTaskGroup(of: (Int, ProtoGetStatusResponse?).self) { group in
             for index in indices ?? Array(addresses.indices) {
@@ -46,7 +50,7 @@ package final class ClusterProbe: Sendable {
         }
     }
 
-    /// The node that leads and takes writes, with its term; nil when there is none among those asked.
+    /// Returns the index and term of the leader, or nil if no queried node is a leader that accepts writes.
     package func leader(among indices: [Int]? = nil) async -> (node: Int, term: UInt64)? {
         let statuses = await statuses(of: indices)
         let leaders = statuses.indices.compactMap { index -> (node: Int, term: UInt64)? in
@@ -55,7 +59,7 @@ package final class ClusterProbe: Sendable {
             else { return nil }
             return (index, status.term)
         }
-        // A deposed leader may not know it yet.
+        // A deposed leader may still think that it leads, so take the highest term.
         return leaders.max { $0.term < $1.term }
     }
 
@@ -68,7 +72,7 @@ package final class ClusterProbe: Sendable {
         )
     }
 
-    /// The digest of what a node holds: at a new position, or at one that another node named.
+    /// Requests the digest of a node's state at `position` or, if that is nil, at a new position that the node picks.
     func digest(
         _ index: Int,
         at position: UInt64?,
@@ -84,10 +88,10 @@ package final class ClusterProbe: Sendable {
         )
     }
 
-    /// Does something long at a node, for as long as the node can go on with it.
+    /// Runs a long operation against a node, and cancels it if the node stops responding.
     ///
-    /// It is given up when the node has told nothing of itself for `timeout`; or, if the work `needsLeader`,
-    /// has known none for so long.
+    /// The operation fails if the node has not answered a status query for `timeout`. With `needsLeader`, it also fails
+    /// if the node has known no leader for that time.
     func attend<Value: Sendable>(
         _ index: Int,
         timeout: Duration,
@@ -108,7 +112,7 @@ package final class ClusterProbe: Sendable {
         }
     }
 
-    /// Ends with the reason when the node can't go on.
+    /// Polls a node's status, and throws once the node stops responding or, with `needsLeader`, has no leader.
     private func watch(_ index: Int, timeout: Duration, needsLeader: Bool) async throws {
         var lastLed = ContinuousClock.now
         while true {
@@ -126,7 +130,7 @@ package final class ClusterProbe: Sendable {
         }
     }
 
-    /// Has the cluster let somebody do everything.
+    /// Grants the admin role to `name`.
     package func letIn(_ name: Ledger.Actor) async throws {
         _ = try await client.setAccess(SetAccess(name: name, role: .admin))
     }

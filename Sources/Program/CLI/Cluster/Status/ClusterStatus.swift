@@ -3,7 +3,6 @@ import CLIArguments
 import CLIOutput
 import LedgerClient
 
-/// Shows the members.
 struct ClusterStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
@@ -35,12 +34,12 @@ struct ClusterStatus: AsyncParsableCommand {
 }
 
 extension ConnectionOptions {
-    /// Connects as an admin for the time of `body`.
+    /// Runs `body` with a `ClientClusterAdmin` that is connected to the nodes in `--node`.
     func withClusterAdmin<Value>(
         _ body: (ClientClusterAdmin) async throws -> Value
     ) async throws -> Value {
         let addresses = try nodes()
-        // Who looks at a cluster in trouble wants to see soon what is left of it.
+        // Keep status queries short: an admin of a failing cluster shouldn't have to wait for dead nodes.
         let timeout = min(timeout, .seconds(2))
         return try await withClient { client in
             try await body(

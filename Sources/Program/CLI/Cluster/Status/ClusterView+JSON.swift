@@ -1,6 +1,6 @@
 import JSON
 
-/// All that is known, for programs.
+/// The JSON output of `estoque cluster status`.
 extension ClusterView {
     var json: JSONValue {
         [

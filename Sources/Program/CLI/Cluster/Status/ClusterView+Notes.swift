@@ -1,4 +1,4 @@
-/// What there is to say below the table.
+/// The notes and warnings that `estoque cluster status` prints below its table.
 extension ClusterView {
     var notes: [String] {
         var notes: [String] = []
@@ -9,7 +9,7 @@ extension ClusterView {
                 "Cluster \(best.cluster), members as of position \(best.configuration)."
             )
         }
-        // Those outside the cluster can't know.
+        // A node that was removed or has not been added yet can't know whether there is a leader.
         if leader == nil, reports.contains(where: \.isInside) {
             notes.append("No leader is known: writes wait for an election.")
         }
@@ -23,13 +23,13 @@ extension ClusterView {
         return notes + queriedNodeNotes
     }
 
-    /// What is wrong with the cluster as it is built.
+    /// Warnings about the cluster's setup: the number of voters, wrong clocks, certificates and open ports.
     var warnings: [String] {
         guard let best, !best.isJoint, !best.isRemoved else { return portWarnings }
         return Self.warnings(voters: best.voters.count) + best.clocks.warnings + portWarnings
     }
 
-    /// What an admin should know about a number of voters.
+    /// Returns a warning if the number of voters is even, since that tolerates no more failures than one voter fewer.
     static func warnings(voters count: Int) -> [String] {
         guard count > 1, count.isMultiple(of: 2) else { return [] }
         let survives = (count - 1) / 2
@@ -103,12 +103,12 @@ extension ClusterView {
 }
 
 extension NodeReport {
-    /// Whether it has a part in the cluster: it was neither removed, nor does it wait to be added.
+    /// Whether the node is a current member: it has not been removed, and it isn't waiting to be added.
     fileprivate var isInside: Bool { !isRemoved && !members.isEmpty }
 }
 
 extension NodeReport.GivenUp {
-    /// Why the node is still a learner, and what helps.
+    /// Explains why the node was not promoted to a voter, and what the admin can do about it.
     func explanation(in report: NodeReport?) -> String {
         let peer = report?.members.first { $0.node == node }
         var text = "\(node) stays a learner: "

@@ -1,6 +1,6 @@
-/// Which programs the members run.
+/// The versions of Estoque that the members run.
 extension ClusterView {
-    /// Nil for a node that is away, or too old to tell.
+    /// Returns a node's program version, or nil if the node is unreachable or too old to report one.
     func version(of node: String) -> String? { reports.compactMap { $0.versions[node] }.first }
 
     var versionNote: String? {

@@ -1,39 +1,39 @@
 import CLIOutput
 import Foundation
 
-/// What several nodes say, put together.
+/// The combined view of a cluster that `estoque cluster status` builds from several nodes' reports.
 struct ClusterView {
-    /// A member, as far as anybody knows.
+    /// One member of the cluster, combining its own report with the leader's view of it.
     struct Member: Equatable {
         var node: String
         var address: String
         var role: String
         var part: NodeReport.Part
         var isVoter: Bool
-        /// It is about to become a voter.
+        /// Whether the member is a learner that is catching up to become a voter.
         var isJoining: Bool
-        /// Nil where the member itself was not asked.
+        /// The member's Raft term, or nil if the member itself was not queried.
         var term: UInt64?
         var position: UInt64?
-        /// How far its position is behind what is committed.
+        /// The number of entries by which the member is behind the commit position.
         var lag: UInt64?
-        /// What the leader knows that it has, and how it is sent the rest.
+        /// The last log position that the leader knows this member to have (Raft's match index).
         var match: UInt64?
         var mode: String?
-        /// How much of a copy of the state it has been sent.
+        /// The progress of the snapshot that the leader is sending to this member, if any.
         var state: NodeReport.SnapshotProgress?
-        /// So long the leader has heard nothing of it.
+        /// The time since the leader last received a message from this member.
         var silentMilliseconds: UInt64?
-        /// As the leader sees it, or else the node that answered first.
+        /// The state of the connection to this member, as seen by the leader or, without one, by another node.
         var connection: String
         var stalenessMilliseconds: UInt64?
-        /// What is wrong with it, by its own account.
+        /// The reason that the member itself gives for refusing writes or reads, if any.
         var problem: String?
     }
 
     let queried: [QueriedNode]
     let reports: [NodeReport]
-    /// Who knows best: the leader, or else whoever has the newest configuration.
+    /// The most authoritative report: the leader's, or else the one with the newest configuration.
     let best: NodeReport?
     let leader: String?
     let term: UInt64
@@ -45,14 +45,14 @@ struct ClusterView {
         self.now = now
         queried = clusterReports.queried
         let allReports = clusterReports.reports
-        // A node that was removed knows the cluster as it was.
+        // A removed node's view of the cluster is out of date, so use it only if there is no other.
         let current = allReports.filter { !$0.isRemoved }
         let reports = current.isEmpty ? allReports : current
         self.reports = reports
         term = reports.map(\.term).max() ?? 0
         let commit = reports.map(\.commit).max() ?? 0
         self.commit = commit
-        // Of several that say so, the one of the highest term is right.
+        // If several nodes claim to be the leader, the one with the highest term is right.
         let leading = reports.filter { $0.role == "leader" }.max { $0.term < $1.term }
         let latest = reports.filter { $0.leader != nil }.max { $0.term < $1.term }
         leader = latest?.leader
@@ -70,10 +70,10 @@ struct ClusterView {
         leader: String?,
         commit: UInt64
     ) -> Member {
-        // Its own word comes last if it leads and was asked as well: it is the newest.
+        // The leader may have two reports. The later one came from the leader directly, and is newer.
         let own = reports.last { $0.node == peer.node }
         let position = own?.applied ?? peer.match
-        // What others say of the way to it, rather than "self".
+        // Prefer another node's view of the connection to this member over "self".
         let connection =
             peer.connection == "self"
             ? reports.lazy.flatMap(\.members)
@@ -121,7 +121,7 @@ extension ClusterView {
 }
 
 extension ClusterView.Member {
-    /// The role, and what is about to change of it.
+    /// The role for the table, with any pending change appended, such as `learner, joining`.
     fileprivate var shownRole: String {
         if isJoining { return role + ", joining" }
         return switch part {
@@ -132,7 +132,9 @@ extension ClusterView.Member {
 
     fileprivate var isReachable: Bool { ["self", "connected"].contains(connection) }
 
-    /// An error may be long; JSON has all of it.
+    /// The connection state, cut to 24 characters for the table.
+    ///
+    /// The JSON output has the full error.
     fileprivate var shownConnection: String {
         connection.count <= 24 ? connection : connection.prefix(23) + "…"
     }

@@ -1,6 +1,6 @@
 import LedgerAPI
 
-/// Statuses as they come from nodes.
+/// Conversion from the protobuf status message.
 extension NodeReport {
     init(_ proto: ProtoGetStatusResponse) {
         self.init(

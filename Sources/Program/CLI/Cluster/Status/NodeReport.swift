@@ -1,53 +1,63 @@
 import LedgerAPI
 import LedgerClient
 
-/// What a node says of itself and of its cluster.
+/// One node's status report, covering the node itself and its view of the cluster.
 struct NodeReport: Equatable, Sendable {
-    /// Another member, as the node sees it.
+    /// A member of the cluster, as the reporting node sees it.
     struct Peer: Equatable, Sendable {
         var node: String
         var address: String
         var isVoter: Bool
-        /// self, connected, connecting, or the last error.
+        /// The state of the connection to this member: `self`, `connected`, `connecting`, or the last error.
         var connection: String
-        /// What it has of the log, if a leader says so.
+        /// The last log position that this member is known to have.
+        ///
+        /// Only a leader reports it.
         var match: UInt64?
         var part = Part.voter
-        /// How it is sent entries, if a leader says so: probe, replicate or snapshot.
+        /// How the leader replicates to this member: `probe`, `replicate` or `snapshot`.
+        ///
+        /// Only a leader reports it.
         var mode: String?
-        /// So long nothing has been heard of it, if a leader says so.
+        /// The time since the last message from this member.
+        ///
+        /// Only a leader reports it.
         var silentMilliseconds: UInt64?
-        /// How much of a copy of the state it has been sent, if a leader says so.
+        /// The progress of the snapshot that is being sent to this member.
+        ///
+        /// Only a leader reports it.
         var state: SnapshotProgress?
     }
 
-    /// How much of a snapshot the leader has sent to a member.
+    /// The progress of a snapshot that the leader is sending to a member.
     struct SnapshotProgress: Equatable, Sendable {
         var sentBytes: UInt64
         var bytes: UInt64
     }
 
-    /// A member's part in the configuration.
+    /// A member's role in the membership configuration.
     enum Part: String, Sendable {
         case voter
         case learner
-        /// While two sets of voters decide: only in the new one, or only in the old one.
+        /// During joint consensus, `incoming` is a voter only in the new set, and `outgoing` only in the old set.
         case incoming
         case outgoing
         case unknown
     }
 
-    /// A learner on its way to a vote.
+    /// A learner that is catching up in order to become a voter.
     struct Joining: Equatable, Sendable {
         var node: String
-        /// The voter whose place it takes.
+        /// The voter that this learner will replace, if any.
         var replacing: String?
-        /// The round of catching up, from 1, and where it ends; if a leader says so.
+        /// The current catch-up round, counted from 1, which ends at position `target`.
+        ///
+        /// Only a leader reports both.
         var round: UInt32?
         var target: UInt64?
     }
 
-    /// A promotion that did not come about.
+    /// A promotion of a learner that the leader abandoned.
     struct GivenUp: Equatable, Sendable {
         enum Reason: String, Sendable {
             case tooSlow = "too_slow"
@@ -71,40 +81,40 @@ struct NodeReport: Equatable, Sendable {
     var logLast: UInt64
     var stalenessMilliseconds: UInt64?
     var isReady: Bool
-    /// Why it refuses writes; empty when it doesn't.
+    /// The reason why the node refuses writes, or empty if it accepts them.
     var writeRefusal: String
     var members: [Peer]
-    /// The cluster's identity, 32 hexadecimal digits.
+    /// The cluster id, as 32 hexadecimal digits.
     var cluster = ""
-    /// The ledger's identity; nil if the node has no state yet or runs an earlier version.
+    /// The ledger's id, or nil if the node has no state yet or runs an earlier version.
     var ledger: String?
-    /// Where the log has the active configuration.
+    /// The log position of the active membership configuration.
     var configuration: UInt64 = 0
     var isJoint = false
     var joining: Joining?
     var givenUp: GivenUp?
     var transferTarget: String?
-    /// It is no member any more.
+    /// Whether the node has been removed from the cluster.
     var isRemoved = false
     var clocks = Clocks()
-    /// Nil where another node tells of it.
+    /// The security of the node's ports, or nil if another node relayed this report.
     var ports: Ports?
-    /// Of the programs, by node.
+    /// The program version of each member, keyed by node name.
     var versions: [String: String] = [:]
 }
 
 extension NodeReport {
-    /// Whether the active configuration can't be taken back any more.
+    /// Whether the active configuration is committed, and so can't be rolled back.
     var isConfigurationCommitted: Bool { commit >= configuration }
 
     func part(of node: String) -> Part? { members.first { $0.node == node }?.part }
 
-    /// The voters; while two sets decide together, those of the new one.
+    /// The voters or, during joint consensus, the voters of the new set.
     var voters: [String] {
         members.filter { [.voter, .incoming].contains($0.part) }.map(\.node)
     }
 
-    /// While two sets decide together, the voters of the old one.
+    /// The voters of the old set during joint consensus.
     var outgoingVoters: [String] {
         members.filter { [.voter, .outgoing].contains($0.part) }.map(\.node)
     }

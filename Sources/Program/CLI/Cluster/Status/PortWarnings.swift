@@ -3,13 +3,13 @@ import LedgerAPI
 import Server
 
 extension NodeReport {
-    /// How the ways to a node are secured.
+    /// The security status of a node's listening ports: certificate expiry, TLS and access control.
     struct Ports: Equatable, Sendable {
-        /// When it has no valid certificate any more, in seconds since 1970.
+        /// The time at which the node's certificates expire, in seconds since 1970.
         var certificatesEnd: Int64?
-        /// Addresses beyond its own machine where everything passes in the clear.
+        /// The non-loopback addresses on which the node listens without TLS.
         var plaintext: [String] = []
-        /// Those where whoever comes may do everything.
+        /// The non-loopback addresses on which the node listens without access control.
         var unguarded: [String] = []
     }
 }
@@ -22,14 +22,14 @@ extension NodeReport.Ports {
         unguarded = proto.unguarded
     }
 
-    /// Whole days that the certificates are good for; below zero they are no more.
+    /// Returns the number of whole days until the certificates expire, which is negative if they have expired.
     func days(at now: Date) -> Int? {
         certificatesEnd.map { end in
             Int(((Double(end) - now.timeIntervalSince1970) / 86_400).rounded(.down))
         }
     }
 
-    /// What an admin should do about a node's certificates and open doors.
+    /// Returns warnings about a node's expiring certificates, plaintext ports and ports without access control.
     func warnings(of node: String, at now: Date) -> [String] {
         var warnings: [String] = []
         if let days = days(at: now), days < CertificateReloader.daysToAct {
@@ -56,13 +56,13 @@ extension NodeReport.Ports {
 }
 
 extension ClusterView {
-    /// The reports of nodes that were asked themselves, each once.
+    /// The reports of the nodes that were queried directly, one for each node.
     private var own: [NodeReport] {
         var seen: Set<String> = []
         return queried.compactMap(\.report).filter { seen.insert($0.node).inserted }
     }
 
-    /// How long the certificates last; nil where there are none.
+    /// A note with the days until each node's certificates expire, or nil if no node has certificates.
     var certificateNote: String? {
         let entries = own.compactMap { report in
             report.ports?.days(at: now).map { "\(report.node) \($0)" }

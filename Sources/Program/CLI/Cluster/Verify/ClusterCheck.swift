@@ -5,15 +5,17 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// Has all nodes check their books, and compares what they hold.
+/// Asks every node to verify its ledger's invariants, and then compares the nodes' digests.
 struct ClusterCheck {
     let nodes: [NodeAddress]
     let certificates: ClientCertificates?
     let token: BearerToken?
-    /// How long a node may be silent before it is left out; what it does may take as long as it takes.
+    /// The time after which an unresponsive node is skipped.
+    ///
+    /// The verification itself has no time limit.
     let timeout: Duration
 
-    /// Runs on one node after the other, so that the others go on serving at full speed.
+    /// Verifies one node at a time, so that the other nodes keep serving at full speed.
     func run(
         onProgress: @escaping @Sendable (NodeAddress, ProtoVerifyProgress) -> Void
     ) async -> ClusterCheckResult {
@@ -76,17 +78,17 @@ struct ClusterCheck {
     }
 }
 
-/// What a check of all nodes found.
+/// The findings of `estoque cluster verify` for all nodes.
 struct ClusterCheckResult {
     let nodes: [NodeAddress]
-    /// By node; nil for one that did not answer.
+    /// Each node's verification report, in the order of `nodes`; nil for a node that did not return one.
     var reports: [ProtoVerifyReport?]
-    /// By node: why there is no report.
+    /// For each node without a report, the reason why it has none.
     var errors: [String?]
     var digestPosition: UInt64?
-    /// By node, at `digestPosition`.
+    /// Each node's digest at `digestPosition`, in the order of `nodes`.
     var digests: [String?]
-    /// Why the digests don't show that all hold the same.
+    /// Messages about digests that differ or could not be fetched.
     var problems: [String] = []
     /// Whether a node refused or failed, as opposed to being unreachable or without a leader.
     var hasLastingFailure = false
@@ -102,7 +104,7 @@ struct ClusterCheckResult {
         reports.reduce(0) { $0 + ($1?.violationCount ?? 0) }
     }
 
-    /// Nil when all is well.
+    /// The error with which the command exits, or nil if every check passed.
     var failure: CommandFailure? {
         guard violationCount == 0, !digestsDiffer else {
             return CommandFailure("the books are wrong, as named above")

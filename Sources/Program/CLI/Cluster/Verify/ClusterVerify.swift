@@ -5,7 +5,6 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// Checks every node's books.
 struct ClusterVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",

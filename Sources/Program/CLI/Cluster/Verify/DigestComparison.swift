@@ -3,16 +3,16 @@ import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
-/// Whether all nodes hold the same: their digests at one position of the log.
+/// The digests of all nodes at one log position, which show whether the nodes have the same state.
 package struct DigestComparison: Sendable {
     package var position: UInt64
-    /// By node; nil for one that didn't tell.
+    /// Each node's digest, or nil for a node that did not return one.
     package var digests: [String?]
-    /// Why some are missing.
+    /// Messages about digests that are missing or differ.
     package var problems: [String] = []
-    /// Whether a digest is missing for another reason than that its node was unavailable.
+    /// Whether a digest is missing for a reason other than its node being unavailable.
     var hasLastingFailure = false
-    /// A node that has no digest of this position, and may well have one of a later.
+    /// The index of a node that has no digest for this position, but may have one for a later position.
     private var lacking: Int?
 
     private static let positionsMax = 3
@@ -24,10 +24,11 @@ package struct DigestComparison: Sendable {
 
     private var differ: Bool { Set(digests.compactMap { $0 }).count > 1 }
 
-    /// Asks the node `first` for a digest at a new position, then the others for theirs at that one.
+    /// Requests a digest at a new position from the node `first`, then from the other nodes at that same position.
     ///
-    /// The others are everybody, unless they are named. A node that is silent for `timeout` isn't waited for
-    /// any more. One that has no digest of the position names the next, since it does so only when it is free.
+    /// `others` defaults to all nodes. A node that does not respond for `timeout` is skipped. If a node has no digest
+    /// for the position, the comparison is repeated with that node first, because a node picks a position only when it
+    /// is free to compute the digest.
     package static func take(
         _ probe: ClusterProbe,
         startingWith first: Int,
@@ -63,7 +64,7 @@ package struct DigestComparison: Sendable {
         }
     }
 
-    /// At one new position.
+    /// Compares the nodes' digests once, at a new position that the node `first` picks.
     private init(
         of addresses: [NodeAddress],
         first: Int,
