@@ -4,19 +4,23 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-/// Many buyers and few units, on real nodes.
+/// Tests in which many buyers compete for a few units, on real nodes.
 extension ClusterTests {
     @Suite struct `The last units` {
-        /// Rounds; more are asked for by `ESTOQUE_BUYER_ROUNDS`, such as 1000.
+        /// The number of rounds.
+        ///
+        /// Set `ESTOQUE_BUYER_ROUNDS`, such as to 1000, for more.
         private static let rounds =
             ProcessInfo.processInfo.environment["ESTOQUE_BUYER_ROUNDS"].flatMap(Int.init) ?? 20
         private static let buyers = 100
         private static let units = 10
         private static let shop = LocationID(unchecked: "shop")
 
-        @Test func `of a hundred buyers of the last ten units, ten get one each`() async throws {
+        @Test func `when a hundred buyers compete for the last ten units, exactly ten get one`()
+            async throws
+        {
             try await Cluster.run { cluster in
-                // A client a node, so that followers forward too.
+                // Use one client for each node, so that followers forward requests too.
                 let clients = try cluster.nodes.map { try cluster.client(of: $0) }
                 let first = try #require(clients.first)
                 _ = try await first.upsert(UpsertLocation(id: Self.shop, name: "Shop"))
@@ -45,7 +49,9 @@ extension ClusterTests {
             #expect(level.available == 0)
         }
 
-        /// All at once; says how many got one, how many were refused, and what else became of them.
+        /// Lets all buyers reserve one unit concurrently.
+        ///
+        /// Returns the numbers of winners and losers, and any other errors.
         private func buy(
             _ sku: SKU,
             _ clients: [EstoqueClient]

@@ -1,7 +1,7 @@
 import Testing
 
-/// Real nodes, each in a process of its own, that are killed, stopped and started.
+/// Tests with real node processes, which are killed, paused and restarted.
 ///
-/// One after another: they share two or four cores with everything else.
+/// The tests run one at a time, because they share two to four cores with everything else.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct ClusterTests {}

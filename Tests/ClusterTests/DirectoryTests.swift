@@ -4,10 +4,11 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// Data directories that a node must not start with, and says so.
+    /// Tests of data directories with which a node must refuse to start.
     @Suite struct DirectoryTests {
         @Test
-        func `what is damaged or not its own is refused in words, and the others go on`()
+        func
+            `a node refuses a damaged or foreign data directory with an explanation, and the others keep serving`()
             async throws
         {
             try await Cluster.run { cluster in
@@ -47,7 +48,7 @@ extension ClusterTests {
                             atPath: data + "/ledger.sqlite" + suffix
                         )
                     }
-                    // One that knows of others asks them for a copy.
+                    // Remove the list of peers, or the node would fetch a snapshot from them instead of refusing.
                     try FileManager.default.removeItem(atPath: data + "/peers")
                     let garbage = Data(repeating: 0x5A, count: 8_192)
                     try garbage.write(to: URL(fileURLWithPath: data + "/ledger.sqlite"))
@@ -59,32 +60,35 @@ extension ClusterTests {
                 }
 
                 try await Audit.check(history, on: cluster, without: node)
-                // What was refused was a copy each time; the node itself is as good as ever.
+                // Each refusal used a copy of the directory, so the real node still starts.
                 try cluster.start(node)
                 try await Audit.check(history, on: cluster)
             }
         }
 
-        @Test func `a write that was cut off is forgotten, and the node goes on`() async throws {
+        @Test func `a node discards a torn log write and starts normally`() async throws {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { try await $0.waitForAnswers(100) }
                 let node = cluster.nodes[2]
                 cluster.kill(node)
-                // Half a frame after the last one: its beginning again.
+                // Append a partial frame after the last complete one.
                 try Segment.appendTornFrame(to: node.data + "/log")
                 try cluster.start(node)
                 try await Audit.check(history, on: cluster)
             }
         }
 
-        @Test func `a node that lost its disk is not taken for the one it was`() async throws {
+        @Test
+        func `a node whose data directory was wiped halts instead of rejoining under its old name`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { try await $0.waitForAnswers(100) }
                 let wiped = cluster.nodes[2]
                 cluster.kill(wiped)
                 try FileManager.default.removeItem(atPath: wiped.data)
                 try cluster.start(wiped)
-                // It may vote for nobody and follow nobody; it might have forgotten a promise.
+                // The node must neither vote nor follow, because it may have forgotten a vote or an acknowledged entry.
                 let process = try cluster.process(wiped)
                 #expect(try await process.end() == .exited(70))
                 #expect(process.output.contains("this data directory was wiped"))
@@ -94,13 +98,13 @@ extension ClusterTests {
     }
 }
 
-/// A node that does not run, whose files are copied and then spoilt.
+/// A stopped node, whose files a test copies and then damages.
 private struct StoppedNode {
     let cluster: Cluster
     let node: Cluster.Node
 
-    /// Spoils a copy of its files, and expects the program to end with 1 and to print all of the
-    /// words that `spoil` gives.
+    /// Damages a copy of the node's files, and expects the node to exit with 1 and print every text that `spoil`
+    /// returns.
     func expectRefusal(
         flags: [String: String] = [:],
         sourceLocation: SourceLocation = #_sourceLocation,

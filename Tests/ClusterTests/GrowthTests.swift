@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// Clusters that grow and shrink while stores work at them.
+    /// Tests of clusters that grow and shrink under load.
     @Suite struct GrowthTests {
         @Test func `three nodes grow to five, are all killed, and shrink back`() async throws {
             try await Cluster.run(spares: 2) { cluster in
@@ -28,7 +28,7 @@ extension ClusterTests {
                     #expect(five.voters == ["n1", "n2", "n3", "n4", "n5"])
                     try await journal.waitForAnswers(100)
 
-                    // What they are is in their logs by now, whatever the flags say.
+                    // The membership is in the nodes' logs at this point, whatever their flags say.
                     let id = try await cluster.id()
                     for node in cluster.everyone { cluster.kill(node) }
                     let killedAt = ContinuousClock.now
@@ -39,7 +39,7 @@ extension ClusterTests {
                     let status = try await cluster.status(cluster.leader())
                     #expect(status.members.map(\.part) == Array(repeating: .voter, count: 5))
 
-                    // Not the new ones: the cluster need not end as it began.
+                    // Remove two original nodes, so that the cluster ends with different members than it began with.
                     for node in [cluster.nodes[0], cluster.nodes[1]] {
                         try await cluster.administer("remove", node.name, under: journal)
                         try await journal.waitForAnswers(50)
@@ -55,7 +55,8 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a learner serves reads and their age, gets a vote, and gives it back`()
+        @Test
+        func `a learner serves reads with a staleness bound, is promoted, and is demoted again`()
             async throws
         {
             try await Cluster.run(spares: 1) { cluster in
@@ -82,7 +83,7 @@ extension ClusterTests {
                     #expect(try await cluster.leader() != learner)
                     try await cluster.administer("transfer-leader", "n4", under: journal)
 
-                    // It leads, and has to hand over before it can do without a vote.
+                    // n4 is the leader, so it must hand over before it can lose its vote.
                     let demoted = try await cluster.administer("demote", "n4", under: journal)
                     #expect(demoted.learners == ["n4"])
                     #expect(demoted.leader != "n4")
@@ -93,7 +94,10 @@ extension ClusterTests {
             }
         }
 
-        @Test func `leadership stays where it was if the other doesn't take it`() async throws {
+        @Test
+        func `the leader stays in office if the target of a leadership transfer doesn't take over`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     try await journal.waitForAnswers(100)
@@ -124,7 +128,8 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a node that isn't there is given up, and gets its vote when it has come`()
+        @Test
+        func `adding a node that is down is abandoned, and the node can be promoted once it runs`()
             async throws
         {
             try await Cluster.run(spares: 1) { cluster in
@@ -153,13 +158,13 @@ extension ClusterTests {
 }
 
 extension Cluster {
-    /// A node of the first three that follows.
+    /// Returns one of the original nodes that is not the leader.
     fileprivate func follower() async throws -> Node {
         let leader = try await leader()
         return try #require(nodes.first { $0 != leader })
     }
 
-    /// Waits until a node serves reads over HTTP that are no older than a second, and says so.
+    /// Waits until a node serves HTTP reads in the given role, with a staleness bound of at most a second.
     fileprivate func expectFreshReads(at node: Node, role: String) async throws {
         try await eventually("\(node.name) serves fresh reads as a \(role)", within: .seconds(30)) {
             let answer = await HTTPAnswer.get(

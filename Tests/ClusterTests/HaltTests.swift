@@ -4,7 +4,7 @@ import Testing
 
 extension ClusterTests {
     @Suite struct HaltTests {
-        /// From now on the system refuses what a process writes behind the first bytes of a file.
+        /// Makes all of a process's writes beyond the first 4,096 bytes of a file fail from now on.
         private func failWrites(
             of process: ChildProcess,
             in directory: TemporaryDirectory
@@ -17,17 +17,17 @@ extension ClusterTests {
             #expect(try await limiting.end() == .exited(0), "\(limiting.output)")
         }
 
-        @Test func `a node whose disk fails stays down until an admin says otherwise`()
+        @Test func `a node whose disk fails stays halted until an admin runs clear-halt`()
             async throws
         {
-            // Nodes inherit that; they would be killed at such a write, and not told of it.
+            // The nodes inherit this. Otherwise an oversized write would kill them instead of returning an error.
             signal(SIGXFSZ, SIG_IGN)
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { try await $0.waitForAnswers(150) }
                 let node = cluster.nodes[2]
                 let failing = try cluster.process(node)
                 try await failWrites(of: failing, in: cluster.directory)
-                // A digest is of a position of its own, so there is something to write.
+                // A digest adds a log entry, which gives the node something to write.
                 _ = try await cluster.digest(cluster.nodes[0])
                 #expect(try await failing.end() == .exited(70))
 

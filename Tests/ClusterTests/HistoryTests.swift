@@ -4,9 +4,10 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// What clients see through all of it is one ledger, at each level of consistency as promised.
+    /// Tests that clients see one consistent ledger during faults, with the guarantees of each consistency level.
     @Suite struct HistoryTests {
-        @Test func `five nodes that lose leader and follower at once stay one ledger`() async throws
+        @Test func `five nodes stay consistent when the leader and a follower are killed together`()
+            async throws
         {
             try await Cluster.run(size: 5) { cluster in
                 let history = try await Load.run(on: cluster) { journal in
@@ -27,7 +28,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func `five nodes that are all killed at once stay one ledger`() async throws {
+        @Test func `five nodes stay consistent when all are killed at once`() async throws {
             try await Cluster.run(size: 5) { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     try await journal.waitForAnswers(150)
@@ -40,7 +41,9 @@ extension ClusterTests {
             }
         }
 
-        @Test func `leaders that wake after another was elected tell nothing stale`() async throws {
+        @Test func `a paused leader that resumes after a new election breaks no read guarantee`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     for round in 1...3 {
@@ -49,7 +52,7 @@ extension ClusterTests {
                         try cluster.pause(leader)
                         try await journal.noteFirstAnswer(after: .now, "leader asleep, \(round)")
                         try await journal.waitForAnswers(50)
-                        // Questions that came in its sleep are answered first thing.
+                        // The old leader first handles the requests that arrived while it was paused.
                         try cluster.resume(leader)
                     }
                     try await journal.waitForAnswers(50)
@@ -58,9 +61,10 @@ extension ClusterTests {
             }
         }
 
-        /// `CLUSTER_TESTS_FAULTS` asks for more rounds, `CLUSTER_TESTS_SEED` for others.
-        @Test(arguments: [3, 5]) func `faults of all kinds leave one ledger`(size: Int) async throws
-        {
+        /// Set `CLUSTER_TESTS_FAULTS` for more rounds, and `CLUSTER_TESTS_SEED` for different faults.
+        @Test(arguments: [3, 5]) func `the ledger stays consistent under random kills and pauses`(
+            size: Int
+        ) async throws {
             let environment = ProcessInfo.processInfo.environment
             let rounds = environment["CLUSTER_TESTS_FAULTS"].flatMap { Int($0) } ?? 4
             let seed = environment["CLUSTER_TESTS_SEED"].flatMap { UInt64($0) } ?? UInt64(size)
@@ -81,7 +85,7 @@ extension ClusterTests {
     }
 }
 
-/// Breaks a cluster in random ways and mends it again, a majority of it always at work.
+/// Kills, pauses and restores random nodes, and leaves a majority working after each step.
 private struct Faults {
     private enum Fault: CaseIterable {
         case killed
@@ -97,7 +101,7 @@ private struct Faults {
         random = SplitMix(seed: seed)
     }
 
-    /// One more fault, or one less, or all nodes at once.
+    /// Takes one random step: adds a fault, heals one, or restarts all nodes at once.
     mutating func next(_ journal: Journal) async throws {
         let brokenMax = (cluster.nodes.count - 1) / 2
         switch Int.random(in: 0..<10, using: &random) {
@@ -128,7 +132,7 @@ private struct Faults {
         }
     }
 
-    /// The leader as often as not.
+    /// Kills or pauses one node, which is the leader half of the time.
     private mutating func breakOne() async throws {
         let leader = try await cluster.leader()
         let others = cluster.nodes.filter { node in

@@ -4,16 +4,18 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// Nodes that end without notice, under load.
+    /// Tests in which nodes are killed under load.
     @Suite struct KillTests {
-        /// `CLUSTER_TESTS_KILLS` asks for more, by hand.
+        /// The number of kills.
+        ///
+        /// Set `CLUSTER_TESTS_KILLS` for more.
         private static var kills: Int {
             let setting = ProcessInfo.processInfo.environment["CLUSTER_TESTS_KILLS"]
             return setting.flatMap { Int($0) } ?? 3
         }
 
         @Test
-        func `a leader killed again and again loses nothing and repeats nothing`() async throws {
+        func `killing the leader repeatedly neither loses nor duplicates a write`() async throws {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     for round in 1...Self.kills {
@@ -31,7 +33,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func `all nodes killed at once lose nothing and repeat nothing`() async throws {
+        @Test func `killing all nodes at once neither loses nor duplicates a write`() async throws {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     for round in 1...2 {
@@ -47,7 +49,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func `what the leader alone has is acknowledged to nobody`() async throws {
+        @Test func `a write that only the leader has is not acknowledged`() async throws {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     for _ in 1...2 {
@@ -59,7 +61,8 @@ extension ClusterTests {
                         {
                             try await !cluster.status(leader).hasLeaderID
                         }
-                        // What it sent is in the followers' sockets, and goes with them.
+                        // The leader's unread messages are in the followers' sockets, and are lost when those are
+                        // killed.
                         for node in cluster.nodes { cluster.kill(node) }
                         for follower in followers { try cluster.start(follower) }
                         try await journal.noteFirstAnswer(after: .now, "its followers go on alone")
@@ -71,7 +74,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a follower that was away catches up, serves and can lead`() async throws {
+        @Test func `a restarted follower catches up, and can then form a quorum`() async throws {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     try await journal.waitForAnswers(50)
@@ -81,7 +84,7 @@ extension ClusterTests {
                     try await journal.waitForAnswers(400)
                     try cluster.start(away)
                     try await cluster.waitUntilCaughtUp(away)
-                    // Of the two that are left, it is needed for every quorum.
+                    // With the leader gone, every quorum needs the restarted follower.
                     cluster.kill(leader)
                     try await journal.noteFirstAnswer(after: .now, "the quorum needs the returned")
                     try await journal.waitForAnswers(50)

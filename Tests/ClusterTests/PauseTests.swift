@@ -3,9 +3,9 @@ import LedgerAPI
 import Testing
 
 extension ClusterTests {
-    /// Nodes that stand still for a while, and nodes that end in good order.
+    /// Tests in which nodes are paused, or shut down gracefully.
     @Suite struct PauseTests {
-        @Test func `a follower that stood still goes on as if nothing had been`() async throws {
+        @Test func `a paused follower catches up after it resumes`() async throws {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     try await journal.waitForAnswers(50)
@@ -20,7 +20,9 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a leader that stood still finds another in its place`() async throws {
+        @Test func `a paused leader is replaced, and moves to the new term after it resumes`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     try await journal.waitForAnswers(50)
@@ -37,7 +39,10 @@ extension ClusterTests {
             }
         }
 
-        @Test func `nodes told to stop end with 0, and one by one nobody misses them`() async throws
+        @Test
+        func
+            `in a rolling restart, each node exits with 0 on SIGTERM and the cluster keeps serving`()
+            async throws
         {
             try await Cluster.run { cluster in
                 let history = try await Load.run(on: cluster) { journal in

@@ -8,15 +8,19 @@ import Replica
 import Testing
 
 extension ClusterTests {
-    /// What a node's files hold after its process was killed at a random moment.
+    /// Tests of what a node's files contain after it was killed at a random moment.
     @Suite struct PrefixTests {
-        /// `CLUSTER_TESTS_KILLS` asks for more, by hand.
+        /// The number of kills.
+        ///
+        /// Set `CLUSTER_TESTS_KILLS` for more.
         private static var kills: Int {
             let setting = ProcessInfo.processInfo.environment["CLUSTER_TESTS_KILLS"]
             return setting.flatMap { Int($0) } ?? 6
         }
 
-        @Test func `rule 20: after each SIGKILL the database is what the log's beginning makes`()
+        @Test
+        func
+            `rule 20: after each SIGKILL the database equals the result of applying a prefix of the log`()
             async throws
         {
             try await Cluster.run { cluster in
@@ -36,7 +40,7 @@ extension ClusterTests {
             }
         }
 
-        /// Replays the log's beginning into an empty ledger, and compares; gives the position.
+        /// Replays the node's log up to its database's position, expects the same state, and returns that position.
         private static func checkPrefix(of node: Cluster.Node) throws -> UInt64 {
             let directory = DataDirectory(path: node.data)
             let fileSystem = PosixFileSystem()
@@ -51,7 +55,7 @@ extension ClusterTests {
                 newIncarnation: 0
             )
             let file = DatabaseFile(path: directory.database, cluster: "\(identity.cluster)")
-            // Brings to order what the kill interrupted, as the node's own start does.
+            // Recover what the kill interrupted, as the node does when it starts.
             let header = try file.prepare()
             let position = header.ledger.position
             var ledger = InMemoryLedgerState()
@@ -85,7 +89,7 @@ extension ClusterTests {
             try log.close()
             #expect(ledger.header == header.ledger, "\(node.name)")
             #expect(try file.openReader().digest() == ledger.digest(), "\(node.name)")
-            // Position, term and configuration are those of the same entries.
+            // The database's term and configuration must belong to the same log prefix as its position.
             #expect(header.term == term.rawValue)
             #expect(
                 (Membership.decode(header.membership)?.index ?? 0) == configuration,

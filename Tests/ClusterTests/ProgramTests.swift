@@ -2,10 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The program as a back office uses it, on real nodes.
+/// Tests of the command line as a back office uses it, on real nodes.
 extension ClusterTests {
     @Suite struct `The command line` {
-        /// Runs the program with JSON as its output; gives the object that it printed.
+        /// Runs the program with JSON output, and returns the object that it printed.
         private func estoque(
             _ cluster: Cluster,
             _ words: String,
@@ -27,7 +27,10 @@ extension ClusterTests {
             return try #require(object as? [String: Any])
         }
 
-        @Test func `sells, takes back, moves, counts, and tells what happened`() async throws {
+        @Test
+        func `the command line sells, returns, transfers and counts stock, and shows the history`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 func run(_ words: String) async throws -> [String: Any] {
                     try await estoque(cluster, words)
@@ -50,7 +53,7 @@ extension ClusterTests {
                 _ = try await run("offer set tea shop --price 1.50 --currency GBP")
                 let level = try await run("stock get tea shop --consistency linearizable")
                 let shown = try #require(level["level"] as? [String: Any])
-                // 20 − 5 + 2 − 4 − 1; of the two that came back damaged none was written off.
+                // 20 − 5 + 2 − 4 − 1. The write-off was only validated, so both damaged units are still there.
                 #expect(shown["onHand"] as? Int == 12)
                 #expect(shown["unavailable"] as? Int == 2)
                 let refused = try await estoque(
@@ -73,7 +76,9 @@ extension ClusterTests {
             }
         }
 
-        @Test func `checks the books of those that answer, and names the others`() async throws {
+        @Test func `cluster verify checks the nodes that answer, and reports the others`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 cluster.kill(cluster.nodes[0])
                 _ = try await cluster.leader()
@@ -91,7 +96,7 @@ extension ClusterTests {
                 #expect(nodes[1]["digest"] is String)
                 #expect(nodes[1]["digest"] as? String == nodes[2]["digest"] as? String)
 
-                // Alone, a node can check its books and compare them with nobody.
+                // A node without a quorum can verify its ledger, but can't compare digests.
                 try cluster.pause(cluster.nodes[2])
                 let alone = try #require(try await verify()["nodes"] as? [[String: Any]])
                 #expect(alone.map { $0["error"] is String } == [true, false, true])
@@ -99,7 +104,9 @@ extension ClusterTests {
             }
         }
 
-        @Test func `exports what was imported, and counts by the export`() async throws {
+        @Test func `imported stock is exported, and the filled-in export is imported as a count`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 func file(_ name: String, _ text: String) throws -> String {
                     let path = cluster.directory.path(name)
@@ -126,7 +133,7 @@ extension ClusterTests {
                 let text = try String(contentsOfFile: exported, encoding: .utf8)
                 #expect(text.hasPrefix("sku,location,counted,book,book_version,"))
                 #expect(text.contains("\na,s,,5,1,"))
-                // What was counted of the apples is filled in, and the pears were sold meanwhile.
+                // Fill in both counts. A pear is then sold, which makes its count outdated.
                 let counted = try file(
                     "counted.csv",
                     text.replacingOccurrences(of: "\na,s,,5,", with: "\na,s,4,5,")

@@ -4,9 +4,9 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// Nodes that are lost and replaced, and nodes that go, under load.
+    /// Tests in which nodes are lost, replaced and removed under load.
     @Suite struct RepairTests {
-        @Test func `a killed node is replaced by a new one, and finds its place taken`()
+        @Test func `a killed node is replaced by a new one, and is rejected when it comes back`()
             async throws
         {
             try await Cluster.run(spares: 1) { cluster in
@@ -28,7 +28,7 @@ extension ClusterTests {
                     let others = cluster.nodes.filter { $0 != killed }
                     #expect(replaced.voters == (others + [new]).map(\.name))
 
-                    // It comes back, and is told.
+                    // The old node comes back, and learns that it was removed.
                     try cluster.start(killed)
                     try await cluster.expectRemovalToBeSaid(by: killed)
                     let again = try await cluster.administer(["add", cluster.member(killed)])
@@ -45,7 +45,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a leader that is removed hands over, and says that it was removed`()
+        @Test func `a removed leader hands over leadership, and reports that it was removed`()
             async throws
         {
             try await Cluster.run(spares: 1) { cluster in
@@ -54,7 +54,7 @@ extension ClusterTests {
                     try await journal.waitForAnswers(100)
                     let leader = try await cluster.leader()
                     removed = leader
-                    // Nobody else is asked: it sees to its own removal.
+                    // Send the request only to the leader, so that it carries out its own removal.
                     let answer = try await cluster.administer(
                         "remove",
                         leader.name,
@@ -63,12 +63,12 @@ extension ClusterTests {
                     )
                     #expect(!answer.voters.contains(leader.name))
                     try await cluster.expectRemovalToBeSaid(by: leader)
-                    // It committed its removal and handed over, and wasn't just missed.
+                    // The leader must have stepped down because of its removal, not because of a timeout.
                     #expect(try cluster.process(leader).output.contains("raft.reason=removed"))
                     #expect(try await cluster.leader() != leader)
                     try await journal.waitForAnswers(50)
 
-                    // Two are left, both needed; a third joins them.
+                    // Two voters are left, and both are needed for a quorum. Add a third.
                     let spare = cluster.spares[0]
                     try await cluster.startJoining(spare)
                     try await cluster.administer("add", cluster.member(spare), under: journal)
@@ -81,7 +81,7 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a node that joined and lost its disk is turned away, and replaced`()
+        @Test func `a node that joined and then lost its disk is rejected, and can be replaced`()
             async throws
         {
             try await Cluster.run(spares: 2) { cluster in
@@ -111,7 +111,10 @@ extension ClusterTests {
             }
         }
 
-        @Test func `what would leave no majority, or nobody, is refused`() async throws {
+        @Test
+        func `a membership change that is invalid, or would leave no live majority, is refused`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 let leader = try await cluster.leader()
                 let others = cluster.nodes.filter { $0 != leader }
@@ -122,7 +125,7 @@ extension ClusterTests {
                 let target = try await cluster.administer(["transfer-leader", "n9"])
                 #expect(target.reason == "NOT_ANOTHER_VOTER")
                 cluster.kill(others[0])
-                // For an election timeout a leader takes it for alive.
+                // The leader considers the killed node alive for one election timeout.
                 try await eventually("the leader misses \(others[0].name)", within: .seconds(30)) {
                     let status = try await cluster.status(leader)
                     return status.members.contains {
@@ -134,7 +137,7 @@ extension ClusterTests {
                     #expect(answer.outcome == "refused")
                     #expect(answer.reason == "QUORUM_AT_RISK")
                 }
-                // The dead one may go.
+                // Removing the dead node is allowed.
                 let removed = try await cluster.administer(["remove", others[0].name])
                 #expect(removed.outcome == "done")
                 #expect(removed.ending == .exited(0))
@@ -144,7 +147,7 @@ extension ClusterTests {
 }
 
 extension Cluster {
-    /// Waits until a node's process and its status say that it is no member any more.
+    /// Waits until both a node's log and its status say that it was removed.
     fileprivate func expectRemovalToBeSaid(by node: Node) async throws {
         let process = try process(node)
         try await eventually("\(node.name) says that it was removed", within: .seconds(30)) {

@@ -3,16 +3,16 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// What the program makes of flags, environment and file before a node runs.
+    /// Tests of how a node reads its flags, environment and settings file.
     @Suite struct StartTests {
-        /// Settings that are right.
+        /// A valid set of flags.
         private static let right = [
             "--id", "n1", "--data", "/nowhere", "--peer-address", "127.0.0.1:1",
             "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3",
             "--members", "n1=127.0.0.1:1",
         ]
 
-        /// The right settings, one of them replaced, or left out when the value is nil.
+        /// Returns the valid flags with one of them replaced, or left out if `value` is nil.
         private static func settings(_ flag: String, _ value: String?) -> [String] {
             guard let index = right.firstIndex(of: flag) else {
                 return right + [flag] + (value.map { [$0] } ?? [])
@@ -46,7 +46,7 @@ extension ClusterTests {
                 ("--log-format", "xml"), ("--config", "/no/such/file"), ("--no-such-flag", nil),
             ] as [(String, String?)]
         )
-        func `a wrong setting ends with 2 and the flag's name`(
+        func `an invalid node setting exits with 2 and names the flag`(
             flag: String,
             value: String?
         ) async throws {
@@ -77,11 +77,13 @@ extension ClusterTests {
                 ),
             ] as [([String], String, String)]
         )
-        func `visitors have limits where callers have names, or where a flag sets them`(
-            flags: [String],
-            visitors: String,
-            proxies: String
-        ) async throws {
+        func
+            `anonymous callers' holds are limited with --access roles, or when a flag sets a limit`(
+                flags: [String],
+                visitors: String,
+                proxies: String
+            ) async throws
+        {
             let directory = try TemporaryDirectory()
             let (ending, output) = try await Estoque.run(
                 ["node", "check-config"] + Self.right + flags,
@@ -92,7 +94,7 @@ extension ClusterTests {
             #expect(output.contains("\nproxies       \(proxies)\n"), "\(output)")
         }
 
-        @Test func `node start refuses as check-config does`() async throws {
+        @Test func `node start refuses invalid settings just as check-config does`() async throws {
             let directory = try TemporaryDirectory()
             let (ending, output) = try await Estoque.run(
                 ["node", "start"] + Self.settings("--members", "n1"),
@@ -102,7 +104,7 @@ extension ClusterTests {
             #expect(output.contains("--members"), "\(output)")
         }
 
-        @Test func `a variable that is no setting is refused by its name`() async throws {
+        @Test func `an unknown ESTOQUE_ environment variable is refused and named`() async throws {
             let directory = try TemporaryDirectory()
             let (ending, output) = try await Estoque.run(
                 ["node", "check-config"] + Self.right,
@@ -114,7 +116,9 @@ extension ClusterTests {
             #expect(output.contains("ESTOQUE_PEER_ADDRESS"), "\(output)")
         }
 
-        @Test func `flags go before the environment, and that before the file`() async throws {
+        @Test func `flags override the environment, which overrides the settings file`()
+            async throws
+        {
             let directory = try TemporaryDirectory()
             let file = directory.path("node.json")
             let settings = [
@@ -139,7 +143,7 @@ extension ClusterTests {
             (#"["id"]"#, "one JSON object"),
             (#"{"id": "n1""#, "--config"),
         ])
-        func `a file that is wrong is refused in words`(
+        func `an invalid settings file is refused with an explanation`(
             content: String,
             words: String
         ) async throws {
@@ -154,7 +158,7 @@ extension ClusterTests {
             #expect(output.contains(words) && output.contains(file), "\(output)")
         }
 
-        @Test func `an address in use is refused by its name`() async throws {
+        @Test func `a node whose address is in use exits and names the address`() async throws {
             try await Cluster.run(size: 1) { cluster in
                 let node = cluster.nodes[0]
                 var arguments = cluster.arguments(node)
@@ -166,7 +170,10 @@ extension ClusterTests {
             }
         }
 
-        @Test func `a single node serves, and serves again after a kill`() async throws {
+        @Test
+        func `a single-node cluster serves, and serves again after it is killed and restarted`()
+            async throws
+        {
             try await Cluster.run(size: 1) { cluster in
                 let history = try await Load.run(on: cluster) { journal in
                     try await journal.waitForAnswers(100)

@@ -5,12 +5,12 @@ import TestSupport
 import Testing
 
 extension ClusterTests {
-    /// A real agent beside a real cluster.
+    /// Tests of a real store agent with a real cluster.
     @Suite struct StoreAgentTests {
         private static let sku = SKU(unchecked: "TEA-250")
         private static let stock: Int64 = 1_000
 
-        /// A cluster with a store, and its agent with some rights.
+        /// Runs `body` with a cluster that has one stocked store, whose agent is connected and has an allotment.
         private static func run(
             _ body: (Cluster, StoreAgentProcess, EstoqueClient) async throws -> Void
         ) async throws {
@@ -68,10 +68,12 @@ extension ClusterTests {
         }
 
         @Test
-        func `a store sells while its cluster is gone, and all of it arrives once`() async throws {
+        func `a store sells while the cluster is down, and each sale is booked once afterwards`()
+            async throws
+        {
             try await Self.run { cluster, agent, client in
                 let sku = Self.sku
-                // Connected: over HTTP, and over the cluster's own gRPC.
+                // While connected, sell over HTTP and over gRPC.
                 #expect(try await agent.sell(2, of: sku, key: "http-1").status == 200)
                 let till = EstoqueClient(nodes: [agent.rpc], actor: Actor(unchecked: "till"))
                 let request = RequestID.mint()
@@ -89,7 +91,7 @@ extension ClusterTests {
                     try await Self.onHand(cluster, cluster.nodes[0]) == Self.stock - 3
                 }
 
-                // Cut off: within its rights, and not beyond.
+                // While offline, the agent sells within its allotment and refuses more.
                 for node in cluster.nodes { cluster.kill(node) }
                 try await agent.wait("the agent notices") { $0.state == "CUT_OFF" }
                 let open = try #require(await agent.stock(sku)).allotted
@@ -106,7 +108,7 @@ extension ClusterTests {
                 #expect(refused.text.contains("\"requested\":2,\"available\":1"))
                 #expect(!refused.text.contains("\"cutOffSince\":null"))
 
-                // Killed: what was told is what is there.
+                // After a kill, the agent still has every sale that it acknowledged.
                 agent.kill()
                 try await agent.start()
                 try await agent.wait("nothing is forgotten") {
@@ -118,7 +120,7 @@ extension ClusterTests {
                 #expect(try await agent.sell(1, of: sku, key: "last").status == 200)
                 #expect(try await agent.sell(1, of: sku, key: "none").status == 409)
 
-                // Back: everything arrives, once, and on every node.
+                // When the cluster is back, every sale reaches every node exactly once.
                 for node in cluster.nodes { try cluster.start(node) }
                 let status = try await agent.wait("everything is told") {
                     $0.state == "CONNECTED" && $0.outboxDepth == 0
@@ -131,7 +133,7 @@ extension ClusterTests {
                 for (key, body) in reported {
                     #expect(try await agent.sell(1, of: sku, key: key).body == body)
                 }
-                // Lists are of what is on the disk, which is a moment older.
+                // Poll, because lists come from the database, which lags slightly.
                 let store = try await eventually("the store is listed", within: .seconds(30)) {
                     let rows = try await client.stores(at: StoreAgentProcess.location).value.rows
                     return rows.first { $0.agent.lastSequence >= status.sequence }
@@ -144,7 +146,9 @@ extension ClusterTests {
         }
 
         @Test
-        func `an old disk's facts are put aside when another database has the store`() async throws
+        func
+            `facts salvaged from an old database are quarantined after a new database took over the store`()
+            async throws
         {
             try await Self.run { cluster, agent, client in
                 let location = StoreAgentProcess.location

@@ -5,7 +5,7 @@ import LedgerClient
 import TestSupport
 import Testing
 
-/// What an admin does about stores, on real nodes, with facts that a client submits.
+/// Tests of the store commands on real nodes, with a client that submits facts in place of an agent.
 extension ClusterTests {
     @Suite struct `Stores on the command line` {
         private func estoque(
@@ -31,7 +31,7 @@ extension ClusterTests {
         private let shop = LocationID(unchecked: "shop")
         private let tea = SKU(unchecked: "tea")
 
-        /// A sale of 8 tea, more than there is, and what no node can read.
+        /// Submits two facts: a sale of 8 tea, which is more than the stock, and a fact that no node can read.
         private func submit(
             _ client: EstoqueClient,
             epoch: UInt32
@@ -63,7 +63,11 @@ extension ClusterTests {
             return taken.position
         }
 
-        @Test func `are seen, changed, recalled, revoked and put right`() async throws {
+        @Test
+        func
+            `an admin can show, configure, recall and revoke a store, and handle its conflicts and quarantine`()
+            async throws
+        {
             try await Cluster.run { cluster in
                 func run(
                     _ words: String,
@@ -106,7 +110,7 @@ extension ClusterTests {
 
         private typealias Run = (String, ChildProcess.Ending) async throws -> [String: Any]
 
-        /// Nothing happens before it was said how much that exposes.
+        /// Checks that `store revoke` only reports the units at risk until it is run with `--yes`.
         private func revoke(_ run: Run, after answer: [String: Any]) async throws {
             let position = try #require(answer["position"] as? Int)
             let listed = try await run(
@@ -131,7 +135,7 @@ extension ClusterTests {
             #expect((after["level"] as? [String: Any])?["allotted"] as? Int == 0)
         }
 
-        /// The revocation has ended the agent's epoch: another takes over, and tells of a sale too many.
+        /// Lets a new agent take over after the revocation, and submits a sale that exceeds the stock.
         private func submitAgain(_ client: EstoqueClient) async throws -> Position {
             let taken = try await client.registerStore(
                 RegisterStore(

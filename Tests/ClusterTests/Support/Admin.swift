@@ -3,13 +3,13 @@ import LedgerAPI
 import TestSupport
 import Testing
 
-/// What an admin's command printed for programs, and how it ended.
+/// The JSON output and the exit status of an `estoque cluster` command.
 struct AdminAnswer: Sendable {
     private struct Printed: Decodable {
         var outcome: String
         var reason: String?
         var message: String
-        /// Left out by a removed node, who knows them no more.
+        /// The voters, which a removed node omits because it can't know them.
         var voters: [String]?
         var learners: [String]?
         var leader: String?
@@ -19,7 +19,7 @@ struct AdminAnswer: Sendable {
     let ending: ChildProcess.Ending
 
     init(_ output: String, _ ending: ChildProcess.Ending) throws {
-        // What goes wrong is said below it once more.
+        // The JSON is the first line; an error message may follow it.
         let line = try #require(output.split(separator: "\n").first, "nothing was printed")
         printed = try JSONDecoder().decode(Printed.self, from: Data(line.utf8))
         self.ending = ending
@@ -34,7 +34,7 @@ struct AdminAnswer: Sendable {
 }
 
 extension Cluster {
-    /// Runs `estoque cluster …` as an admin does at a terminal, asking some nodes.
+    /// Runs `estoque cluster …` against the given nodes, or against all nodes.
     func administer(
         _ words: [String],
         asking nodes: [Node]? = nil
@@ -50,7 +50,9 @@ extension Cluster {
         return try AdminAnswer(process.output, ending)
     }
 
-    /// The same, where it must succeed; prints how long it took, and how long writes stood still.
+    /// Runs `estoque cluster …` and expects it to succeed.
+    ///
+    /// Prints how long it took, and the longest pause in writes.
     @discardableResult
     func administer(
         _ words: String...,
@@ -61,7 +63,7 @@ extension Cluster {
         let start = ContinuousClock.now
         let answer = try await administer(words, asking: nodes)
         let end = ContinuousClock.now
-        // An answer to what was asked since, so that a pause that goes on is seen.
+        // Wait for an answer to a later request, so that a pause that is still going on is measured.
         try await journal.noteFirstAnswer(after: end, words.joined(separator: " "))
         print(
             "\(words.joined(separator: " ")): \(answer.outcome) in \(end - start), longest pause of "
@@ -72,13 +74,13 @@ extension Cluster {
         return answer
     }
 
-    /// `n4=HOST:PORT`, as an admin names a node that comes.
+    /// Returns the argument that names a joining node, such as `n4=HOST:PORT`.
     func member(_ node: Node) -> String { "\(node.name)=127.0.0.1:\(node.peerPort)" }
 
-    /// The cluster's id, which a node that joins must know.
+    /// Returns the cluster id, which a joining node needs.
     func id() async throws -> String { try await status(leader()).clusterID }
 
-    /// Starts a node that waits to be added, and returns when it answers.
+    /// Starts a node with `--join`, and waits until it answers.
     func startJoining(_ node: Node) async throws {
         try start(node, joining: try await id())
         try await eventually("\(node.name) waits to be added", within: .seconds(30)) {

@@ -6,22 +6,23 @@ import LedgerClient
 import TestSupport
 import Testing
 
-/// Judges what clients were told: asks for all of it once more, reads everything, and has the history
-/// checked.
+/// Checks a test's client history: it resends every request, reads all stock, and then runs the history checker.
 struct Audit {
-    /// The number of the client that asks here.
+    /// The client number under which the audit's own calls are recorded.
     private static let auditor = 200
-    /// How many reservations are looked at once more.
+    /// The maximum number of reservations that the audit reads back.
     private static let reservationsMax = 200
 
     let cluster: Cluster
-    /// Its members, which all run.
+    /// The cluster's members, all of which must be running.
     let nodes: [Cluster.Node]
     let journal: Journal
 
-    /// Does all of it: nothing acknowledged is lost or changed, nothing is applied twice, nothing
-    /// oversold, some order explains every answer and every read, no read was older than it claimed,
-    /// and all nodes hold the same.
+    /// Runs the whole audit on the cluster's original nodes, except `absent`.
+    ///
+    /// It checks that no acknowledged write is lost, changed or applied twice, that nothing is oversold, that one order
+    /// of events explains every answer and read, that no read was staler than it claimed, and that all nodes have the
+    /// same state.
     static func check(
         _ journal: Journal,
         on cluster: Cluster,
@@ -30,7 +31,7 @@ struct Audit {
         try await check(journal, on: cluster, members: cluster.nodes.filter { $0 != absent })
     }
 
-    /// The same on the nodes that belong to the cluster by now.
+    /// Runs the whole audit on the given members, for a cluster whose membership has changed.
     static func check(
         _ journal: Journal,
         on cluster: Cluster,
@@ -44,8 +45,9 @@ struct Audit {
         audit.judge()
     }
 
-    /// Asks again, with the same ids: first what got no answer, then what was answered, at another
-    /// node, where it must get the same answer as a replay.
+    /// Resends every request with its original id, the unanswered ones first.
+    ///
+    /// An answered request must get the same answer again, as a replay.
     private func resendAll() async throws {
         let (unknown, answered) = requests()
         print("\(unknown.count + answered.count) requests, \(unknown.count) without an answer")
@@ -53,7 +55,7 @@ struct Audit {
         try await resend(answered)
     }
 
-    /// Every request that may have reached the log, once: without an answer, and with one.
+    /// Returns each request that may have reached the log, split into those without an answer and those with one.
     private func requests() -> (unknown: [Request], answered: [Request]) {
         var requests: [RequestID: Request] = [:]
         var order: [RequestID] = []
@@ -70,7 +72,7 @@ struct Audit {
         )
     }
 
-    /// Asks until each is answered, in batches that go to the nodes in turn.
+    /// Resends requests until all are answered, in batches that go to the nodes in turn.
     private func resend(_ requests: [Request]) async throws {
         var open = requests
         var turn = 0
@@ -86,7 +88,7 @@ struct Audit {
         }
     }
 
-    /// Asks one node; returns what it did not answer.
+    /// Resends requests to one node, and returns those that it did not answer.
     private func resend(_ chunk: [Request], at node: Cluster.Node) async throws -> [Request] {
         let client = try cluster.client(of: node)
         let calls = chunk.map { journal.invoke(Self.auditor, .command($0)) }
@@ -105,7 +107,8 @@ struct Audit {
         return open
     }
 
-    /// Every level on every node, and many reservations, linearizably: what was acknowledged is there.
+    /// Reads every level on every node, and many reservations, linearizably, to show that acknowledged writes are
+    /// there.
     private func readEverything() async throws {
         for node in nodes {
             for location in Assortment.locations {
@@ -141,7 +144,7 @@ struct Audit {
         }
     }
 
-    /// At one position all nodes hold the same.
+    /// Checks that all nodes have the same digest at one position.
     private func checkDigests() async throws {
         let first = try await cluster.digest(nodes[0])
         for node in nodes {
@@ -152,7 +155,7 @@ struct Audit {
 
     private func judge() {
         var options = HistoryOptions()
-        // All nodes have this machine's clock; it may be set while a test runs, but hardly by as much.
+        // All nodes use this machine's clock, which may be adjusted during a test, but hardly by ten seconds.
         let latest = Date().timeIntervalSince1970 + 10
         options.latestLogTime = LogTime(microseconds: UInt64(latest * 1_000_000))
         let history = journal.history
@@ -162,7 +165,7 @@ struct Audit {
         expectVariety(history)
     }
 
-    /// A history without refusals, or without reads of some level, would prove little.
+    /// Checks that the history has successful writes and reads at several consistency levels, or it would prove little.
     private func expectVariety(_ history: HistoryRecorder) {
         var refused = 0
         var done = 0

@@ -2,9 +2,9 @@ import Foundation
 import Synchronization
 import TestSupport
 
-/// A program that runs as a process of its own, with everything it prints in a file.
+/// A child process whose output goes to a file.
 ///
-/// It does not outlive its owner: whoever lets go of it kills it.
+/// It is killed when this object is released.
 final class ChildProcess: Sendable {
     /// How a process ended.
     enum Ending: Equatable {
@@ -35,12 +35,12 @@ final class ChildProcess: Sendable {
         posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
         posix_spawn_file_actions_addopen(&actions, 1, output, O_WRONLY | O_CREAT | O_APPEND, 0o600)
         posix_spawn_file_actions_adddup2(&actions, 1, 2)
-        // Else it would keep the tests' own connections open.
+        // Otherwise the child would keep the test's own connections open.
         for descriptor in Self.openDescriptors where descriptor > 2 {
             posix_spawn_file_actions_addclose(&actions, descriptor)
         }
 
-        // The test's process may have signals blocked; a node must see its own.
+        // Unblock all signals, because the test process may have blocked some that a node must receive.
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
@@ -65,22 +65,22 @@ final class ChildProcess: Sendable {
         return (names ?? []).compactMap { Int32($0) }
     }
 
-    /// How it ended; nil while it runs.
+    /// Returns how the process ended, or nil while it runs.
     func ending() -> Ending? { ended.withLock { Self.ending(of: pid, &$0) } }
 
-    /// Everything it has printed so far, after whatever was in the file before.
+    /// The content of the output file, including anything that was there before this process started.
     var output: String {
         (try? String(contentsOfFile: outputPath, encoding: .utf8)) ?? ""
     }
 
-    /// Sends a signal, unless it has ended already.
+    /// Sends a signal, unless the process has already ended.
     func send(_ signal: Int32) {
         ended.withLock { ended in
             if Self.ending(of: pid, &ended) == nil { _ = Foundation.kill(pid, signal) }
         }
     }
 
-    /// SIGKILL; returns when it is gone.
+    /// Sends SIGKILL, and waits until the process is gone.
     func kill() {
         ended.withLock { ended in
             guard Self.ending(of: pid, &ended) == nil else { return }
@@ -89,13 +89,14 @@ final class ChildProcess: Sendable {
         }
     }
 
-    /// Waits for its end.
+    /// Waits for the process to end, and returns how it ended.
     func end(within limit: Duration = .seconds(30)) async throws -> Ending {
         try await eventually("process \(pid) ends", within: limit) { self.ending() }
     }
 
-    /// The id is free for others once a process has been waited for, so that is done under the
-    /// lock, and only once.
+    /// Reaps the process if it has ended.
+    ///
+    /// This must happen under the lock and only once, because its id can then be reused.
     private static func ending(
         of pid: pid_t,
         _ ended: inout Ending?,
@@ -112,8 +113,9 @@ final class ChildProcess: Sendable {
 
 /// The environment of the processes that tests start.
 enum Environment {
-    /// That of the tests without anything that is meant for `estoque`, and without backtraces,
-    /// which would take seconds for each process that is killed on purpose.
+    /// The test's own environment without the `ESTOQUE_` variables.
+    ///
+    /// Backtraces are off, because they would take seconds for each process that is killed on purpose.
     static var plain: [String: String] {
         var environment = ProcessInfo.processInfo.environment
             .filter { !$0.key.hasPrefix("ESTOQUE_") }

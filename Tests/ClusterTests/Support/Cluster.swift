@@ -6,9 +6,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// Some nodes as processes of their own, on loopback, and a client of each.
+/// A test cluster of node processes on loopback, with a client for each node.
 final class Cluster: Sendable {
-    /// One node: what stays the same when its process is started again.
+    /// A node's name, directory and ports, which stay the same across restarts.
     struct Node: Hashable, Sendable {
         let name: String
         let directory: String
@@ -21,9 +21,9 @@ final class Cluster: Sendable {
     }
 
     let directory: TemporaryDirectory
-    /// Those that the cluster begins with.
+    /// The cluster's initial members.
     let nodes: [Node]
-    /// Those that may join it; they don't run at first.
+    /// The nodes that may join later, and aren't started at first.
     let spares: [Node]
     private let ports: ReservedPorts
     private let clients: [Node: EstoqueClient]
@@ -52,7 +52,7 @@ final class Cluster: Sendable {
         self.ports = ports
     }
 
-    /// Runs a test with a cluster that serves, and ends every process of it, whatever happens.
+    /// Runs `body` with a cluster that is serving, and kills all of its processes afterwards, even if `body` throws.
     static func run(
         size: Int = 3,
         spares: Int = 0,
@@ -73,12 +73,14 @@ final class Cluster: Sendable {
         try result.get()
     }
 
-    /// Members and those that may become some.
+    /// The initial members and the spares.
     var everyone: [Node] { nodes + spares }
 
     // MARK: - Processes
 
-    /// The flags of a node, as an operator would give them; one that joins is told the cluster's id.
+    /// Returns the command line that starts a node.
+    ///
+    /// A joining node also gets `--join` and the cluster id.
     func arguments(_ node: Node, joining cluster: String? = nil) -> [String] {
         [
             "node", "start", "--id", node.name, "--data", node.data,
@@ -93,7 +95,7 @@ final class Cluster: Sendable {
         nodes.map { "\($0.name)=127.0.0.1:\($0.peerPort)" }.joined(separator: ",")
     }
 
-    /// Starts a node that does not run.
+    /// Starts a node that is not running.
     func start(_ node: Node, joining cluster: String? = nil) throws {
         let process = try ChildProcess(
             Estoque.path(),
@@ -103,7 +105,9 @@ final class Cluster: Sendable {
         processes.withLock { $0[node] = process }
     }
 
-    /// Those whose process was started and not killed; some may stand still.
+    /// The nodes that were started and not killed.
+    ///
+    /// Some of them may be paused.
     var running: [Node] {
         let started = processes.withLock { Set($0.keys) }
         return everyone.filter { started.contains($0) }
@@ -113,7 +117,7 @@ final class Cluster: Sendable {
         try #require(processes.withLock { $0[node] }, "\(node.name) was never started")
     }
 
-    /// SIGKILL; returns when the process is gone.
+    /// Sends SIGKILL to a node, and waits until its process is gone.
     func kill(_ node: Node) {
         processes.withLock { $0.removeValue(forKey: node) }?.kill()
     }
@@ -134,10 +138,10 @@ final class Cluster: Sendable {
 
     // MARK: - Questions
 
-    /// A client that knows this node alone.
+    /// Returns the client that talks only to this node.
     func client(of node: Node) throws -> EstoqueClient { try #require(clients[node]) }
 
-    /// A client that asks this node first and then the others, until its patience ends.
+    /// Returns a client that tries the node at index `first`, and then the others, until `timeout` expires.
     func roamingClient(
         from first: Int,
         actor: String,
@@ -150,12 +154,14 @@ final class Cluster: Sendable {
         return EstoqueClient(nodes: order, actor: Actor(unchecked: actor), options: options)
     }
 
-    /// Of a node that must answer, though it may have just been started or share a slow core with the load.
+    /// Returns the status of a node that must answer.
+    ///
+    /// The timeout is long, because the node may be starting or short of CPU.
     func status(_ node: Node) async throws -> ProtoGetStatusResponse {
         try await status(node, timeout: .seconds(30))
     }
 
-    /// Of a node that may be down or stand still; nil when it doesn't answer soon.
+    /// Returns the status of a node that may be down or paused, or nil if it doesn't answer within a second.
     func statusIfUp(_ node: Node) async -> ProtoGetStatusResponse? {
         try? await status(node, timeout: .seconds(1))
     }
@@ -169,7 +175,7 @@ final class Cluster: Sendable {
         )
     }
 
-    /// The node that leads, once it and a majority of its voters agree on that.
+    /// Waits until a majority of the voters agree on a leader, and returns it.
     func leader() async throws -> Node {
         try await eventually("a leader that a majority follows", within: .seconds(30)) {
             let running = everyone.filter { node in processes.withLock { $0[node] != nil } }
@@ -199,7 +205,7 @@ final class Cluster: Sendable {
         }
     }
 
-    /// Waits until a node has applied whatever was committed when this was asked.
+    /// Waits until a node has applied everything that was committed at the time of this call.
     func waitUntilCaughtUp(_ node: Node) async throws {
         try await waitUntilServing(node)
         let goal = try await status(leader()).commitPosition
@@ -209,7 +215,7 @@ final class Cluster: Sendable {
         }
     }
 
-    /// The digest of everything, at a new position or at one that another node has told.
+    /// Returns a node's digest at `position` or, if that is nil, at a new position.
     func digest(_ node: Node, at position: UInt64? = nil) async throws -> ProtoGetDigestResponse {
         var request = ProtoGetDigestRequest()
         if let position { request.position = position }

@@ -7,7 +7,7 @@ enum Estoque {
         var path: String
     }
 
-    /// Where it is; `CLUSTER_TESTS_BINARY` names another one.
+    /// Returns the program's path, which `CLUSTER_TESTS_BINARY` can override.
     static func path() throws -> String {
         let tests = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
         let path =
@@ -19,7 +19,7 @@ enum Estoque {
         return path
     }
 
-    /// Runs it to its end and gives the exit code and everything printed.
+    /// Runs the program until it exits, and returns its exit status and all of its output.
     static func run(
         _ arguments: [String],
         environment: [String: String] = [:],

@@ -3,12 +3,16 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Reads over gRPC.
+/// Performs the load's reads over gRPC.
 enum GRPCRead {
-    /// How long a node may take; one that stands still may wake within it, and answer then.
+    /// The timeout for a read.
+    ///
+    /// It is long enough that a paused node may resume and still answer.
     static let timeout = Duration.seconds(2)
 
-    /// What a node answers; nil when it does not, or not at the level asked for.
+    /// Reads from one node.
+    ///
+    /// Returns nil if the node doesn't answer, or can't meet the consistency level.
     static func read(
         _ node: Cluster.Node,
         of cluster: Cluster,
@@ -19,7 +23,7 @@ enum GRPCRead {
         do throws(EstoqueError) {
             return try await read(client, subject, ReadConsistency(promise))
         } catch {
-            // An answer, too; but errors carry no position.
+            // "Not found" is a valid result too, but an error carries no position.
             guard error.code == .notFound, let value = subject.nothing else { return nil }
             return ReadReport(value: value, position: nil, claimedStaleness: nil)
         }
@@ -61,7 +65,7 @@ enum GRPCRead {
 }
 
 extension ReadSubject {
-    /// What a read finds where there is nothing; nil when that is no error.
+    /// The value that stands for "not found", or nil if this kind of read never fails that way.
     fileprivate var nothing: ReadValue? {
         switch self {
         case .level: .level(nil)

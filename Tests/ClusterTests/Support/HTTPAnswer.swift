@@ -1,30 +1,35 @@
 import Foundation
 
-/// The answer to one HTTP request on a connection of its own, by bare sockets: nothing here knows what
-/// the node runs on.
+/// The response to one HTTP request, fetched with plain sockets so that the test shares no HTTP code with the node.
 struct HTTPAnswer: Sendable {
     var status: Int
-    /// By their names in lower case.
+    /// The response headers, keyed by their lower-case names.
     var headers: [String: String]
     var body: Data
 
     var text: String { String(decoding: body, as: UTF8.self) }
 
-    /// Blocking calls stay off the threads that async code runs on.
+    /// The queue for blocking socket calls, which must stay off the threads that run async code.
     private static let queue = DispatchQueue(
         label: "estoque.tests.http",
         attributes: .concurrent
     )
-    /// How long the node may be silent; one that stands still may wake within it.
+    /// The timeout of a GET in seconds.
+    ///
+    /// It is long enough that a paused node may resume and still answer.
     private static let timeout = 2
     private static let bytesMax = 1 << 20
 
-    /// Asks a server of this machine with GET; nil when there is no answer, or half of one.
+    /// Sends a GET to a local port.
+    ///
+    /// Returns nil if there is no complete response.
     static func get(_ target: String, port: Int) async -> HTTPAnswer? {
         await perform("GET \(target) HTTP/1.1", [], "", port: port, timeout: timeout)
     }
 
-    /// The same with POST and a JSON body; whoever is asked may have others to ask first.
+    /// Sends a POST with a JSON body to a local port.
+    ///
+    /// Its timeout is longer, because the server may have to call the cluster.
     static func post(
         _ target: String,
         _ body: String,
@@ -111,7 +116,7 @@ struct HTTPAnswer: Sendable {
         return connection
     }
 
-    /// Nil when it was cut off.
+    /// Parses a response, and returns nil if it is truncated.
     private init?(_ bytes: Data) {
         guard let end = bytes.range(of: Data("\r\n\r\n".utf8)) else { return nil }
         let head = String(decoding: bytes[..<end.lowerBound], as: UTF8.self)

@@ -2,12 +2,14 @@ import Foundation
 import Histories
 import Ledger
 
-/// Reads over HTTP.
+/// Performs the load's reads over HTTP.
 enum HTTPRead {
-    /// Whether there is an endpoint that shows all of it.
+    /// Returns whether an HTTP endpoint shows all of the subject's data.
     static func isServed(_ subject: ReadSubject) -> Bool { path(subject) != nil }
 
-    /// What a node answers; nil when it does not, or not at the level asked for.
+    /// Reads from one node.
+    ///
+    /// Returns nil if the node doesn't answer, or can't meet the consistency level.
     static func read(
         _ node: Cluster.Node,
         _ subject: ReadSubject,

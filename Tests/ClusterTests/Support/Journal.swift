@@ -4,9 +4,9 @@ import LedgerClient
 import Synchronization
 import TestSupport
 
-/// Everything that all clients of a cluster ask and are told, with the moments of each call.
+/// The record of all client calls to a test cluster, with their outcomes and their start and end times.
 final class Journal: Sendable {
-    /// A request that was answered, as far as waiting for answers is concerned.
+    /// The times at which a request was sent and answered.
     struct Answered: Sendable {
         let askedAt: ContinuousClock.Instant
         let answeredAt: ContinuousClock.Instant
@@ -15,7 +15,7 @@ final class Journal: Sendable {
     private struct Content {
         var history = HistoryRecorder()
         var answered: [Answered] = []
-        /// Reservations that somebody asked for.
+        /// The ids of all reservations that clients have requested.
         var reservations: [ReservationID] = []
     }
 
@@ -23,18 +23,18 @@ final class Journal: Sendable {
     private let closed = Atomic(false)
     private let start = ContinuousClock.now
 
-    /// The clients are to go home.
+    /// Whether the load is over, so that the clients should stop.
     var isClosed: Bool { closed.load(ordering: .relaxed) }
 
     func close() { closed.store(true, ordering: .relaxed) }
 
-    /// What was recorded so far.
+    /// The history of calls that has been recorded so far.
     var history: HistoryRecorder { content.withLock { $0.history } }
 
-    /// How many requests have been answered.
+    /// The number of requests that have been answered.
     var answeredCount: Int { content.withLock { $0.answered.count } }
 
-    /// The first answer to a request that was asked after `moment`, if there is one yet.
+    /// Returns the earliest answer to a request that was sent after `moment`, if there is one yet.
     func firstAnswer(askedAfter moment: ContinuousClock.Instant) -> Answered? {
         content.withLock { content in
             content.answered.filter { $0.askedAt > moment }
@@ -42,7 +42,7 @@ final class Journal: Sendable {
         }
     }
 
-    /// The longest time between two acknowledged answers from `start` to `end`, both counted as one.
+    /// Returns the longest gap between answers from `start` to `end`, including the gaps at both ends.
     func longestPause(
         from start: ContinuousClock.Instant,
         to end: ContinuousClock.Instant
@@ -54,17 +54,17 @@ final class Journal: Sendable {
         return zip(moments, moments.dropFirst()).map { $1 - $0 }.max() ?? .zero
     }
 
-    /// Some reservation that was asked for; nil before the first.
+    /// Returns a random reservation that a client has requested, or nil if there is none yet.
     func anyReservation(using random: inout SplitMix) -> ReservationID? {
         content.withLock { $0.reservations.randomElement(using: &random) }
     }
 
-    /// Every reservation that was asked for.
+    /// The ids of all reservations that clients have requested.
     var reservations: [ReservationID] { content.withLock { $0.reservations } }
 
     // MARK: - Calls
 
-    /// Sends a command under an id of its own and notes what came of it.
+    /// Sends a command with a new request id, and records its outcome.
     func send(
         _ command: Command,
         by client: Int,
@@ -87,7 +87,9 @@ final class Journal: Sendable {
         return outcome
     }
 
-    /// Begins a call: what follows is sent after this.
+    /// Records the start of a call.
+    ///
+    /// Call this before sending the request.
     func invoke(_ client: Int, _ operation: HistoryOperation) -> CallID {
         content.withLock { content in
             if case .command(let request) = operation, case .reserve(let reserve) = request.command
@@ -98,7 +100,9 @@ final class Journal: Sendable {
         }
     }
 
-    /// Ends a call: what came of it is known since before this.
+    /// Records the end of a call.
+    ///
+    /// Call this after its outcome is known.
     func complete(_ call: CallID, _ outcome: CallOutcome) {
         content.withLock { $0.history.complete(call, outcome, at: now) }
     }
@@ -112,7 +116,7 @@ final class Journal: Sendable {
 }
 
 extension CallOutcome {
-    /// What a client knows after a failed command.
+    /// Classifies a failed command as refused, of unknown outcome, or certainly not applied.
     init(_ error: EstoqueError) {
         self =
             if let answer = error.refused { .answered(answer) } else if error.isOutcomeUnknown {
@@ -122,7 +126,7 @@ extension CallOutcome {
 }
 
 extension Journal {
-    /// Waits until so many more requests have been answered.
+    /// Waits until `count` more requests have been answered.
     func waitForAnswers(_ count: Int) async throws {
         let goal = answeredCount + count
         try await eventually("\(count) more answers", within: .seconds(60)) {
@@ -130,7 +134,7 @@ extension Journal {
         }
     }
 
-    /// Waits for the answer to a request asked after `moment`, and prints how long it took.
+    /// Waits for the answer to a request that was sent after `moment`, and prints how long that took.
     func noteFirstAnswer(after moment: ContinuousClock.Instant, _ what: String) async throws {
         let first = try await eventually("an answer after \(what)", within: .seconds(60)) {
             firstAnswer(askedAfter: moment)

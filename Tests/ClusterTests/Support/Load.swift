@@ -1,20 +1,20 @@
 import LedgerClient
 import Testing
 
-/// Stores that work at all nodes at once, by calls and by sessions, and readers that ask every node at
-/// every level of consistency, while something happens.
+/// Background load for cluster tests: stores that write to all nodes by calls and by sessions, and readers that query
+/// every node at every consistency level.
 enum Load {
     private static let stores = 8
     private static let readers = 4
 
-    /// Runs `body` under load; gives everything that was asked before and meanwhile.
+    /// Runs `body` under load, and returns the record of all calls.
     static func run(
         on cluster: Cluster,
         _ body: (Journal) async throws -> Void
     ) async throws -> Journal {
         let journal = Journal()
         try await Assortment.create(in: cluster, journal)
-        // Some ask until they know; the others give up soon, and do not know what became of it.
+        // Some clients retry for seconds. The others time out quickly, which leaves outcomes unknown.
         let patient = cluster.nodes.indices.map {
             cluster.roamingClient(from: $0, actor: "store-\($0)")
         }

@@ -3,12 +3,12 @@ import Ledger
 import LedgerClient
 import TestSupport
 
-/// A client that asks any node, over gRPC or HTTP, at any level of consistency.
+/// A client that reads from random nodes, over gRPC or HTTP, at random consistency levels.
 struct Reader {
     let number: Int
     private let cluster: Cluster
     private var random: SplitMix
-    /// The latest position that it has been shown.
+    /// The highest position that this client has seen.
     private var seen = Position(0)
 
     init(number: Int, cluster: Cluster) {
@@ -17,10 +17,10 @@ struct Reader {
         random = SplitMix(seed: UInt64(1_000 + number))
     }
 
-    /// From now on its sessions include this.
+    /// Notes a position that this client's later session reads must include.
     mutating func hasSeen(_ position: Position) { seen = max(seen, position) }
 
-    /// Asks one question.
+    /// Performs one random read.
     mutating func readSomething(into journal: Journal) async {
         let promise: ReadPromise =
             switch Int.random(in: 0..<10, using: &random) {
@@ -32,7 +32,7 @@ struct Reader {
         await read(nextSubject(journal), promise, into: journal)
     }
 
-    /// Looks at something that a command was about, from the command's own position on.
+    /// Performs a session read after a command, of the command's reservation if it has one.
     mutating func readOwn(touching command: Command, into journal: Journal) async {
         let subject: ReadSubject =
             switch command {
@@ -68,7 +68,7 @@ struct Reader {
         _ promise: ReadPromise,
         into journal: Journal
     ) async {
-        // Nodes that are no members any more serve what they have, and must say how old it is.
+        // Include removed nodes: they still serve their data, and must report its staleness truthfully.
         guard let node = cluster.running.randomElement(using: &random) else { return }
         let speaksHTTP = Bool.random(using: &random) && HTTPRead.isServed(subject)
         let report = await Self.read(
@@ -83,7 +83,9 @@ struct Reader {
         if let position = report?.position { hasSeen(position) }
     }
 
-    /// Asks one node, which alone is asked, and notes what it said; nil when it said nothing.
+    /// Reads from exactly one node, and records the result in the journal.
+    ///
+    /// Returns nil if the node gave no result.
     @discardableResult
     static func read(
         _ subject: ReadSubject,

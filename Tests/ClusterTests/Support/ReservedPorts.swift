@@ -1,10 +1,9 @@
 import Foundation
 
-/// Ports of the loopback interface that nobody else gets while this lives.
+/// Loopback ports that are reserved for a test while this object lives.
 ///
-/// A socket stays bound to each of them and never listens. A server that allows the reuse of its
-/// address can listen there all the same, again and again, but the system gives the port to nobody
-/// who asks for just any.
+/// A socket stays bound to each port, and never listens. A server with `SO_REUSEADDR` can still listen there, even
+/// after a restart, but the system won't assign the port to a socket that asks for any free one.
 final class ReservedPorts: Sendable {
     struct CannotBind: Error {
         var code: Int32

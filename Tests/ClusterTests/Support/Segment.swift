@@ -2,13 +2,13 @@ import Foundation
 
 @testable import RaftLog
 
-/// The files of a log, seen from outside: used bytes, then zeros up to the file's size.
+/// Helpers that damage a log's segment files, which hold used bytes followed by zeros.
 enum Segment {
     struct NothingWritten: Error {
         var directory: String
     }
 
-    /// The last file that holds something, and where its used bytes end.
+    /// Returns the last segment file that has entries, with its bytes and the end of its used part.
     private static func last(of directory: String) throws -> (path: String, bytes: Data, end: Int) {
         for name in try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
             .reversed()
@@ -22,7 +22,7 @@ enum Segment {
         throw NothingWritten(directory: directory)
     }
 
-    /// A place in the middle of what is written, where a byte is not zero.
+    /// Returns the position of a non-zero byte in the middle of the last segment's used part.
     static func middle(of directory: String) throws -> (path: String, offset: Int) {
         let (path, bytes, end) = try last(of: directory)
         guard let offset = bytes[..<(end / 2)].lastIndex(where: { $0 != 0 }) else {
@@ -41,7 +41,7 @@ enum Segment {
         try handle.write(contentsOf: Data([byte ^ 0x10]))
     }
 
-    /// Writes some bytes where the next frame would begin, as a write does that is cut off.
+    /// Writes some bytes where the next frame would begin, to simulate a torn write.
     static func appendTornFrame(to directory: String) throws {
         let (path, bytes, _) = try last(of: directory)
         let handle = try FileHandle(forUpdating: URL(fileURLWithPath: path))
@@ -50,7 +50,9 @@ enum Segment {
         try handle.write(contentsOf: Data((1...100).map { UInt8($0) }))
     }
 
-    /// Where the last frame ends, by the lengths that they state: it may well end with zeros.
+    /// Returns the end of the last frame.
+    ///
+    /// It follows the frames' lengths, because a frame may end with zeros.
     private static func endOfFrames(_ bytes: Data) -> Int {
         func number(at offset: Int) -> Int {
             (0..<4).reduce(0) { $0 | Int(bytes[offset + $1]) << (8 * $1) }

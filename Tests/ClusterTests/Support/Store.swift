@@ -4,15 +4,17 @@ import LedgerClient
 import TestSupport
 import Testing
 
-/// What is sold, where, and how much of it there is in the beginning: little enough for refusals.
+/// The items, locations and initial stock of the load.
+///
+/// The stock is small enough to cause refusals.
 enum Assortment {
     static let skus = (1...4).map { SKU(unchecked: "sku-\($0)") }
     static let locations = (1...2).map { LocationID(unchecked: "store-\($0)") }
     static let initialQuantity: Quantity = 40
-    /// The client that creates it.
+    /// The client number under which the assortment is created.
     static let buyer = 100
 
-    /// Creates it.
+    /// Creates the items and locations, and receives the initial stock.
     static func create(in cluster: Cluster, _ journal: Journal) async throws {
         let client = cluster.roamingClient(from: 0, actor: "buyer")
         let commands =
@@ -40,8 +42,9 @@ enum Assortment {
     }
 }
 
-/// A till that sells, takes holds, prolongs, confirms, hands over or gives back what it holds, and now
-/// and then looks whether it sees what it did.
+/// A simulated till that sells, and reserves, extends, confirms, fulfils and releases holds.
+///
+/// It sometimes reads its own writes.
 struct Store {
     let number: Int
     let commands: any CommandSender
@@ -56,7 +59,7 @@ struct Store {
         random = SplitMix(seed: UInt64(number))
     }
 
-    /// Asks one thing after the other until the journal is closed.
+    /// Sends random commands, one at a time, until the journal is closed.
     mutating func work(into journal: Journal) async {
         while !journal.isClosed {
             let command = nextCommand()
@@ -92,7 +95,9 @@ struct Store {
         }
     }
 
-    /// Some holds end while the test lasts.
+    /// Returns a random reservation.
+    ///
+    /// A third of them are short enough to expire during the test.
     private mutating func reserve() -> Command {
         let isShort = Int.random(in: 0..<3, using: &random) == 0
         return .reserve(
@@ -105,7 +110,7 @@ struct Store {
         )
     }
 
-    /// One or two lines, of different SKUs.
+    /// Returns one or two lines with different SKUs.
     private mutating func lines(_ quantities: ClosedRange<Quantity>) -> [StockLine] {
         let count = Int.random(in: 1...2, using: &random)
         return Assortment.skus.shuffled(using: &random).prefix(count).map { sku in

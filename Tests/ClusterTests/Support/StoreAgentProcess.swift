@@ -5,9 +5,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// A store's agent as a process of its own, and ways to talk to it as a till does.
+/// A store agent's process, with methods that call it as a till does.
 final class StoreAgentProcess: Sendable {
-    /// What it says of itself.
+    /// The status that the agent reports.
     struct Status: Decodable, Sendable {
         let state: String
         let epoch: UInt32
@@ -16,7 +16,7 @@ final class StoreAgentProcess: Sendable {
         let unitsAllotted: Int64
     }
 
-    /// An item as it shows it.
+    /// An item's stock as the agent reports it.
     struct Stock: Decodable, Sendable {
         let onHand: Int64
         let allotted: Int64
@@ -28,7 +28,7 @@ final class StoreAgentProcess: Sendable {
     private let ports: ReservedPorts
     private let process = Mutex<ChildProcess?>(nil)
 
-    /// One that doesn't run yet.
+    /// Prepares an agent for the cluster, without starting it.
     init(of cluster: Cluster) throws {
         self.cluster = cluster
         data = cluster.directory.path("store-7")
@@ -39,7 +39,7 @@ final class StoreAgentProcess: Sendable {
     var httpPort: Int { ports.ports[1] }
     var nodes: String { cluster.nodes.map { "\($0.rpc)" }.joined(separator: ",") }
 
-    /// Starts it, with its data as they are, and waits until it answers.
+    /// Starts the agent on its existing data directory, and waits until it answers.
     func start() async throws {
         let started = try ChildProcess(
             Estoque.path(),
@@ -57,10 +57,10 @@ final class StoreAgentProcess: Sendable {
         }
     }
 
-    /// SIGKILL; returns when it is gone.
+    /// Sends SIGKILL to the agent, and waits until it is gone.
     func kill() { process.withLock { $0.take() }?.kill() }
 
-    /// SIGTERM; gives how it ended.
+    /// Stops the agent with SIGTERM, and returns how it ended.
     func stop() async throws -> ChildProcess.Ending {
         let running = try #require(process.withLock { $0.take() })
         running.send(SIGTERM)
@@ -76,7 +76,7 @@ final class StoreAgentProcess: Sendable {
         return try? JSONDecoder().decode(Value.self, from: answer.body)
     }
 
-    /// Waits until it says so of itself.
+    /// Waits until the agent's status satisfies a condition, and returns that status.
     @discardableResult
     func wait(
         _ what: String,
@@ -88,7 +88,7 @@ final class StoreAgentProcess: Sendable {
         }
     }
 
-    /// Sells at a till that speaks HTTP.
+    /// Sells an item through the agent's HTTP API.
     func sell(_ quantity: Int64, of sku: SKU, key: String) async throws -> HTTPAnswer {
         let answer = await HTTPAnswer.post(
             "/v1/sales",

@@ -15,7 +15,8 @@ struct ResendTests {
         """.utf8
     )
 
-    @Test func `a line is read back as the request that it describes`() throws {
+    @Test func `a line of left-out.jsonl is parsed back into the request that it describes`() throws
+    {
         let leftOut = try LeftOutRequest(line: Self.line)
         #expect(leftOut.position == 8121 && !leftOut.wasRefused && !leftOut.isFromAgent)
         let (kind, json) = try leftOut.request.described()
@@ -23,7 +24,7 @@ struct ResendTests {
         #expect(try CommandMethod.sell.request(json: json) == leftOut.request)
     }
 
-    @Test func `a damaged line is refused, or is still a valid request`() {
+    @Test func `a corrupted line of left-out.jsonl is refused, or is still a valid request`() {
         var random = SplitMix(seed: 7)
         var refused = 0
         for _ in 0..<500 {
@@ -38,7 +39,9 @@ struct ResendTests {
         #expect(refused > 250)
     }
 
-    @Test func `positions are single numbers and ranges`() throws {
+    @Test func `a position set accepts single numbers and ranges, and refuses anything else`()
+        throws
+    {
         let set = try PositionSet("3, 7-9")
         #expect((1...10).filter(set.contains) == [3, 7, 8, 9])
         for text in ["", "3,", "9-7", "1-2-3", "-4", "x"] {

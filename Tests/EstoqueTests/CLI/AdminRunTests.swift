@@ -8,7 +8,7 @@ import Testing
 
 @testable import CLI
 
-/// What an admin's command makes of what the cluster shows.
+/// Tests how `AdminRun` turns the cluster's status reports into the outcome of a command.
 @Suite struct `A change of the cluster` {
     private let before = NodeReport.leading(
         ["n1": .voter, "n2": .voter, "n3": .voter],
@@ -34,7 +34,10 @@ import Testing
         configuration: 21
     )
 
-    @Test func `it is bound to the members seen before, and watched until it is done`() async {
+    @Test
+    func `a membership change expects the configuration seen before it, and is polled until done`()
+        async
+    {
         let admin = FakeAdmin([before, joining(), joining(2), joint, grown])
         let result = await admin.run(add)
         #expect(
@@ -55,7 +58,7 @@ import Testing
         #expect(json.contains(#""voters":["n1","n2","n3","n4"],"learners":[]"#))
     }
 
-    @Test func `without a leader's word it is bound to the newest members that anybody knows`()
+    @Test func `without a leader, a change expects the newest configuration of any current member`()
         async
     {
         let old = before.changed { $0.configuration = 3 }
@@ -69,7 +72,7 @@ import Testing
         #expect(result.outcome == .done)
     }
 
-    @Test func `unless it is not to be waited for`() async {
+    @Test func `with --no-wait, a change returns as soon as the leader accepts it`() async {
         let admin = FakeAdmin([before, joining()])
         let result = await admin.run(add, isWaiting: false)
         #expect(result.outcome == .accepted)
@@ -77,14 +80,17 @@ import Testing
         #expect(result.accepted == 10)
     }
 
-    @Test func `what is not committed is not done`() async {
+    @Test func `an uncommitted membership change does not count as done`() async {
         let uncommitted = grown.changed { $0.commit = 20 }
         let result = await FakeAdmin([before, uncommitted]).run(add, limit: .milliseconds(300))
         #expect(result.outcome == .timedOut)
         #expect(result.failure?.isUnavailable == true)
     }
 
-    @Test func `a learner that is given up fails it, with the reason and what helps`() async {
+    @Test
+    func `adding a node fails with a reason and advice when the leader gives up on the learner`()
+        async
+    {
         let givenUp = joining().changed { report in
             report.joining = nil
             report.configuration = 15
@@ -107,7 +113,8 @@ import Testing
         #expect(failure?.description.contains("estoque cluster promote n4") == true)
     }
 
-    @Test func `a new leader doesn't know why the old one gave up, and an older reason is none`()
+    @Test
+    func `the reason for giving up is unknown if the leader reports only an older change's reason`()
         async
     {
         let givenUp = joining().changed { report in
@@ -120,7 +127,7 @@ import Testing
         #expect(result.reason == "unknown")
     }
 
-    @Test func `what went with its leader is told`() async {
+    @Test func `a change that was lost with its leader is reported as undone`() async {
         let other = before.changed { report in
             report.node = "n2"
             report.leader = "n2"
@@ -143,7 +150,7 @@ import Testing
             (.promote("n3"), ["n1": .voter, "n2": .voter, "n3": .voter]),
         ] as [(MemberChange, KeyValuePairs<String, NodeReport.Part>)]
     )
-    func `each change ends with the members it is about`(
+    func `each kind of membership change is done only when the members match its goal`(
         change: MemberChange,
         parts: KeyValuePairs<String, NodeReport.Part>
     ) {
@@ -160,7 +167,9 @@ import Testing
     @Test(arguments: [
         MemberChange.remove("n1"), .demote("n1"), .replace("n1", with: "n4", at: nil),
     ])
-    func `a leader that loses its vote has handed over before it is done`(change: MemberChange) {
+    func `a change that takes the leader's vote is not done until leadership has moved`(
+        change: MemberChange
+    ) {
         let goal = ChangeGoal(change)
         var parts: [NodeReport.Peer] = NodeReport.leading(
             ["n2": .voter, "n3": .voter],
@@ -188,7 +197,9 @@ import Testing
         )
     }
 
-    @Test func `a node that was asked about its own removal says that it was removed`() async {
+    @Test func `a removed node's report confirms its own removal, but not that of another node`()
+        async
+    {
         let alone = before.changed { report in
             report.role = "learner"
             report.isRemoved = true
@@ -197,14 +208,14 @@ import Testing
         let result = await FakeAdmin([before, nil], nodes: [alone]).run(.change(.remove("n1")))
         #expect(result.outcome == .done)
         #expect(result.json.rendered.contains(#""voters":null"#), "it knows what was")
-        // About others it can't say anything.
+        // A removed node can't report on other members.
         let other = await FakeAdmin([before, nil], nodes: [alone])
             .run(.change(.remove("n2")), limit: .milliseconds(300))
         #expect(other.outcome == .timedOut)
         #expect(other.message.contains("n1 can't tell"))
     }
 
-    @Test func `a refusal is told with its reason`() async throws {
+    @Test func `a refused membership change is reported with its reason`() async throws {
         let error = EstoqueError(
             Problem(
                 cluster: .nodeIDRetired,
@@ -226,7 +237,7 @@ import Testing
         ("n4", "h:4", "refused", "not changed to h:4: the leader runs an earlier version"),
         ("n2", "h:4", "refused", "n2 is already a voter, at n2:1. A new node needs a new name."),
     ])
-    func `adding a member again names its address and the next step`(
+    func `adding an existing member again reports its address and the next step`(
         node: String,
         address: String,
         connection: String,
@@ -251,7 +262,8 @@ import Testing
         return EstoqueError(problem, isOutcomeUnknown: true)
     }
 
-    @Test func `an answer that got lost is made up for by the status`() async {
+    @Test func `a change whose reply was lost is followed to its end if the status shows it`() async
+    {
         let admin = FakeAdmin(
             [before, joining(), grown],
             answer: .failure(unknown(seen: true, at: 10))
@@ -263,7 +275,7 @@ import Testing
     }
 
     @Test(arguments: [(false, 12), (true, 7)] as [(Bool, UInt64)])
-    func `a change that the status doesn't show, or showed before, stays unknown`(
+    func `a lost reply leaves the outcome unknown unless the status shows a new configuration`(
         seen: Bool,
         position: UInt64
     ) async {
@@ -280,7 +292,9 @@ import Testing
     // MARK: - Leadership
 
     @Test(arguments: [nil, "n2"])
-    func `leadership has moved when the new leader says so`(target: String?) async {
+    func `a leadership transfer is done when the new leader reports that it leads`(
+        target: String?
+    ) async {
         let moving = before.changed { $0.transferTarget = "n2" }
         let after = NodeReport.leading(["n1": .voter, "n2": .voter], by: "n2", configuration: 7)
         let admin = FakeAdmin([before, moving, nil, after])
@@ -291,7 +305,7 @@ import Testing
         #expect(result.warnings.isEmpty)
     }
 
-    @Test func `a transfer that was given up fails, and the old leader is named`() async {
+    @Test func `an abandoned leadership transfer fails, and names the old leader`() async {
         let moving = before.changed { $0.transferTarget = "n2" }
         let result = await FakeAdmin([before, moving, before]).run(.transfer(to: "n2"))
         #expect(result.outcome == .givenUp)
@@ -299,7 +313,7 @@ import Testing
         #expect(result.failure?.isUnavailable == false)
     }
 
-    @Test func `who leads already need not be asked`() async {
+    @Test func `transferring leadership to the current leader succeeds without a request`() async {
         let admin = FakeAdmin([before])
         let result = await admin.run(.transfer(to: "n1"))
         #expect(result.outcome == .done)

@@ -20,7 +20,7 @@ import Testing
         )
     }
 
-    @Test func `elsewhere than on a terminal each step is a line, and only once`() {
+    @Test func `without a terminal, progress prints one line for each step`() {
         let output = Collected()
         var progress = ChangeProgress(.steps, log: output.add, rewrite: output.add)
         progress.show(.begun(at: 10), after: .zero)
@@ -40,7 +40,7 @@ import Testing
         )
     }
 
-    @Test func `on a terminal one line changes, and has how fast it goes`() {
+    @Test func `on a terminal, progress rewrites one line and shows the catch-up speed`() {
         let output = Collected()
         var progress = ChangeProgress(.line, log: output.add, rewrite: output.add)
         progress.show(catchingUp(1_000), after: .seconds(1))
@@ -57,7 +57,7 @@ import Testing
         )
     }
 
-    @Test func `a copy of the state is counted in megabytes`() {
+    @Test func `snapshot progress is shown in megabytes`() {
         func bringing(_ sent: UInt64?) -> ChangePhase {
             .catchingUp(
                 ChangePhase.CatchingUp(
@@ -90,7 +90,7 @@ import Testing
         )
     }
 
-    @Test func `programs get the result alone`() {
+    @Test func `the silent progress style prints nothing`() {
         let output = Collected()
         var progress = ChangeProgress(.silent, log: output.add, rewrite: output.add)
         progress.show(catchingUp(1_000), after: .seconds(1))
@@ -101,7 +101,7 @@ import Testing
     @Test(arguments: [
         ("n4=h:1", "n4", "h:1"), ("n4=[::1]:7001", "n4", "[::1]:7001"), ("n4", "n4", nil),
     ])
-    func `a new member is a name and an address`(
+    func `a member argument is parsed into a name and an optional address`(
         text: String,
         node: String,
         address: String?
@@ -112,12 +112,12 @@ import Testing
     }
 
     @Test(arguments: ["", "=h:1", "n4=", "n4=h", "n4=h:0", "n 4=h:1", "n4=h:65536"])
-    func `a member that is none is refused`(text: String) {
+    func `a malformed member argument is refused`(text: String) {
         #expect(throws: ValidationError.self) { try MemberArgument(text) }
     }
 }
 
-/// What was said, in order.
+/// Collects the printed lines, in order.
 private final class Collected {
     var lines: [String] = []
 

@@ -23,7 +23,7 @@ import Testing
         ("ana=10.0.0.1", "--admin 'ana'"),
         ("a=a b=b c=c d=d e=e f=f", "one to five nodes"),
     ])
-    func `bad arguments are refused with their cause`(arguments: String, words: String) {
+    func `cluster init refuses bad arguments and says why`(arguments: String, words: String) {
         let error = #expect(throws: ValidationError.self) {
             try ClusterPlan(nodes: arguments.split(separator: " ").map(String.init), admin: "ana")
         }
@@ -31,7 +31,10 @@ import Testing
     }
 
     @Test(arguments: [("n1", "10.0.0.1:7011"), ("n2", "0.0.0.0:7011"), ("n3", "[fd00::3]:7011")])
-    func `a server's folder passes check-config`(node: String, rpc: String) async throws {
+    func `the settings that cluster init writes for a server pass check-config`(
+        node: String,
+        rpc: String
+    ) async throws {
         let directory = try TemporaryDirectory()
         try ClusterPlan(nodes: Self.nodes, admin: "ana").write(to: directory.path("shops"))
         let folder = directory.path("shops/\(node)")
@@ -43,7 +46,11 @@ import Testing
         #expect(summary.contains("n1=10.0.0.1:7001,n2=db2.example:7001,n3=[fd00::3]:7001"))
     }
 
-    @Test func `keys are private and distinct, and nothing is overwritten`() throws {
+    @Test
+    func
+        `cluster init writes distinct private keys that only their owner can read, and overwrites nothing`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let (root, manager) = (directory.path("shops"), FileManager.default)
         let plan = try ClusterPlan(nodes: Self.nodes, admin: "ana")
@@ -58,7 +65,7 @@ import Testing
             try manager.attributesOfItem(atPath: "\(root)/\(name)")[.posixPermissions] as? Int
         }
         let before = try keys()
-        // The authority, the admin, and a node and a backup client for each server.
+        // Eight keys: the authority, the admin, and a node and a backup client for each of three servers.
         #expect(before.count == 8 && Set(before.values).count == 8)
         #expect(try mode(".") == 0o700)
         for name in before.keys { #expect(try mode(name) == 0o600) }

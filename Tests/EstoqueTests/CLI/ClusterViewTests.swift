@@ -30,7 +30,8 @@ import Testing
         }
     }
 
-    @Test func `it takes from each node what only it can know`() {
+    @Test
+    func `cluster status combines each node's own report with the leader's view of the others`() {
         let leader = NodeReport.leading(
             ["n1": .voter, "n2": .voter, "n3": .learner],
             by: "n2",
@@ -62,7 +63,10 @@ import Testing
     }
 
     @Test(arguments: [("aa", false), (nil, false), ("bb", true)] as [(String?, Bool)])
-    func `a node that holds another ledger is named`(ledger: String?, isNamed: Bool) {
+    func `cluster status reports a node that holds a different ledger`(
+        ledger: String?,
+        isNamed: Bool
+    ) {
         let leader = NodeReport.leading(three, configuration: 7).changed { $0.ledger = "aa" }
         let other = following("n2", leader).changed { $0.ledger = ledger }
         let view = ClusterView(ClusterReports(queried: [queried(other, at: "n2")], leader: leader))
@@ -70,7 +74,7 @@ import Testing
         #expect(view.json.rendered.contains(#""ledgerID":"aa""#))
     }
 
-    @Test func `a change that is half-way is told, with who decides`() {
+    @Test func `cluster status shows the old and new voters during joint consensus`() {
         let leader = NodeReport.leading(
             ["n1": .voter, "n2": .outgoing, "n4": .incoming],
             configuration: 9
@@ -85,11 +89,11 @@ import Testing
         #expect(table.contains("n2    follower, outgoing"))
         #expect(table.contains("n4    follower, incoming"))
         #expect(view.json.rendered.contains(#""joint":true"#))
-        // Two voters in the old set are on their way out: nothing to warn of yet.
+        // The number of voters is even, but no warning is due while the change is in progress.
         #expect(view.warnings.isEmpty)
     }
 
-    @Test func `who joins is told, how far it is, and why it isn't reached`() {
+    @Test func `cluster status shows a joining node's progress and why it is unreachable`() {
         var leader = NodeReport.leading(
             ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner],
             configuration: 9,
@@ -120,7 +124,7 @@ import Testing
         (NodeReport.GivenUp.Reason.noProgress, "made no progress"),
         (.tooSlow, "can't follow the load"), (.unknown, "log says why"),
     ])
-    func `who was given up is told for as long as it is a learner`(
+    func `cluster status explains an abandoned promotion for as long as the node is a learner`(
         reason: NodeReport.GivenUp.Reason,
         words: String
     ) {
@@ -138,7 +142,10 @@ import Testing
         #expect(!ClusterView(ClusterReports(leader)).notes.contains { $0.contains("Given up") })
     }
 
-    @Test func `a removed node, a waiting one and a foreign one are told apart`() {
+    @Test
+    func
+        `cluster status distinguishes a removed node, a node waiting to join, and a node of another cluster`()
+    {
         let leader = NodeReport.leading(three, configuration: 9)
         let gone = following("n9", leader).changed { report in
             report.isRemoved = true
@@ -169,7 +176,7 @@ import Testing
         #expect(view.notes.contains("n1 at c:1 belongs to another cluster, 0000."))
     }
 
-    @Test func `a removed node that alone is asked shows what was, and says so`() {
+    @Test func `cluster status says that its view is outdated when only a removed node answers`() {
         let gone = NodeReport.leading(["n1": .voter, "n2": .outgoing], configuration: 9)
             .changed { report in
                 report.node = "n2"
@@ -187,7 +194,7 @@ import Testing
         #expect(view.warnings.isEmpty)
     }
 
-    @Test func `without a leader the newest configuration is shown`() {
+    @Test func `without a leader, cluster status shows the newest configuration`() {
         let old = NodeReport.leading(three, configuration: 9)
         let new = NodeReport.leading(["n1": .voter, "n2": .voter], configuration: 12)
         let reports = [following("n3", old), following("n2", new)].map { report in
@@ -202,11 +209,12 @@ import Testing
     }
 
     @Test(arguments: [(1, false), (2, true), (3, false), (4, true), (5, false), (6, true)])
-    func `an even number of voters warns`(count: Int, warns: Bool) {
+    func `an even number of voters causes a warning`(count: Int, warns: Bool) {
         #expect(ClusterView.warnings(voters: count).isEmpty != warns)
     }
 
-    @Test func `wrong clocks are named, and what becomes of the ledger's time`() {
+    @Test func `cluster status warns about wrong clocks and about the ledger's time running ahead`()
+    {
         let day: Int64 = 86_400_000
         let leader = NodeReport.leading(three, configuration: 9).changed { report in
             report.clocks.wrong = [
@@ -227,7 +235,9 @@ import Testing
         #expect(view.warnings.allSatisfy(view.notes.contains))
     }
 
-    @Test func `certificates that end and open doors are named, for nodes that say so themselves`()
+    @Test
+    func
+        `cluster status warns about expiring certificates, plaintext ports and ports without access control`()
     {
         let now = Date(timeIntervalSince1970: 1_000 * 86_400)
         let leader = NodeReport.leading(three, configuration: 9)

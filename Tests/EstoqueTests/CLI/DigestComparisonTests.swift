@@ -10,11 +10,11 @@ import Testing
 @testable import CLI
 
 struct DigestComparisonTests {
-    /// Three servers that number their boundaries from 1, and say of each what a test tells them.
+    /// Three fake nodes that number new digest positions from 1, and return the digests that a test chooses.
     private final class Nodes: Sendable {
-        /// Who named each position.
+        /// The index of the node that picked each new position.
         let namers = Mutex<[Int]>([])
-        /// The least time that any question left its node.
+        /// The shortest deadline that any digest request allowed its node.
         let leastTime = Mutex(TimeAmount.hours(24))
         private let digest: @Sendable (_ node: Int, _ position: UInt64) -> String?
 
@@ -79,7 +79,9 @@ struct DigestComparisonTests {
     }
 
     @Test(arguments: [0, 2])
-    func `a node that has no digest of one position names the next`(busy: Int) async throws {
+    func `a node without a digest for the compared position picks the next position to compare`(
+        busy: Int
+    ) async throws {
         let nodes = Nodes { node, position in node == busy && position == 1 ? nil : "a" }
         let comparison = try await nodes.compare()
         #expect(comparison.areEqual)
@@ -88,14 +90,17 @@ struct DigestComparisonTests {
         #expect(nodes.namers.withLock { $0 } == [0, busy])
     }
 
-    @Test func `a difference is not asked away`() async throws {
+    @Test func `differing digests are reported instead of being retried at a later position`()
+        async throws
+    {
         let nodes = Nodes { node, position in position == 1 ? ["a", "b", nil][node] : "a" }
         let comparison = try await nodes.compare()
         #expect(comparison.digests == ["a", "b", nil])
         #expect(comparison.problems.count == 2)
     }
 
-    @Test func `a node that never has one is named after three positions`() async throws {
+    @Test func `a node that never returns a digest is reported after three positions`() async throws
+    {
         let nodes = Nodes { node, _ in node == 1 ? nil : "a" }
         let comparison = try await nodes.compare()
         #expect(comparison.digests == ["a", nil, "a"])
@@ -104,14 +109,16 @@ struct DigestComparisonTests {
         #expect(nodes.namers.withLock { $0 } == [0, 1, 1])
     }
 
-    @Test func `a digest may take nearly an hour`() async throws {
+    @Test func `a digest request has a deadline of nearly an hour`() async throws {
         let nodes = Nodes { _, _ in "a" }
         #expect(try await nodes.compare().areEqual)
         #expect((.minutes(55) ... .hours(1)).contains(nodes.leastTime.withLock { $0 }))
     }
 
     @Test(.timeLimit(.minutes(1)))
-    func `a dead node is not given that hour`() async throws {
+    func `the digest comparison skips a dead node without waiting for the digest deadline`()
+        async throws
+    {
         let comparison = try await Nodes { _, _ in "a" }.compare(without: 2)
         #expect(comparison.digests == ["a", "a", nil])
         #expect(comparison.problems.count == 1)

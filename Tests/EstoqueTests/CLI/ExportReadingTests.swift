@@ -10,9 +10,9 @@ import Testing
 
 @testable import CLI
 
-/// Exports read no more than they are to write.
+/// Tests that exports read no more from the node than they need.
 struct ExportReadingTests {
-    /// The lines that an export writes, of a node that has no methods but these.
+    /// Runs an export against a fake node with only the methods in `router`, and returns the lines that it wrote.
     private func export(
         _ command: (some AsyncParsableCommand).Type,
         _ words: [String] = [],
@@ -28,7 +28,9 @@ struct ExportReadingTests {
         return try String(contentsOfFile: file, encoding: .utf8).split(whereSeparator: \.isNewline)
     }
 
-    @Test func `a journal that grows as fast as it is read ends where it was`() async throws {
+    @Test func `a journal export stops at its starting position even if the journal keeps growing`()
+        async throws
+    {
         let pages = Mutex<UInt64>(0)
         var router = GRPCRouter()
         router.unary(ServicePath.listHistory) { _, call in
@@ -49,7 +51,8 @@ struct ExportReadingTests {
         #expect(pages.withLock { $0 } == 3)
     }
 
-    @Test func `a shop's list to count by asks for no other shop's rows`() async throws {
+    @Test func `a stock export for one location requests no rows of other locations`() async throws
+    {
         let received = Mutex<[String]>([])
         var router = GRPCRouter()
         router.unary(ServicePath.getLocation) { _, call in

@@ -7,9 +7,9 @@ import Testing
 
 @testable import CLI
 
-/// Whatever is added to an item, a location or an offer, and forgotten somewhere, is named here.
+/// Tests that catch a new field of an item, location or offer that some encoding or command has missed.
 @Suite struct `Each field of the catalogue` {
-    /// With something else than its blank in each field.
+    /// Returns an entity in which every field has a non-default value.
     private static func filled<Thing: Entity>() -> Thing { filled(blank("x")) }
 
     private static func blank<Thing: Entity>(_ name: String) -> Thing {
@@ -51,7 +51,7 @@ import Testing
     }
 
     private var entries: [LedgerEntry] {
-        // An archived item takes no offer.
+        // The offer needs its own item, because the filled item is archived and so can't have one.
         let offered: [Command] = [
             .upsertItem(UpsertItem(sku: offer.sku, title: "Offered")),
             .upsertLocation(UpsertLocation(id: offer.location, name: "Offered")),
@@ -67,7 +67,10 @@ import Testing
         }
     }
 
-    @Test func `is in the list, with a bit of its own`() {
+    @Test
+    func
+        `every property of an item, location or offer is in its list of fields, with its own mask bit`()
+    {
         func check<Thing: FieldOwner>(_ thing: Thing, _ blank: Thing) {
             let blank = Mirror(reflecting: blank).children
             for (one, other) in zip(Mirror(reflecting: thing).children, blank) {
@@ -83,11 +86,14 @@ import Testing
         check(offer, Self.blankOffer("y"))
     }
 
-    @Test func `of an offer is one that the versions of its record have`() {
+    @Test func `an offer gets no new field without a new version of its record format`() {
         #expect(Offer.newestFormat > 1 || Offer.fields.map(\.name) == ["price", "attributes"])
     }
 
-    @Test func `comes back from bytes and messages`() throws {
+    @Test
+    func `every catalogue field survives a round trip through the binary encoding and protobuf`()
+        throws
+    {
         func check<Record: LedgerRecord>(_ record: Record) throws {
             var bytes: [UInt8] = []
             record.encode(into: &bytes)
@@ -108,7 +114,7 @@ import Testing
         }
     }
 
-    @Test func `comes back from the database`() throws {
+    @Test func `every catalogue field survives a round trip through the database`() throws {
         let directory = try TemporaryDirectory()
         let file = DatabaseFile(path: directory.path("ledger.sqlite"), cluster: "test")
         var (state, changes) = (try file.openState(), LedgerChanges())
@@ -122,7 +128,7 @@ import Testing
         #expect(try state.offer(LevelKey(location: LocationKey(2), item: ItemKey(2))) == offer)
     }
 
-    @Test func `can be edited on the command line`() {
+    @Test func `every item field that was added later has a flag in item edit`() {
         for field in Item.fields where field.isLater {
             #expect(ItemEdit.helpMessage().contains("--\(field.name.dropLast())"))
         }

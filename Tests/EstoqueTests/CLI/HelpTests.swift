@@ -11,7 +11,7 @@ import Testing
         [command.configuration.discussion] + command.configuration.subcommands.flatMap(discussions)
     }
 
-    /// The words after `estoque`, as a shell splits them, of each line that shows a command.
+    /// Returns the arguments of each example command in the help texts, split as a shell would split them.
     private static func examples(_ root: any ParsableCommand.Type) -> [[String]] {
         let lines = discussions(root).flatMap {
             $0.replacing("\\\n", with: " ").split(separator: "\n")
@@ -20,7 +20,8 @@ import Testing
             .map { $0.matches(of: /'([^']*)'|(\S+)/).map { String($0.1 ?? $0.2 ?? "") } }
     }
 
-    /// By the subcommand alone: a debug build checks all commands below the one that parses, each time.
+    /// Parses with the subcommand alone, for speed: a debug build validates all commands below the parser on every
+    /// call.
     private static func parse(
         _ words: ArraySlice<String>,
         _ command: any ParsableCommand.Type
@@ -32,7 +33,7 @@ import Testing
         _ = try command.parseAsRoot(Array(words))
     }
 
-    @Test func `each example is a command that the program takes`() {
+    @Test func `every example in the help texts parses as a valid command`() {
         let roots: [(any ParsableCommand.Type, atLeast: Int)] = [
             (Estoque.self, 80), (Laboratory.self, 10),
         ]
@@ -45,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `it names the keys of a node's file, and no others`() throws {
+    @Test func `the help of node start lists exactly the keys of the settings file`() throws {
         let list = try #require(
             NodeStart.configuration.discussion.firstMatch(of: /with the keys ([^.]*)\./)
         )

@@ -10,7 +10,7 @@ import Testing
 @testable import CLI
 
 struct ImportTimeoutTests {
-    @Test func `a read that a busy node leaves unanswered is asked again`() async throws {
+    @Test func `an import retries a read that a busy node leaves unanswered`() async throws {
         let received = Mutex(0)
         var router = GRPCRouter()
         router.unary(ServicePath.listTable) { _, call in
@@ -25,7 +25,7 @@ struct ImportTimeoutTests {
         defer { withExtendedLifetime(directory) {} }
         let file = directory.path("items.csv")
         try "sku,title\ntea,Tea\n".write(toFile: file, atomically: false, encoding: .utf8)
-        // On a machine that stalls it may end before it gets that far.
+        // Retry the import, because on a stalling machine it may time out before it reads the locations.
         try await eventually("the import reads the locations") {
             try? await ImportItems.parse([file, "--node", node]).run()
             return received.withLock { $0 > 0 }

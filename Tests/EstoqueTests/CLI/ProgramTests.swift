@@ -6,7 +6,7 @@ import Testing
 @testable import Lab
 @testable import ProcessSupport
 
-/// The built program, run as people run it; nothing listens at the address it asks.
+/// Tests of the built program, run as a separate process without a cluster to talk to.
 @Suite struct `The program` {
     struct Ended {
         var status: Int32
@@ -14,7 +14,7 @@ import Testing
         var err: String
     }
 
-    /// The directory of the test bundle holds the program too.
+    /// The path of the running test executable, whose directory also holds the program.
     private static let program = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
 
     private static func path() throws -> URL {
@@ -52,7 +52,7 @@ import Testing
         process.standardError = err
         process.standardInput = FileHandle.nullDevice
         try process.run()
-        // What these commands print fits into a pipe.
+        // Waiting before reading can't deadlock, because the output of these commands fits into a pipe.
         process.waitUntilExit()
         return Ended(
             status: process.terminationStatus,
@@ -86,7 +86,9 @@ import Testing
         ["cluster", "replace", "n2", "n2=h:1"], ["cluster", "promote", "n4", "n5"],
         ["cluster", "demote", "n2", "--timeout", "5"], ["cluster", "transfer-leader", "a b"],
     ])
-    func `wrong use ends with 2 and says so on standard error`(arguments: [String]) throws {
+    func `invalid usage exits with 2 and prints an error on standard error`(
+        arguments: [String]
+    ) throws {
         let process = Process()
         process.executableURL = try Self.path()
         process.arguments = arguments
@@ -101,7 +103,7 @@ import Testing
         #expect(String(decoding: errorOutput, as: UTF8.self).contains("Error:"))
     }
 
-    @Test func `nobody there ends with 69`() throws {
+    @Test func `a command exits with 69 when no node is reachable`() throws {
         let read = try run(
             "stock",
             "get",
@@ -128,9 +130,11 @@ import Testing
     @Test(arguments: [
         ["stock", "sell", "tea@s1=1"], ["item", "get", "tea"], ["cluster", "status"],
     ])
-    func `with JSON a failure is one object on standard output, beside the words for people`(
-        arguments: [String]
-    ) throws {
+    func
+        `with JSON output, a failure prints one object on standard output and a message on standard error`(
+            arguments: [String]
+        ) throws
+    {
         let ended = try run(
             arguments + ["--node", "127.0.0.1:1", "--timeout", "200ms", "--output", "json"]
         )
@@ -146,7 +150,7 @@ import Testing
         ["add", "n4=127.0.0.1:2"], ["remove", "n2"], ["replace", "n2", "n4=127.0.0.1:2"],
         ["promote", "n4"], ["demote", "n2"], ["transfer-leader"],
     ])
-    func `a change of a cluster that doesn't answer ends with 69, and says so to programs`(
+    func `a cluster change exits with 69 and reports unavailable in JSON when no node answers`(
         arguments: [String]
     ) throws {
         let ended = try run(
@@ -161,7 +165,7 @@ import Testing
         #expect(fields["change"] as? String == arguments[0])
     }
 
-    @Test func `a file that isn't there ends with 1`() throws {
+    @Test func `importing a missing file exits with 1`() throws {
         let ended = try run("import", "items", "/nonexistent/items.csv")
         #expect(ended.status == 1)
         #expect(ended.err.contains("can't be opened"))
@@ -190,7 +194,7 @@ import Testing
         ["node", "clear-halt"], ["node", "recover"], ["backup", "create"], ["backup", "verify"],
         ["restore"],
     ])
-    func `help teaches by an example`(words: [String]) throws {
+    func `each command's help contains an example`(words: [String]) throws {
         let help = root(of: words).helpMessage(for: try command(words))
         #expect(help.contains("Example: estoque \(words.joined(separator: " "))"))
     }
@@ -209,7 +213,9 @@ import Testing
         return command
     }
 
-    @Test func `a node knows the command line's variable`() throws {
+    @Test func `a node does not reject the client variable ESTOQUE_NODE as an unknown setting`()
+        throws
+    {
         let ended = try run(
             "node",
             "check-config",

@@ -6,11 +6,13 @@ import Testing
 @testable import CLI
 @testable import Server
 
-/// How a store's agent is told what to do.
 @Suite struct `The flags of a store's agent` {
     private static let needed = ["--location", "store-7", "--data", "/tmp/x", "--node", "a:1"]
 
-    @Test func `what isn't given is on this machine alone, and blocks`() throws {
+    @Test
+    func `by default an agent listens on loopback only and blocks sales beyond its allotment`()
+        throws
+    {
         let options = try StoreOptions.parse(Self.needed)
         let configuration = try options.resolve()
         #expect("\(configuration.http)" == "127.0.0.1:8090")
@@ -21,7 +23,9 @@ import Testing
         #expect(!configuration.takesOver)
     }
 
-    @Test func `nodes come with commas or flag by flag, each once`() throws {
+    @Test func `an agent's nodes can be comma-separated or repeated, and duplicates are dropped`()
+        throws
+    {
         let more = ["--node", "b:2,a:1", "--policy", "overdraw", "--on-shortage", "0/3"]
         let configuration = try StoreOptions.parse(Self.needed + more).resolve()
         #expect(configuration.nodes.map { "\($0)" } == ["a:1", "b:2"])
@@ -41,7 +45,7 @@ import Testing
         (["--node", "a"], "--node"), (["--location", "a b"], "--location"),
         (["--data", ""], "--data"),
     ])
-    func `what is wrong is named`(flags: [String], name: String) {
+    func `an invalid flag of store run is named in the error`(flags: [String], name: String) {
         do {
             let command = try StoreRun.parse(Self.needed + flags)
             Issue.record("accepted: \(command)")
@@ -51,7 +55,7 @@ import Testing
     }
 
     @Test(arguments: [["--location", "a"], ["--data", "x"], []])
-    func `where and whose the database is must be said`(flags: [String]) {
+    func `store run, reprovision and salvage require both --location and --data`(flags: [String]) {
         #expect(throws: (any Error).self) { try StoreReprovision.parse(flags) }
         #expect(throws: (any Error).self) { try StoreSalvage.parse(flags) }
         #expect(throws: (any Error).self) { try StoreRun.parse(flags) }

@@ -10,7 +10,7 @@ import Testing
 
 private struct Broken: Error {}
 
-/// A row at a position that moved an item.
+/// Returns a journal row at `position` that sold two units of an item.
 private func row(
     _ position: UInt64,
     _ sku: String = "TEA",
@@ -45,7 +45,10 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
 @Suite struct `estoque watch` {
     private let nodes = ["a:1", "b:2"].compactMap { NodeAddress($0) }
 
-    @Test func `goes on at the next node where the first one broke off`() async throws {
+    @Test
+    func `watch resumes at the next node from the position where the first node's stream broke`()
+        async throws
+    {
         let received = Mutex<[String]>([])
         let shown = Mutex<[UInt64]>([])
         let rows = try (1...6).map { try row($0) }
@@ -68,7 +71,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(received.withLock { $0 } == ["a:1 1", "b:2 3"])
     }
 
-    @Test func `misses nothing when the first node breaks off before it has told anything`()
+    @Test func `watch misses no change when the first node fails before it has sent anything`()
         async throws
     {
         let received = Mutex<[Position?]>([])
@@ -94,9 +97,9 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         return follower
     }
 
-    /// By default its silence alone is as long as the command's patience.
+    /// The short timeout equals the idle timeout, as it does with the command's defaults.
     @Test(arguments: [Duration.seconds(60), .milliseconds(30)])
-    func `a node that says nothing is given up`(timeout: Duration) async throws {
+    func `watch moves to the next node when a node sends nothing`(timeout: Duration) async throws {
         let received = Mutex<[String]>([])
         let only = try row(1)
         let follower = impatientFollower(limit: 1)
@@ -108,7 +111,9 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(received.withLock { $0 } == ["a", "b"])
     }
 
-    @Test func `a node whose message is still arriving is waited for`() async throws {
+    @Test func `watch keeps waiting for a node while bytes of its message are still arriving`()
+        async throws
+    {
         let received = Mutex<[String]>([])
         let only = try row(1)
         var follower = impatientFollower(limit: 1)
@@ -121,7 +126,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(received.withLock { $0 } == ["a"])
     }
 
-    @Test func `a node that was left for its age is returned to when no other is there`()
+    @Test func `watch returns to a stale node when no other node works`()
         async throws
     {
         let received = Mutex<[String]>([])
@@ -143,7 +148,9 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(received.withLock { $0 } == ["a", "b", "a"])
     }
 
-    @Test func `when no node has anything for long, it ends with the reason`() async throws {
+    @Test func `watch fails with the last error when no node has sent anything for the timeout`()
+        async throws
+    {
         let follower = impatientFollower(limit: nil)
         await #expect(throws: Broken.self) {
             try await follower.follow(nodes, timeout: .milliseconds(50)) { _, _, _ in
@@ -152,7 +159,9 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         }
     }
 
-    @Test func `shows what is asked for, and of a row only that`() throws {
+    @Test func `the watch filter keeps only matching rows, and only their matching movements`()
+        throws
+    {
         let filter = WatchFilter(
             skus: [SKU(unchecked: "TEA")],
             locations: [LocationID(unchecked: "store-7")]
@@ -171,7 +180,9 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(all.part(of: try edit("SET_OFFER", "")) != nil)
     }
 
-    @Test func `prints a line for each movement, or a line of JSON`() throws {
+    @Test func `watch prints one table line for each movement, or one JSON line for each row`()
+        throws
+    {
         let table = WatchPrinter(output: .table, colour: false)
         let line = table.text(try row(17))
         #expect(line.hasPrefix("       17  1970-01-01T00:00:01.000Z  SELL"))
@@ -187,7 +198,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(text.hasPrefix("{\"sequence\":17,\"position\":17,") && !text.contains("\n"))
     }
 
-    @Test func `what it can't understand is refused`() {
+    @Test func `watch refuses invalid option values`() {
         #expect(throws: (any Error).self) { try WatchCommand.parse(["--after", "soon"]) }
         #expect(throws: (any Error).self) { try WatchCommand.parse(["--limit", "0"]) }
         #expect(throws: (any Error).self) { try WatchCommand.parse(["--sku", "a\u{7F}b"]) }

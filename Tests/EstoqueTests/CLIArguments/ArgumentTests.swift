@@ -12,7 +12,7 @@ import Testing
         ("tea@s1=3", "tea", "s1", 3), ("a@b@s1=1000000000", "a@b", "s1", 1_000_000_000),
         ("a=b@s1=2", "a=b", "s1", 2),
     ])
-    func `a line is SKU, location, quantity, read from the right`(
+    func `a stock line argument is split into SKU, location and quantity from the right`(
         text: String,
         sku: String,
         location: String,
@@ -28,7 +28,11 @@ import Testing
         (["tea@s1"], "tea", "s1"), (["tea", "s1"], "tea", "s1"), (["a@b@s1"], "a@b", "s1"),
         (["a@b", "s1"], "a@b", "s1"),
     ])
-    func `a level is one word or two`(words: [String], sku: String, location: String) throws {
+    func `a stock level can be given as SKU@LOCATION or as two arguments`(
+        words: [String],
+        sku: String,
+        location: String
+    ) throws {
         let level = try LevelTarget.parse(words).level()
         #expect(level.sku.text == sku)
         #expect(level.location.text == location)
@@ -39,19 +43,23 @@ import Testing
         "tea@s1=x", "@s1=1", "tea@=1", "te\u{7F}a@s1=1", "tea@s1=1.5",
         "tea@s1=99999999999999999999",
     ])
-    func `a line that is none is refused`(text: String) {
+    func `a malformed stock line argument is refused`(text: String) {
         #expect(throws: ValidationError.self) { try Arguments.line(text) }
     }
 
     @Test(arguments: [("tea@s1=-3", -3), ("tea@s1=+3", 3), ("tea@s1=-1000000000", -1_000_000_000)])
-    func `a difference has a sign`(text: String, quantity: Quantity) throws {
+    func `a signed stock line accepts positive and negative quantities`(
+        text: String,
+        quantity: Quantity
+    ) throws {
         #expect(try Arguments.signedLine(text).quantity == quantity)
     }
 
     @Test(arguments: [
         "tea@s1=0", "tea@s1=-1000000001", "tea@s1=--1", "tea@s1=-9223372036854775808",
     ])
-    func `a difference that is none is refused`(text: String) {
+    func `a signed stock line with a zero, oversized or malformed quantity is refused`(text: String)
+    {
         #expect(throws: ValidationError.self) { try Arguments.signedLine(text) }
     }
 
@@ -59,17 +67,17 @@ import Testing
         ("250ms", 250), ("5s", 5_000), ("10m", 600_000), ("2h", 7_200_000), ("7d", 604_800_000),
         ("0s", 0),
     ])
-    func `a duration has a unit`(text: String, milliseconds: Int64) throws {
+    func `a duration argument is parsed with its unit`(text: String, milliseconds: Int64) throws {
         #expect(try Arguments.duration(text).milliseconds == milliseconds)
     }
 
     @Test(arguments: ["", "5", "s", "-5s", "1.5s", "5 s", "5S", "9223372036854775807d", "٣s"])
-    func `a duration without one is refused`(text: String) {
+    func `a duration without a valid number and unit is refused`(text: String) {
         #expect(throws: ValidationError.self) { try Arguments.duration(text) }
     }
 
     @Test(arguments: ["0ms", "25h", "2d"])
-    func `a hold lasts a day at most`(text: String) {
+    func `a hold's time to live must be more than zero and at most a day`(text: String) {
         #expect(throws: ValidationError.self) { try Arguments.ttl(text) }
     }
 
@@ -77,35 +85,41 @@ import Testing
         ("customer:c-1", Owner.Kind.customer, "c-1"), ("store:s:1", .store, "s:1"),
         ("order:7", .order, "7"),
     ])
-    func `an owner has a kind`(text: String, kind: Owner.Kind, reference: String) throws {
+    func `an owner argument is parsed into its kind and reference`(
+        text: String,
+        kind: Owner.Kind,
+        reference: String
+    ) throws {
         let owner = try Arguments.owner(text)
         #expect(owner.kind == kind)
         #expect(owner.reference.text == reference)
     }
 
     @Test(arguments: ["", "c-1", "customer:", "guest:1", "Customer:1"])
-    func `an owner that is none is refused`(text: String) {
+    func `a malformed owner argument is refused`(text: String) {
         #expect(throws: ValidationError.self) { try Arguments.owner(text) }
     }
 
-    @Test func `nodes come with commas between, each once`() throws {
+    @Test func `node addresses are comma-separated, and duplicates are dropped`() throws {
         let nodes = try Arguments.nodes("a:1,[::1]:2,a:1")
         #expect(nodes == [NodeAddress(host: "a", port: 1), NodeAddress(host: "::1", port: 2)])
     }
 
     @Test(arguments: ["", "a", "a:", "a:0", "a:1,", "::1:2", "a:65536"])
-    func `an address that is none is refused`(text: String) {
+    func `a malformed node address is refused`(text: String) {
         #expect(throws: ValidationError.self) { try Arguments.nodes(text) }
     }
 
-    @Test func `an attribute's value may hold equals signs, its name none`() throws {
+    @Test func `an attribute argument needs a name, and its value may contain equals signs`() throws
+    {
         #expect(try Arguments.attribute("a=b=c") == Attribute(name: "a", value: "b=c"))
         #expect(try Arguments.attribute("a=") == Attribute(name: "a", value: ""))
         #expect(throws: ValidationError.self) { try Arguments.attribute("=b") }
         #expect(throws: ValidationError.self) { try Arguments.attribute("ab") }
     }
 
-    @Test func `the actor is the user where that is a name for the journal`() {
+    @Test func `the default actor is the user's name if that is a valid actor, and otherwise cli`()
+    {
         #expect(CommandLineActor.current(["USER": "ana"]).text == "ana")
         #expect(CommandLineActor.current(["USER": "ana maria"]).text == "cli")
         #expect(CommandLineActor.current([:]).text == "cli")
@@ -116,7 +130,11 @@ import Testing
         ("-1.25", "GBP", -125), ("100", "JPY", 100), ("1.234", "KWD", 1_234), ("2.500", "GBP", 250),
         ("100.00", "JPY", 100), ("007.10", "EUR", 710),
     ])
-    func `a price is read exactly`(text: String, currency: String, amount: Int64) throws {
+    func `a decimal price is parsed exactly into minor units`(
+        text: String,
+        currency: String,
+        amount: Int64
+    ) throws {
         #expect(try Price(text, currency: currency).amount == amount)
     }
 
@@ -130,7 +148,7 @@ import Testing
         ("10000000000.01", "GBP", .tooLarge), ("99999999999999999999", "GBP", .tooLarge),
         ("1", "gbp", .notACurrency), ("1", "", .notACurrency), ("1", "GBPX", .notACurrency),
     ])
-    func `a price that is none is refused`(
+    func `an invalid price or currency is refused with the matching error`(
         text: String,
         currency: String,
         parseError: Price.ParseError
@@ -142,7 +160,11 @@ import Testing
         (250, "GBP", "2.50 GBP"), (5, "GBP", "0.05 GBP"), (-125, "GBP", "-1.25 GBP"),
         (100, "JPY", "100 JPY"), (1, "KWD", "0.001 KWD"), (0, "", ""),
     ])
-    func `a price is shown in its currency's units`(amount: Int64, currency: String, text: String) {
+    func `a price is formatted with its currency's number of decimals`(
+        amount: Int64,
+        currency: String,
+        text: String
+    ) {
         #expect(Price(amount: amount, currency: currency).text == text)
     }
 }

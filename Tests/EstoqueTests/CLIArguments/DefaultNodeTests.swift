@@ -6,7 +6,9 @@ import Testing
 @testable import CLIArguments
 
 struct DefaultNodeTests {
-    @Test func `the usual port counts if gRPC is spoken there`() async throws {
+    @Test func `the default node probe detects a running gRPC server, and not a closed port`()
+        async throws
+    {
         let server = try await GRPCServer.start(
             on: MultiThreadedEventLoopGroup.singleton,
             host: "127.0.0.1",
@@ -19,7 +21,7 @@ struct DefaultNodeTests {
         #expect(!DefaultNode.speaksHTTP2(at: UInt16(port)))
     }
 
-    @Test func `an HTTP port is none`() async throws {
+    @Test func `the default node probe does not mistake an HTTP/1 server for gRPC`() async throws {
         let server = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {

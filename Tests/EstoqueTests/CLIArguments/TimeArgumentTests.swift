@@ -14,7 +14,7 @@ import Testing
         ("2026-12-18 14:30", "2026-12-18T17:30:00.000Z"),
         ("2026-12-18T14:30:15.5", "2026-12-18T17:30:15.500Z"),
     ])
-    func `are of this machine's zone where they name none, and say so`(
+    func `a time without an offset uses the machine's time zone, and a note says so`(
         text: String,
         utc: String
     ) throws {
@@ -29,7 +29,10 @@ import Testing
         ("2026-12-18T14:30:00.123456+01:00", "2026-12-18T13:30:00.123Z"),
         ("2026-12-18 14:30 -0330", "2026-12-18T18:00:00.000Z"),
     ])
-    func `are of the zone that they name`(text: String, utc: String) throws {
+    func `a time with an offset uses that offset, and gets no note`(
+        text: String,
+        utc: String
+    ) throws {
         let time = try TimeArgument(text, zone: try Self.zone())
         #expect(time.time.text == utc)
         #expect(time.note == nil)
@@ -39,7 +42,7 @@ import Testing
         "2026-12-18 lunchtime", "2026-02-30", "2026-13-01", "2026-12-18T25:00", "yesterday", "",
         "2026-12-18T14:30+99:00", "18/12/2026", "1969-12-31T00:00:00Z", "2026-12-18Z",
     ])
-    func `are refused when there is no such time`(text: String) throws {
+    func `a malformed or nonexistent time is refused`(text: String) throws {
         let zone = try Self.zone()
         #expect(throws: (any Error).self) { try TimeArgument(text, zone: zone) }
     }
@@ -53,7 +56,7 @@ import Testing
         // The clocks go back from midnight to 23:00 of the day before.
         ("America/Santiago", "2024-04-07", "2024-04-07T04:00:00.000Z"),
     ])
-    func `a date alone is the first moment of its day`(
+    func `a date without a time means the first moment of that day, even when the clocks change`(
         zone: String,
         day: String,
         utc: String
@@ -62,7 +65,10 @@ import Testing
         #expect(try TimeArgument(day, zone: zone).time.text == utc)
     }
 
-    @Test func `a time that occurs twice is the earlier one, and the note names the other`() throws
+    @Test
+    func
+        `a local time that occurs twice means the earlier one, and the note says how to get the later`()
+        throws
     {
         let zone = try #require(TimeZone(identifier: "America/New_York"))
         let time = try TimeArgument("2024-11-03 01:30", zone: zone)
@@ -71,12 +77,15 @@ import Testing
     }
 
     @Test(arguments: [("Pacific/Apia", "2011-12-30"), ("Africa/Cairo", "2024-04-26 00:00")])
-    func `a skipped day and a skipped midnight are refused`(zone: String, text: String) throws {
+    func `a day or a midnight that the time zone skips is refused`(
+        zone: String,
+        text: String
+    ) throws {
         let zone = try #require(TimeZone(identifier: zone))
         #expect(throws: (any Error).self) { try TimeArgument(text, zone: zone) }
     }
 
-    @Test func `are refused when clocks skip them`() throws {
+    @Test func `a local time that daylight saving skips is refused`() throws {
         let zone = try #require(TimeZone(identifier: "Europe/Lisbon"))
         #expect(throws: (any Error).self) { try TimeArgument("2026-03-29 01:30", zone: zone) }
     }

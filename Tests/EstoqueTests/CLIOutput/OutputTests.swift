@@ -11,7 +11,7 @@ import Testing
 @testable import ProcessSupport
 
 @Suite struct `What is printed` {
-    @Test func `columns are as wide as their widest cell, and numbers stand to the right`() {
+    @Test func `table columns are as wide as their widest cell, and numbers are right-aligned`() {
         var table = Table(("NAME", .left), ("COUNT", .right), ("LAST", .left))
         table.add("tea", "7", "x")
         table.add("long name", "123456", "")
@@ -24,14 +24,15 @@ import Testing
         )
     }
 
-    @Test func `colour is there only when it is asked for, and never from the data`() {
+    @Test
+    func `a table has colour only when requested, and escape codes in the data are neutralized`() {
         var table = Table(("A", .left))
         table.add(Table.Cell("\u{1B}[31mred", .bad))
         #expect(!table.rendered(colour: false).contains("\u{1B}"))
         #expect(table.rendered(colour: true).contains("\u{1B}[31m\u{FFFD}[31mred\u{1B}[0m"))
     }
 
-    @Test func `JSON keeps the order of its keys and escapes what must be`() {
+    @Test func `JSON output keeps its key order and escapes special characters`() {
         let json: JSONValue = [
             "z": .string("a\"b\\c\n\u{01}é\u{9B}"), "a": [.null, .bool(true), .integer(-5)],
             "n": .number(nil as UInt64?),
@@ -42,7 +43,7 @@ import Testing
         )
     }
 
-    @Test func `a refusal names every line that fell short`() {
+    @Test func `a refusal for insufficient stock lists every line that is short`() {
         let shortages = [
             Shortage(
                 sku: SKU(unchecked: "tea"),
@@ -83,7 +84,7 @@ import Testing
         )
     }
 
-    @Test func `only programs are told of a failure in JSON`() async {
+    @Test func `a failure is printed as JSON only when the output format is JSON`() async {
         for format in OutputFormat.allCases {
             let failure = await #expect(throws: CommandFailure.self) {
                 try await format.reportingFailures { throw CommandFailure("failed") }
@@ -96,7 +97,7 @@ import Testing
         }
     }
 
-    @Test func `an unknown outcome says how to learn it`() {
+    @Test func `an error with an unknown outcome tells the user to retry with the request id`() {
         let error = EstoqueError(
             Problem(code: .deadlineExceeded, reason: .outcomeUnknown, message: "no answer"),
             isOutcomeUnknown: true,
@@ -115,7 +116,7 @@ import Testing
             (50, nil, "500 lines  100/s"),
         ] as [(Int, Int?, String)]
     )
-    func `progress has a rate, and the time left where the end is known`(
+    func `the progress line shows the rate, and the time left if the file's size is known`(
         bytes: Int,
         total: Int?,
         text: String

@@ -4,7 +4,11 @@ import Testing
 @testable import ImportExport
 
 @Suite struct `A dry run` {
-    @Test func `tells what would be new, changed and left, and changes nothing`() async throws {
+    @Test
+    func
+        `a dry run reports which items would be created, changed or unchanged, and writes nothing`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let before = cluster.journalCount
         let text = "sku,title\na,a\nb,Bee\nd,Dee\nb\u{7F}b,x\n"
@@ -19,7 +23,7 @@ import Testing
         #expect(cluster.journalCount == before)
     }
 
-    @Test func `adds up what would move, from what there is`() async throws {
+    @Test func `a dry run adds up stock movements starting from the current stock`() async throws {
         let cluster = FakeCluster().stocked()
         let (a, s1) = (SKU(unchecked: "a"), LocationID(unchecked: "s1"))
         cluster.apply(.receive(Receive(lines: [StockLine(sku: a, location: s1, quantity: 10)])))
@@ -51,13 +55,15 @@ import Testing
                 == ["LOCATION_CLOSED": 1, "ITEM_ARCHIVED": 1, "ITEM_NOT_FOUND": 1]
         )
         #expect(cluster.journalCount == before)
-        // What it says is what then happens.
+        // The real import must have the outcomes that the dry run predicted.
         let report = try await runImport(text, as: StockRows.self, into: cluster)
         #expect(report.summaries == tried.summaries)
         #expect(cluster.onHand("a", "s1") == 3)
     }
 
-    @Test func `keeps what earlier lines did at one shop when a second one comes up`() async throws
+    @Test
+    func `a dry run keeps the effects of earlier lines when a second location appears in the file`()
+        async throws
     {
         let cluster = FakeCluster().stocked()
         let receipts = "sku,location,receive,document\na,s1,10,d\na,s2,20,d\nb,s1,30,d\nb,s2,40,d\n"
@@ -86,7 +92,7 @@ import Testing
         #expect(held.report.tally.refusedByReason == ["INSUFFICIENT_STOCK": 1])
     }
 
-    @Test func `says of counts, offers and holds what then happens`() async throws {
+    @Test func `a dry run predicts the outcomes of counts, offers and holds`() async throws {
         let cluster = FakeCluster().stocked()
         let (a, s1) = (SKU(unchecked: "a"), LocationID(unchecked: "s1"))
         cluster.apply(.receive(Receive(lines: [StockLine(sku: a, location: s1, quantity: 10)])))
@@ -122,7 +128,7 @@ import Testing
         #expect(set.summaries == offering.summaries)
     }
 
-    @Test func `takes no hold at a location that is draining, as the ledger doesn't`() async throws
+    @Test func `a dry run refuses a hold at a draining location, as the ledger does`() async throws
     {
         let cluster = FakeCluster().stocked()
         _ = try await runImport("sku,location,receive\na,s1,4\n", as: StockRows.self, into: cluster)
@@ -136,7 +142,7 @@ import Testing
         )
     }
 
-    @Test func `says what whoever asks may not do`() async throws {
+    @Test func `a dry run reports the lines that the user's role does not permit`() async throws {
         let grant = AccessGrant(
             name: Ledger.Actor(unchecked: "lisbon"),
             role: .store,

@@ -8,7 +8,7 @@ import Testing
 @testable import Tabular
 
 @Suite struct `Files as people save them` {
-    /// One catalogue, written in many ways.
+    /// The same one-item catalogue, saved in several formats.
     private static let forms: [(name: String, bytes: [UInt8], understood: String?)] = [
         ("as exported", utf8("sku,title,price,currency\ncafe,Café moído,12.90,BRL\n"), nil),
         (
@@ -45,7 +45,9 @@ import Testing
     private static func utf8(_ text: String) -> [UInt8] { Array(text.utf8) }
 
     @Test(arguments: 0..<6)
-    func `come to the same, and say how they were read`(form: Int) async throws {
+    func `files in different formats import the same item, and the report says how each was read`(
+        form: Int
+    ) async throws {
         let (_, bytes, understood) = Self.forms[form]
         let cluster = FakeCluster()
         let report = try await runImport(bytes, as: ItemRows.self, into: cluster)
@@ -58,13 +60,13 @@ import Testing
         #expect(item.currency == "BRL")
     }
 
-    @Test func `one letter of another code page is named, and taken for none`() async throws {
+    @Test func `a Windows-1252 character in a UTF-8 file refuses only its own line`() async throws {
         let bytes = Self.utf8("sku,title\na,Chá\nb,Ch") + [0xE1, 0x0A]
         let report = try await runImport(bytes, as: ItemRows.self, into: FakeCluster())
         #expect(report.summaries == ["2 ok", "3 MALFORMED_CSV"])
     }
 
-    @Test func `columns that nobody else calls so are told apart by hand`() async throws {
+    @Test func `columns with unknown names are imported once the user maps them`() async throws {
         let cluster = FakeCluster().stocked()
         let text = "Artikel;Loja;Qty\na;S1;10\n"
         var options = FileOptions()
@@ -80,7 +82,9 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 10)
     }
 
-    @Test func `locations go by their names, if only one has it`() async throws {
+    @Test func `an import finds a location by its display name unless the name is ambiguous`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         for id in ["p1", "p2"] {
             cluster.apply(
@@ -97,7 +101,9 @@ import Testing
     }
 
     @Test(arguments: 0..<60)
-    func `any bytes end in rows or a reason`(seed: UInt64) async throws {
+    func `importing random bytes gives either an outcome for every row or a file error`(
+        seed: UInt64
+    ) async throws {
         var random = SplitMix(seed: seed)
         let parts = [
             "sku", "title", "price", ",", ";", "\t", "\n", "\r\n", "\r", "\"", "1.234,56", "12,90",
@@ -129,7 +135,11 @@ import Testing
             ("5.00E-01", .point, "0.500"), ("１２．９０", .point, "12.90"),
         ] as [(String, DecimalSign, String)]
     )
-    func `are read exactly`(text: String, sign: DecimalSign, digits: String) throws {
+    func `numbers with separators, currency signs and exponents are parsed exactly`(
+        text: String,
+        sign: DecimalSign,
+        digits: String
+    ) throws {
         #expect(try NumberText(text, sign, decimals: 2).digits == digits)
     }
 
@@ -141,7 +151,7 @@ import Testing
             ("1-2", .point, .notANumber), ("٣", .point, .notANumber),
         ] as [(String, DecimalSign, NumberText.ParseError)]
     )
-    func `are refused when they say something else`(
+    func `a malformed number, or one with the wrong decimal separator, is refused`(
         text: String,
         sign: DecimalSign,
         parseError: NumberText.ParseError
@@ -152,7 +162,7 @@ import Testing
     @Test(arguments: [
         ("12.900", "--decimal"), ("12.90\nb,B,\"12,90\"", "--decimal"),
     ])
-    func `that may mean two things are asked about, and nothing is imported`(
+    func `an ambiguous decimal separator stops the import until --decimal is given`(
         price: String,
         says: String
     ) async throws {
@@ -169,7 +179,10 @@ import Testing
         #expect(cluster.item("a")?.price == (price == "12.900" ? 1_290_000 : nil))
     }
 
-    @Test func `are understood by the others of their file`() async throws {
+    @Test
+    func `an ambiguous number is resolved by the decimal separator of the file's other numbers`()
+        async throws
+    {
         let cluster = FakeCluster()
         let text = "sku;title;price;currency\na;A;12.900;BRL\nb;B;9,90;BRL\nc;C;1.250;KWD\n"
         _ = try await runImport(text, as: ItemRows.self, into: cluster)

@@ -32,7 +32,10 @@ import Testing
         ("sku,attribute:lid\npan,glass\n", "Pan 900 EUR colour=red lid=glass size=26cm archived"),
         ("sku,state\npan,active\n", "Pan 900 EUR colour=red size=26cm active"),
     ])
-    func `changes what it says, and leaves the rest`(text: String, becomes: String) async throws {
+    func `an item import changes only the fields that the file has`(
+        text: String,
+        becomes: String
+    ) async throws {
         let cluster = FakeCluster()
         Self.pan(cluster)
         let (_, tried) = try await dryRun(text, as: ItemRows.self, at: cluster)
@@ -47,7 +50,10 @@ import Testing
         #expect(summaries.joined(separator: " ") == becomes)
     }
 
-    @Test func `codes that lost their zeros are asked about`() async throws {
+    @Test
+    func `an import stops at SKUs that lost their leading zeros, unless --new-codes is given`()
+        async throws
+    {
         let cluster = FakeCluster()
         cluster.apply(.upsertItem(UpsertItem(sku: SKU(unchecked: "00123"), title: "Old")))
         let text = [UInt8]("sku,title\n123,New\n".utf8)
@@ -57,19 +63,22 @@ import Testing
         #expect(cluster.item("123") == nil)
         let report = try await runImport(text, as: ItemRows.self, into: cluster, hasNewCodes: true)
         #expect(report.summaries == ["2 ok"])
-        // Both are there now, so nothing is to be asked.
+        // Both SKUs exist at this point, so the import needs no confirmation.
         #expect(try await runImport(text, as: ItemRows.self, into: cluster).tally.refused == 0)
         #expect(cluster.item("00123")?.title == "Old")
     }
 
-    @Test func `letters that a program misread are named, and nothing is imported`() async throws {
+    @Test
+    func `an import stops at UTF-8 text that was misread as Windows-1252, and names the line`()
+        async throws
+    {
         let cluster = FakeCluster()
         let text = "sku,title\na,Cup\nchÃ¡,ChÃ¡ â€œverdeâ€\u{9D}\n"
         let error = await #expect(throws: FileError.self) {
             try await runImport(text, as: ItemRows.self, into: cluster)
         }
         #expect(error?.description.contains("'chÃ¡' on line 3 was 'chá'") == true)
-        // These are as they are meant.
+        // These titles only resemble misread text, and must be imported.
         for title in ["MAÇÃ", "«LÃ»", "20 °C", "5 £", "Ã–", "犬"] {
             let report = try await runImport(
                 "sku,title\na,\(title)\nb,não\n",
@@ -81,7 +90,7 @@ import Testing
         }
     }
 
-    @Test func `a location is known without the zeros of its id, too`() async throws {
+    @Test func `an import finds a location whose id lost its leading zeros`() async throws {
         let cluster = FakeCluster().stocked()
         _ = try await runImport("id,name\n007,Seven\n", as: LocationRows.self, into: cluster)
         _ = try await runImport("id,name\n7,Bond\n", as: LocationRows.self, into: cluster)
@@ -92,14 +101,16 @@ import Testing
         #expect(cluster.onHand("a", "007") == 5)
         let places = try await cluster.locations(from: Position(0))
         #expect(places.filter { $0.id.text.hasSuffix("7") }.map(\.name) == ["Bond"])
-        // A second one makes it two, and then nobody can tell.
+        // With two candidates the id is ambiguous, so it is taken literally.
         _ = try await runImport("id,name\n0007,Other\n", as: LocationRows.self, into: cluster)
         let again = try await runImport("id,name\n7,New\n", as: LocationRows.self, into: cluster)
         #expect(again.summaries == ["2 ok"])
         #expect(try await cluster.locations(from: Position(0)).contains { $0.id.text == "7" })
     }
 
-    @Test func `texts of several lines become one, and words may be Portuguese`() async throws {
+    @Test func `an import joins multi-line titles into one line, and accepts Portuguese values`()
+        async throws
+    {
         let cluster = FakeCluster()
         _ = try await runImport("sku,title\na,\"Big\n\tpan\"\n", as: ItemRows.self, into: cluster)
         #expect(cluster.item("a")?.title == "Big pan")
@@ -114,7 +125,9 @@ import Testing
     }
 
     @Test(arguments: [10, 1_000])
-    func `sends items with long descriptions a few at a time`(length: Int) async throws {
+    func `an import splits items with long descriptions over several calls`(
+        length: Int
+    ) async throws {
         let cluster = FakeCluster()
         let summaries = String(repeating: "x", count: length)
         let text =
@@ -129,7 +142,7 @@ import Testing
         #expect((cluster.callSizes.count > 1) == (length == 1_000))
     }
 
-    @Test func `empties a field only when that is said`() async throws {
+    @Test func `an empty cell clears a field only with --clear-empty`() async throws {
         let cluster = FakeCluster()
         Self.pan(cluster)
         let text = "sku,price,currency,attribute:size\npan,,,\n"
@@ -143,7 +156,7 @@ import Testing
         #expect(item.attributes == [Attribute(name: "colour", value: "red")])
     }
 
-    @Test func `writes nothing where it says what is so`() async throws {
+    @Test func `importing an unchanged export writes nothing to the ledger`() async throws {
         let cluster = FakeCluster().stocked()
         Self.pan(cluster)
         let before = cluster.journalCount
@@ -164,7 +177,7 @@ import Testing
         #expect(cluster.journalCount == before)
     }
 
-    @Test func `of locations' names opens no closed one`() async throws {
+    @Test func `importing a new name for a closed location leaves it closed`() async throws {
         let cluster = FakeCluster()
         let id = LocationID(unchecked: "outlet")
         cluster.apply(
@@ -187,7 +200,9 @@ import Testing
         #expect(place.state == .closed)
     }
 
-    @Test func `of offers leaves properties that it has no column for`() async throws {
+    @Test func `an offer import keeps the properties for which the file has no column`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let first = "sku,location,price,currency,attribute:shelf,attribute:note\na,s1,1,GBP,A3,x\n"
         _ = try await runImport(first, as: OfferRows.self, into: cluster)
@@ -207,7 +222,7 @@ import Testing
         #expect(cluster.journalCount == before)
     }
 
-    @Test func `names items that come twice, and codes that a spreadsheet has rounded`()
+    @Test func `an item import refuses duplicate SKUs and SKUs that a spreadsheet has rounded`()
         async throws
     {
         let cluster = FakeCluster()
@@ -230,7 +245,7 @@ import Testing
         #expect(cluster.item("tea") == nil)
     }
 
-    @Test func `that says too little for something new is told so`() async throws {
+    @Test func `a row for a new item without a title is refused with NOT_THERE_YET`() async throws {
         let report = try await runImport(
             "sku,price,currency\nnew,1,EUR\n",
             as: ItemRows.self,

@@ -16,16 +16,16 @@ import Testing
         """
 
     @Test(arguments: [
-        // The row that was wrong is deleted, or mended; rows are sorted; a column is added.
+        // Variants of the first file: the bad row is deleted, the rows are reordered, a column is added.
         "sku,location,receive,document\na,s1,10,gr-90\nb,s1,10,gr-90\nb,s1,10,gr-90\nc,s1,10,gr-90\n",
         "sku,location,receive,document\nc,s1,10,gr-90\nb,s1,10,gr-90\na,s1,10,gr-90\nb,s1,10,gr-90\n",
         "document;note;location;sku;receive\ngr-90;x;s1;a;10\ngr-90;x;s1;b;10,0\n",
     ])
-    func `is known by its document and lines, however its file was edited`(
+    func `a repeated delivery is recognized by its document and lines, however the file was edited`(
         text: String
     ) async throws {
         try await expectKnown(text, in: FakeCluster().stocked())
-        // Of a long journal only what concerns the file is read.
+        // With a long journal, the import reads only the rows of the file's documents.
         let old = FakeCluster().stocked()
         old.journalOffset = 1_000_000
         try await expectKnown(text, in: old)
@@ -42,7 +42,8 @@ import Testing
         #expect(cluster.onHand("b", "s1") == 20)
     }
 
-    @Test func `brings what is new in it, also after the ledger has forgotten its answers`()
+    @Test
+    func `a repeated delivery imports only its new lines, even after its request ids have expired`()
         async throws
     {
         let cluster = FakeCluster().stocked()
@@ -55,7 +56,7 @@ import Testing
         #expect(cluster.onHand("b", "s1") == 30)
     }
 
-    @Test func `that somebody has entered by hand is not entered again`() async throws {
+    @Test func `a delivery line that was entered by hand is not imported again`() async throws {
         let cluster = FakeCluster().stocked()
         let (b, s1) = (SKU(unchecked: "b"), LocationID(unchecked: "s1"))
         cluster.apply(
@@ -70,7 +71,9 @@ import Testing
         #expect(report.summaries == ["2 ok", "3 ITEM_NOT_FOUND", "4 there", "5 ok", "6 ok"])
     }
 
-    @Test func `without a document is known by its file, whatever that is called`() async throws {
+    @Test func `a delivery without a document is recognized by its rows, in any order`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let text = "sku,location,receive\na,s1,10\nb,s1,5\n"
         _ = try await runImport(text, as: StockRows.self, into: cluster)
@@ -83,7 +86,11 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 10)
     }
 
-    @Test func `without a document is asked about when another was like it`() async throws {
+    @Test
+    func
+        `a delivery without a document that resembles an earlier one needs --import-id or --continue`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let text = "sku,location,receive\na,s1,10\nb,s1,5\n"
         _ = try await runImport(text, as: StockRows.self, into: cluster)
@@ -120,13 +127,15 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 20)
     }
 
-    @Test func `with nothing in some rows brings the others`() async throws {
+    @Test func `rows with an empty or zero quantity are skipped, and the others are imported`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let text = "sku,location,receive,document\na,s1,0,d\nb,s1,,d\nc,s1,10.0,NF 881\n,,,\n"
         let report = try await runImport(text, as: StockRows.self, into: cluster)
         #expect(report.summaries == ["2 -", "3 -", "4 ok"])
         #expect(cluster.onHand("c", "s1") == 10)
-        // However a document's name is written, it is one document.
+        // `NF 881` and `NF-881` are the same document.
         let again = "sku,location,receive,document\nc,S1,10,NF-881\n"
         #expect(
             try await runImport(again, as: StockRows.self, into: cluster).summaries == ["2 there"]
@@ -135,7 +144,7 @@ import Testing
 }
 
 @Suite struct `A list of what was counted` {
-    @Test func `refuses both of two counts of one thing`() async throws {
+    @Test func `a count file refuses both rows if it counts the same level twice`() async throws {
         let cluster = FakeCluster().stocked()
         let stock = "sku,location,receive,document\na,s1,10,d\nb,s1,10,d\n"
         _ = try await runImport(stock, as: StockRows.self, into: cluster)
@@ -147,7 +156,7 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 10)
     }
 
-    @Test func `never leaves less than nothing`() async throws {
+    @Test func `an imported count that would make the stock negative is refused`() async throws {
         let cluster = FakeCluster().stocked()
         let text = "sku,location,counted,book\na,s1,998,1000\n"
         let (_, tried) = try await dryRun(text, as: StockRows.self, at: cluster)
@@ -156,7 +165,7 @@ import Testing
         #expect(tried.summaries == report.summaries)
     }
 
-    @Test func `may have been saved by a Brazilian spreadsheet`() async throws {
+    @Test func `a count file with semicolons and a byte-order mark is imported`() async throws {
         let cluster = FakeCluster().stocked()
         let stock = "sku,location,receive,document\na,s1,5,d\n"
         _ = try await runImport(stock, as: StockRows.self, into: cluster)
@@ -169,7 +178,9 @@ import Testing
 }
 
 @Suite struct `A file of holds` {
-    @Test func `may have several lines for one`() async throws {
+    @Test func `consecutive lines with the same reservation id are imported as one hold`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let stock = "sku,location,receive,document\na,s1,9,d\nb,s1,9,d\n"
         _ = try await runImport(stock, as: StockRows.self, into: cluster)
@@ -194,7 +205,11 @@ import Testing
         )
         #expect(hold?.lines.map(\.requested) == [1, 2])
     }
-    @Test func `may be an export, and changes nothing`() async throws {
+    @Test
+    func
+        `an export of reservations imports its open holds, and changes nothing in the same ledger`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let stock = "sku,location,receive,document\na,s1,9,d\nb,s1,9,d\n"
         _ = try await runImport(stock, as: StockRows.self, into: cluster)
@@ -214,7 +229,7 @@ import Testing
                 from: Position(0)
             )
             var hold = try #require(found)
-            // The ledger of the test has a time of its own.
+            // The fake ledger's clock isn't real time, so set the expiry relative to the real clock.
             hold.expireTime = LogTime.now.advanced(by: Milliseconds(left))
             rows += ExportRows.fields(hold)
         }
@@ -236,7 +251,9 @@ import Testing
         #expect(lasts > 3_000_000 && lasts <= 3_600_000, "an hour, less what the test took")
     }
 
-    @Test func `says when holds end in times and words that are read, or refused`() async throws {
+    @Test func `a hold with an invalid expiry or state is refused, and an expired one is skipped`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let text = """
             reservation,owner,sku,location,quantity,expires,state

@@ -30,7 +30,10 @@ import Testing
         ],
         [DeliveryName(), DeliveryName(importID: "monday"), DeliveryName(isContinued: true)]
     )
-    func `stops before it books a file twice`(text: String, delivery: DeliveryName) async throws {
+    func `an import stops instead of booking a file twice when the journal was dropped`(
+        text: String,
+        delivery: DeliveryName
+    ) async throws {
         let cluster = FakeCluster().stocked()
         #expect(try await Self.run(text, delivery, into: cluster).summaries == ["2 ok"])
         cluster.dropJournal()
@@ -48,7 +51,7 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 50)
     }
 
-    @Test func `books a confirmed delivery once`() async throws {
+    @Test func `with --accept-short-history, a delivery is booked exactly once`() async throws {
         let cluster = FakeCluster().stocked()
         cluster.dropJournal()
         let confirmed = DeliveryName(acceptsShortHistory: true)
@@ -56,7 +59,10 @@ import Testing
         #expect(try await Self.run(Self.receipt, confirmed, into: cluster).summaries == ["2 there"])
     }
 
-    @Test func `refuses movements that follow a first batch without any`() async throws {
+    @Test
+    func `with a dropped journal, stock movements are refused even if the first batch has none`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         cluster.dropJournal()
         let text = "sku,location,receive\n" + String(repeating: "b,s1,\n", count: 7) + "a,s1,50\n"
@@ -64,7 +70,7 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 0)
     }
 
-    @Test func `goes ahead when the dropped rows are too old to matter, or can't matter`()
+    @Test func `an import proceeds when the dropped journal rows are too old or irrelevant to it`()
         async throws
     {
         let cluster = FakeCluster().stocked()

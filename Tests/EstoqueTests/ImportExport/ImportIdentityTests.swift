@@ -4,15 +4,20 @@ import Testing
 @testable import ImportExport
 
 @Suite struct `Names of imported lines` {
-    /// The first vectors of the reference implementation (siphash, vectors_sip128), as little-endian
-    /// words: the input is 00 01 02 …, the key 00 01 … 0f.
+    /// The first test vectors of the reference implementation (siphash, vectors_sip128), as little-endian words.
+    ///
+    /// The input is 00 01 02 …, and the key is 00 01 … 0f.
     @Test(
         arguments: [
             (0, 0xE6A8_25BA_047F_81A3, 0x9302_55C7_1472_F66D),
             (1, 0x44AF_996B_D8C1_87DA, 0x45FC_229B_1159_7634),
         ] as [(Int, UInt64, UInt64)]
     )
-    func `the hash is SipHash-2-4-128`(count: Int, first: UInt64, last: UInt64) {
+    func `SipHash128 matches the reference vectors of SipHash-2-4-128`(
+        count: Int,
+        first: UInt64,
+        last: UInt64
+    ) {
         let bytes = (0..<count).map { UInt8($0) }
         let hash = SipHash128(
             bytes.span,
@@ -50,7 +55,7 @@ import Testing
         )
     }
 
-    @Test func `a name is a UUID that the ledger packs`() throws {
+    @Test func `an imported line's request id is a version 8 UUID`() throws {
         let id = try #require(ids([1]).first)
         #expect(
             id.wholeMatch(of: /[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}/)
@@ -58,13 +63,16 @@ import Testing
         )
     }
 
-    @Test func `names are the same every time, wherever their lines stand`() {
+    @Test func `imported lines get the same request ids every time, in whatever order they appear`()
+    {
         #expect(ids([1, 2, 3]) == ids([1, 2, 3]))
         #expect(Set(ids([1, 2, 3, 3])) == Set(ids([3, 1, 3, 2])))
     }
 
     @Test
-    func `other contents, repeats, documents, kinds, deliveries and attempts have other names`() {
+    func
+        `request ids differ by a line's content, repetition, document, kind, delivery and attempt`()
+    {
         var all = ids([1, 2, 1, 1])
         all += ids([1], document: "e")
         all += ids([1], kind: "l")
@@ -80,7 +88,10 @@ import Testing
         #expect(Set(all).count == all.count)
     }
 
-    @Test func `lines without a document are of their file, and edits of nothing before`() {
+    @Test
+    func
+        `request ids of lines without a document depend on the file, and catalogue edits always get new ids`()
+    {
         #expect(ids([1], document: nil, file: "f") == ids([1], document: nil, file: "f"))
         #expect(ids([1], document: nil, file: "f") != ids([1], document: nil, file: "g"))
         let edit = Command.upsertItem(UpsertItem(sku: SKU(unchecked: "a"), title: "A"))

@@ -19,7 +19,7 @@ import Testing
         }
     }
 
-    @Test func `every line is imported once, and told in the file's order`() async throws {
+    @Test func `every line is imported once, and reported in the file's order`() async throws {
         let cluster = FakeCluster().stocked()
         let report = try await runImport(Self.receipts(100), as: StockRows.self, into: cluster)
         #expect(report.tally.imported == 100)
@@ -29,7 +29,9 @@ import Testing
         #expect(1...4 ~= cluster.inFlightMax)
     }
 
-    @Test func `calls start small and grow to a whole batch while replies are fast`() async throws {
+    @Test func `an import's calls start small and grow to a whole batch while replies are fast`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         var limits = ImportLimits.small(entriesPerBatch: 200)
         limits.batchesInFlightMax = 1
@@ -40,7 +42,7 @@ import Testing
         #expect(cluster.callSizes.max() == 200)
     }
 
-    @Test func `an import and a dry run bound their reads in flight`() async throws {
+    @Test func `an import and a dry run limit their number of reads in flight`() async throws {
         let limits = ImportLimits.small(entriesPerBatch: 300)
         let cluster = FakeCluster().stocked()
         // A long journal makes the import query each document separately.
@@ -64,7 +66,9 @@ import Testing
         }
     }
 
-    @Test func `prices and one shop's files are held against no other shop's stock`() async throws {
+    @Test func `importing prices or one location's stock reads no stock of other locations`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         func bring(_ rows: (some RowMapping).Type, _ text: String) async throws {
             let tried = try await dryRun(text, as: rows, at: cluster).report
@@ -78,7 +82,9 @@ import Testing
         try await bring(StockRows.self, "sku,location,counted,book\na,s1,4,5\nb,s1,3,5\n")
     }
 
-    @Test func `a node of an earlier version is asked for each item by itself`() async throws {
+    @Test func `an import fetches items one at a time from a node of an earlier version`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         cluster.isEarlierVersion = true
         let text = "sku,title\na,a\nb,Bee\nd,Dee\n"
@@ -87,7 +93,7 @@ import Testing
         #expect(cluster.stockedItemReads == 3)
     }
 
-    @Test func `lines that came in under a named delivery are recognized without the name`()
+    @Test func `lines imported with --import-id are recognized when imported again without it`()
         async throws
     {
         let cluster = FakeCluster().stocked()
@@ -98,7 +104,7 @@ import Testing
         #expect(Self.total(cluster) == 150)
     }
 
-    @Test func `the same file again doubles nothing`() async throws {
+    @Test func `importing the same file twice adds no stock the second time`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(50)
         _ = try await runImport(text, as: StockRows.self, into: cluster)
@@ -113,7 +119,7 @@ import Testing
         #expect(Self.total(cluster) == 150)
     }
 
-    @Test func `a file that grew brings only what is new`() async throws {
+    @Test func `importing a file that has grown adds only its new lines`() async throws {
         let cluster = FakeCluster().stocked()
         _ = try await runImport(Self.receipts(30), as: StockRows.self, into: cluster)
         let longer = try await runImport(Self.receipts(50), as: StockRows.self, into: cluster)
@@ -121,7 +127,7 @@ import Testing
         #expect(longer.tally.imported == 20)
     }
 
-    @Test func `another delivery with the same lines comes once more`() async throws {
+    @Test func `the same lines under a different --import-id are imported again`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(10)
         _ = try await runImport(text, as: StockRows.self, into: cluster, importID: "monday")
@@ -135,7 +141,7 @@ import Testing
         #expect(Self.total(cluster) == 60)
     }
 
-    @Test func `equal lines of one file are all imported`() async throws {
+    @Test func `identical lines within one file are all imported`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts + String(repeating: "a,s1,1,d\n", count: 20)
         let report = try await runImport(text, as: StockRows.self, into: cluster)
@@ -146,18 +152,20 @@ import Testing
     @Test(arguments: [
         FakeCluster.CallResult.lostAnswer, .unreachable, .everySecond,
     ])
-    func `trouble on the way loses and doubles nothing`(
+    func `network failures during an import neither lose nor duplicate a line`(
         _ trouble: FakeCluster.CallResult
     ) async throws {
         let cluster = FakeCluster { $0 % 3 == 0 ? .answered : trouble }.stocked()
         let report = try await runImport(Self.receipts(100), as: StockRows.self, into: cluster)
-        // An answer that was lost and asked for again is this run's own work.
+        // A line whose answer was lost and retried counts as imported by this run.
         #expect(report.tally.imported == 100)
         #expect(report.tallyAddsUp)
         #expect(Self.total(cluster) == 300)
     }
 
-    @Test func `silence ends the import, and the next run finishes it`() async throws {
+    @Test func `an import stops when the cluster is unreachable, and the next run finishes it`()
+        async throws
+    {
         let text = Self.receipts(100)
         let cluster = FakeCluster { $0 <= 5 ? .answered : .unreachable }.stocked()
         let cut = try await runImport(
@@ -181,7 +189,8 @@ import Testing
         #expect(Self.total(cluster) == 300)
     }
 
-    @Test func `refused lines are named with the ledger's reason and tried again next time`()
+    @Test
+    func `refused lines are reported with the ledger's reason, and are retried by the next import`()
         async throws
     {
         let cluster = FakeCluster().stocked()
@@ -206,7 +215,9 @@ import Testing
         #expect(cluster.onHand("new", "s1") == 5)
     }
 
-    @Test func `codes in other capitals are refused with the right ones`() async throws {
+    @Test func `a SKU in the wrong letter case is refused with a hint at the right one`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts + "A,s1,1,d\n"
         let (_, tried) = try await dryRun(text, as: StockRows.self, at: cluster)
@@ -215,7 +226,7 @@ import Testing
         #expect(tried.message(of: 2) == report.message(of: 2))
     }
 
-    @Test func `lines that can't be read are named, and the others imported`() async throws {
+    @Test func `malformed lines are reported, and the other lines are imported`() async throws {
         let cluster = FakeCluster().stocked()
         let text =
             Self.receipts
@@ -240,7 +251,7 @@ import Testing
         ("sku,location,adjust\n", "reason is missing"),
         ("sku,location,receive,reason\n", "is for corrections"),
     ])
-    func `a file whose columns are wrong is refused as a whole`(
+    func `a stock file with wrong columns is refused as a whole`(
         text: String,
         says: String
     )
@@ -253,7 +264,9 @@ import Testing
         #expect(error?.description.contains(says) == true)
     }
 
-    @Test func `columns may come in any order, with spaces around`() async throws {
+    @Test func `an import accepts columns in any order, with spaces around names and values`()
+        async throws
+    {
         let cluster = FakeCluster().stocked()
         let text = "reason,adjust , location,sku\nfound, 4 , s1 ,a\ndamaged,-1,s1,a\n"
         let report = try await runImport(text, as: StockRows.self, into: cluster)
@@ -261,7 +274,9 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 3)
     }
 
-    @Test func `items have prices and attributes, locations their kind`() async throws {
+    @Test func `imports set an item's price and attributes, and a location's kind and settings`()
+        async throws
+    {
         let cluster = FakeCluster()
         let items = """
             sku,title,price,currency,state,attribute:colour,attribute:size
@@ -303,7 +318,9 @@ import Testing
         #expect(x.sellsOnline)
     }
 
-    @Test func `a stock-take is a difference from its book, and an outdated one is named`()
+    @Test
+    func
+        `an imported count changes stock by its difference from the book value, and an outdated one is refused`()
         async throws
     {
         let cluster = FakeCluster().stocked()
@@ -327,7 +344,7 @@ import Testing
         ("sku,location,counted\n", "book is missing"),
         ("sku,location,receive,book\n", "for stock-takes"),
     ])
-    func `a stock-take needs its book, and nothing else has one`(
+    func `the column book is required in a count file, and refused in other stock files`(
         text: String,
         says: String
     ) async throws {
@@ -348,7 +365,7 @@ import Testing
             """
         let set = try await runImport(offers, as: OfferRows.self, into: cluster)
         #expect(set.summaries == ["2 ok", "3 INVALID_PRICE", "4 ITEM_NOT_FOUND"])
-        // An empty field takes back what it names.
+        // Empty cells clear the offer's price and property.
         let back = "sku,location,price,currency,attribute:shelf\na,s1,,,\n"
         _ = try await runImport(back, as: OfferRows.self, into: cluster)
         let offer = try await cluster.offer(
@@ -376,7 +393,7 @@ import Testing
         )
     }
 
-    @Test func `books that don't balance are a failure, and so are refused lines`() {
+    @Test func `an import fails if its totals don't add up, or if lines were refused`() {
         var tally = ImportTally()
         tally.count(.imported)
         tally.count(.refused(Rejection(.invalidSKU, "bad")))

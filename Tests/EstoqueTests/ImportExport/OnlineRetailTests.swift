@@ -51,7 +51,9 @@ import Testing
         )
     }
 
-    @Test func `countries are locations, codes items, quantities movements; the rest is named`()
+    @Test
+    func
+        `the Online Retail import makes countries locations, codes items and quantities movements`()
         async throws
     {
         let cluster = FakeCluster()
@@ -88,12 +90,12 @@ import Testing
         ("United Kingdom", "united-kingdom"), ("EIRE", "eire"), (" U.S.A. ", "u-s-a"),
         ("Côte", "c-te"),
     ])
-    func `a country's name makes its id`(name: String, id: String) {
+    func `a location id is derived from its country's name`(name: String, id: String) {
         #expect(OnlineRetailRows.location(of: name)?.text == id)
     }
 
     @Test(arguments: ["", "---", "日本"])
-    func `a name without letters makes none`(name: String) {
+    func `a country name without ASCII letters gives no location id`(name: String) {
         #expect(OnlineRetailRows.location(of: name) == nil)
     }
 
@@ -107,7 +109,8 @@ import Testing
             "needs ../shared/data/online-retail beside the checkout"
         )
     )
-    func `the first lines of the real file are all accounted for`() async throws {
+    func `each of the first 10,000 lines of the real data set is imported or refused`() async throws
+    {
         let unpacking = Process()
         unpacking.executableURL = URL(fileURLWithPath: "/usr/bin/env")
         unpacking.arguments = ["sh", "-c", "xz -dc \"$0\" | head -n 10001", Self.archive]

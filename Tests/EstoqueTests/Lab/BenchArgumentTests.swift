@@ -9,17 +9,20 @@ import Testing
         ("500ms", Duration.milliseconds(500)), ("5s", .seconds(5)), ("5", .seconds(5)),
         ("2m", .seconds(120)), ("1h", .seconds(3_600)), ("0s", .zero),
     ])
-    func `a duration has a unit, or means seconds`(text: String, expected: Duration) {
+    func `a bench duration is parsed with its unit, and a bare number means seconds`(
+        text: String,
+        expected: Duration
+    ) {
         #expect(DurationArgument(argument: text)?.duration == expected)
     }
 
     @Test(arguments: ["", "s", "5 s", "-5s", "1.5s", "5d", "9223372036854775807h", "٥s"])
-    func `what is no duration is refused`(text: String) {
+    func `a malformed bench duration is refused`(text: String) {
         #expect(DurationArgument(argument: text) == nil)
     }
 
     @Test(arguments: [Duration.milliseconds(500), .seconds(5), .seconds(90)])
-    func `a duration is read as it is written`(duration: Duration) {
+    func `a bench duration survives a round trip through its text`(duration: Duration) {
         let text = DurationArgument(duration).description
         #expect(DurationArgument(argument: text)?.duration == duration)
     }
@@ -39,7 +42,10 @@ import Testing
         (["--node", "a:1", "--data", "x"], "--data"), (["--mode", "stream"], "stream"),
         (["--output", "xml"], "xml"), (["--rate", "0"], "--rate"), (["--rate", "x"], "--rate"),
     ])
-    func `a wrong flag is named`(arguments: [String], problem: String) throws {
+    func `an invalid flag of bench is named in the error`(
+        arguments: [String],
+        problem: String
+    ) throws {
         do {
             _ = try BenchCommand.parse(arguments)
             Issue.record("\(arguments) should be refused")
@@ -49,7 +55,7 @@ import Testing
         }
     }
 
-    @Test func `a rate is shared by the callers' turns`() throws {
+    @Test func `bench divides --rate among its clients to get their send interval`() throws {
         #expect(try BenchCommand.parse([]).plan().sendInterval == .zero)
         let unary = try BenchCommand.parse(["--rate", "1000", "--clients", "50"]).plan()
         #expect(unary.sendInterval == .milliseconds(50))
@@ -59,7 +65,7 @@ import Testing
         #expect(batch.sendInterval == .milliseconds(50))
     }
 
-    @Test func `each mode has a load of its own unless told otherwise`() throws {
+    @Test func `each bench mode has its own default load, which flags override`() throws {
         let unary = try BenchCommand.parse([]).plan()
         #expect(unary.mode == .unary)
         #expect(unary.clients == 64 && unary.batch == 1 && unary.connections == 1)
@@ -79,7 +85,7 @@ import Testing
         (["--duration", "1s"], "--duration"), (["--duration", "25h"], "--duration"),
         (["--duration", "soon"], "--duration"),
     ])
-    func `a wrong flag of the demonstration is named`(arguments: [String], problem: String) {
+    func `an invalid flag of demo is named in the error`(arguments: [String], problem: String) {
         do {
             _ = try DemoCommand.parse(arguments)
             Issue.record("\(arguments) should be refused")

@@ -11,7 +11,7 @@ import Testing
 @Suite struct BenchCodecTests {
     // MARK: Identities
 
-    @Test func `the generator gives the numbers of its reference`() {
+    @Test func `Xoshiro256 produces the numbers of its reference implementation`() {
         // The first outputs of xoshiro256** for the state 1, 2, 3, 4.
         var seed = Scripted(numbers: [1, 2, 3, 4])
         var random = Xoshiro256(seededBy: &seed)
@@ -19,7 +19,7 @@ import Testing
         #expect((0..<4).map { _ in random.next() } == expected)
     }
 
-    @Test func `a seed of zeros is no dead end`() {
+    @Test func `Xoshiro256 produces varied numbers even from an all-zero seed`() {
         var seed = Scripted(numbers: [])
         var random = Xoshiro256(seededBy: &seed)
         #expect(Set((0..<100).map { _ in random.next() }).count > 90)
@@ -35,12 +35,15 @@ import Testing
             ([UInt64.max, UInt64.max], "ffffffff-ffff-4fff-bfff-ffffffffffff"),
         ] as [([UInt64], String)]
     )
-    func `a UUID is written digit by digit`(numbers: [UInt64], text: String) {
+    func `a random UUID is formatted with its version and variant bits set`(
+        numbers: [UInt64],
+        text: String
+    ) {
         var random = Scripted(numbers: numbers)
         #expect(RandomUUID(using: &random).text == text)
     }
 
-    @Test func `UUIDs are of version four, in lower case, and never the same`() throws {
+    @Test func `random UUIDs are version 4, lower case and distinct`() throws {
         var random = Xoshiro256()
         var seen: Set<String> = []
         for _ in 0..<2_000 {
@@ -75,7 +78,9 @@ import Testing
         }
     }
 
-    @Test func `a patched call is the request that was meant`() throws {
+    @Test func `a unary call built from the reserve template decodes to the intended request`()
+        throws
+    {
         let stock = BenchStock(Self.plan, run: BenchStock.newRun())
         let template = ReserveTemplate(stock, for: .unary)
         for pending in requests(40, stock) {
@@ -86,7 +91,10 @@ import Testing
         }
     }
 
-    @Test func `a patched session message is the requests that were meant`() throws {
+    @Test
+    func `a session message built from the reserve template decodes to the intended requests`()
+        throws
+    {
         let stock = BenchStock(Self.plan, run: BenchStock.newRun())
         let template = ReserveTemplate(stock, for: .session)
         let requests = requests(40, stock)
@@ -100,7 +108,7 @@ import Testing
         #expect(read.map { ReserveTemplate.index(ofTag: $0.tag) } == indices)
     }
 
-    @Test func `a patched batch is the requests that were meant`() throws {
+    @Test func `a batch built from the reserve template decodes to the intended requests`() throws {
         let stock = BenchStock(Self.plan, run: BenchStock.newRun())
         let template = ReserveTemplate(stock, for: .batch)
         let requests = requests(40, stock)
@@ -111,7 +119,8 @@ import Testing
         #expect(message.readableBytes == template.count * 40)
     }
 
-    @Test func `every caller that may be has a tag of its own`() {
+    @Test func `the reserve template has a distinct tag for each of the maximum number of clients`()
+    {
         #expect(ReserveTemplate.tagsMax >= BenchPlan.Bounds.clients.upperBound)
         #expect(ReserveTemplate.index(ofTag: 0) == nil)
         #expect(ReserveTemplate.index(ofTag: .max) == nil)
@@ -135,7 +144,9 @@ import Testing
         return isRead ? ends : nil
     }
 
-    @Test func `answers, refusals and problems are told apart`() throws {
+    @Test func `the answer scanner distinguishes acknowledgements, refusals and retryable errors`()
+        throws
+    {
         let sku = SKU(unchecked: "a-1")
         var bytes: [UInt8] = []
         SessionCodec.append(Self.answer(.version(3)), tag: 0, to: &bytes)
@@ -153,7 +164,8 @@ import Testing
         }
     }
 
-    @Test func `a cut message is no message, and harms nobody`() {
+    @Test func `the answer scanner rejects a truncated message, and doesn't crash on random bytes`()
+    {
         var bytes: [UInt8] = []
         SessionCodec.append(Self.answer(.version(3)), tag: 5, to: &bytes)
         for count in 1..<bytes.count { #expect(scan(Array(bytes.prefix(count))) == nil) }
@@ -171,7 +183,7 @@ import Testing
         (.internal, false), (.cancelled, false), (.failedPrecondition, true), (.notFound, true),
         (.invalidArgument, true), (.alreadyExists, true),
     ])
-    func `a call that failed is asked again where that helps`(
+    func `bench retries a failed call only if its status code is retryable`(
         code: StatusCode,
         isFinal: Bool
     ) {

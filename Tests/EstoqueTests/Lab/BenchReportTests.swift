@@ -16,7 +16,7 @@ import Testing
         )
     }
 
-    /// A thousand answers after 1 ms to 1 s, a millisecond apart, and ten during warm-up.
+    /// Returns a tally of 1,000 measured answers with latencies from 1 ms to 1 s, after ten answers during warm-up.
     private func tally() -> LoadTally {
         var tally = LoadTally()
         let now = NIODeadline.now()
@@ -45,13 +45,16 @@ import Testing
         )
     }
 
-    @Test func `only what is measured counts, but the books know all`() {
+    @Test func `warm-up answers count as acknowledged, but not as measured operations`() {
         let tally = tally()
         #expect(tally.operations == 1_000)
         #expect(tally.acknowledged == 1_010)
     }
 
-    @Test func `the longest pause is looked for in the measured part, its ends included`() {
+    @Test
+    func
+        `the longest pause covers only the measured period, including the gaps at its start and end`()
+    {
         let start = NIODeadline.now()
         var tally = LoadTally()
         func answer(at milliseconds: Int64) {
@@ -70,7 +73,7 @@ import Testing
         #expect(tally.longestPause == .milliseconds(40))
     }
 
-    @Test func `rates and percentiles are those of the answers`() {
+    @Test func `the bench report computes its rate and percentiles from the measured answers`() {
         let report = report()
         #expect(report.opsPerSecond == 500)
         #expect(abs(report.p50Milliseconds - 500) < 1)
@@ -81,7 +84,9 @@ import Testing
     }
 
     @Test(arguments: [Duration.seconds(1), nil])
-    func `the JSON has every field, null for what is not known`(serverTime: Duration?) throws {
+    func `the bench report's JSON has every field, with null for unknown values`(
+        serverTime: Duration?
+    ) throws {
         let report = report(serverTime: serverTime)
         let data = Data(try report.json().utf8)
         let object = try #require(try JSONSerialization.jsonObject(with: data) as? [String: Any])
@@ -101,7 +106,7 @@ import Testing
         #expect(try JSONDecoder().decode(BenchReport.self, from: data) == report)
     }
 
-    @Test func `the table says when the books don't balance`() {
+    @Test func `the bench report's table says when the final audit fails`() {
         var report = report(serverTime: nil)
         #expect(report.table.contains("balance"))
         #expect(report.table.contains("unknown"))

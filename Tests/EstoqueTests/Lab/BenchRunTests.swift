@@ -9,7 +9,7 @@ import Testing
 @testable import Lab
 @testable import ProcessSupport
 
-/// The generator against real nodes, for a moment each.
+/// Short runs of the load generator against real nodes.
 @Suite(.serialized) struct BenchRunTests {
     private static func plan(_ mode: BenchMode) -> BenchPlan {
         var plan = BenchPlan()
@@ -28,7 +28,7 @@ import Testing
         EstoqueClient(nodes: cluster.rpcAddresses, actor: LoadNames.actor)
     }
 
-    /// Measures until something was answered meanwhile: a disk may stall for as long as a measurement lasts.
+    /// Repeats the measurement until it has at least one answer, because a disk may stall for a whole measurement.
     private func measure(
         _ plan: BenchPlan,
         _ client: EstoqueClient,
@@ -47,30 +47,31 @@ import Testing
         }
     }
 
-    /// How far the log of any node has got.
+    /// Returns the highest position that any node has applied.
     private func position(_ cluster: LocalCluster) async -> UInt64 {
         await cluster.probe.statuses().compactMap { $0?.appliedPosition }.max() ?? 0
     }
 
-    /// Returns when the load has brought entries: on a slow machine its connections take long to open.
+    /// Waits until the load has written some entries, because on a slow machine its connections take long to open.
     private func loadRuns(_ cluster: LocalCluster, since before: UInt64) async throws {
         try await eventually("the load is written") {
             await position(cluster) >= before + 20
         }
     }
 
-    @Test func `a rate is not exceeded`() async throws {
+    @Test func `the load generator does not exceed --rate`() async throws {
         try await LocalRig.withCluster(nodes: 1) { cluster in
             var plan = Self.plan(.unary)
             plan.rate = 100
             let (_, measured) = try await measure(plan, client(cluster), cluster)
-            // Each caller may have asked just before the first moment that counts.
+            // Each client may have sent one request just before the measurement began.
             let most = measured.elapsed / plan.sendInterval * Double(plan.clients)
             #expect(Double(measured.tally.operations) <= most + Double(plan.clients))
         }
     }
 
-    @Test func `each mode's acknowledged reservations are in the ledger`() async throws {
+    @Test func `in every bench mode, all acknowledged reservations are in the ledger`() async throws
+    {
         try await LocalRig.withCluster(nodes: 1) { cluster in
             let client = client(cluster)
             for mode in BenchMode.allCases {
@@ -83,7 +84,7 @@ import Testing
                 let result = await audit.check(measured.tally)
                 #expect(result.problems == [], "\(mode)")
 
-                // One more than there is: the check must see it.
+                // Claim one more reservation than was sent; the audit must notice.
                 var wrong = measured.tally
                 wrong.acknowledge(unsentRequest(), at: .now())
                 #expect(await !audit.check(wrong).problems.isEmpty, "\(mode)")
@@ -93,7 +94,9 @@ import Testing
     }
 
     @Test(arguments: BenchMode.allCases)
-    func `a killed leader costs no acknowledged reservation`(mode: BenchMode) async throws {
+    func `killing the leader during a benchmark loses no acknowledged reservation`(
+        mode: BenchMode
+    ) async throws {
         try await LocalRig.withCluster(nodes: 3) { cluster in
             let client = client(cluster)
             var plan = Self.plan(mode)
@@ -103,7 +106,7 @@ import Testing
             let before = await position(cluster)
             async let killed: Int? = {
                 try await loadRuns(cluster, since: before)
-                // What is asked during the warm-up isn't counted.
+                // Wait until the warm-up is over, because its requests aren't counted.
                 await Uncancelled.sleep(for: .seconds(1))
                 guard let leader = await cluster.probe.leader() else { return nil }
                 await cluster.kill(leader.node)
@@ -125,7 +128,7 @@ import Testing
     }
 
     @Test(arguments: BenchMode.allCases)
-    func `load that is interrupted ends in good order`(mode: BenchMode) async throws {
+    func `a cancelled benchmark stops promptly`(mode: BenchMode) async throws {
         try await LocalRig.withCluster(nodes: 1) { cluster in
             let client = client(cluster)
             var plan = Self.plan(mode)

@@ -10,7 +10,7 @@ import Testing
 @Suite(.serialized) struct DemoStoreTests {
     // MARK: Books
 
-    @Test func `more than fit are sampled, and counted`() {
+    @Test func `a reservoir sample keeps a bounded random subset, and counts all elements`() {
         var sample = ReservoirSample<Int>(max: 10)
         for number in 0..<1_000 { sample.note(number) }
         #expect(sample.count == 1_000)
@@ -19,7 +19,7 @@ import Testing
         #expect(sample.elements != Array(0..<10))
     }
 
-    @Test func `what an agent sells leaves the shelf`() {
+    @Test func `a sale by a store's agent reduces the demo's expected stock on hand`() {
         let records = DemoRecords()
         let levelKey = DemoLevelKey(
             sku: SKU(unchecked: "cup"),
@@ -30,7 +30,7 @@ import Testing
         #expect(records.count == 0)
     }
 
-    @Test func `a store that is cut off shows since when, and what it does meanwhile`() {
+    @Test func `the demo shows since when a store is offline, and its sales since then`() {
         var score = StoreScore(LocationID(unchecked: "faro"))
         score.countSold(isCutOff: false)
         #expect(score.text == "faro 1 sold, 0 in the outbox")
@@ -47,14 +47,16 @@ import Testing
 
     // MARK: The line
 
-    @Test func `a line is cut and opened again, whatever was started meanwhile`() async throws {
+    @Test func `a relay can be cut and reopened even after a child process was started`()
+        async throws
+    {
         try await LocalRig.withCluster(nodes: 1) { cluster in
             let relay = try Relay(to: [cluster.nodes[0].http])
             let exchange = HTTPExchange(address: relay.addresses[0])
             await #expect(throws: (any Error).self) { try await exchange.get("/livez") }
             try await relay.open()
             #expect(try await exchange.get("/livez").status == 200)
-            // It must not keep the port.
+            // The child process must not inherit the relay's listening socket.
             let child = try ChildProcess.start(
                 "/bin/sleep",
                 ["600"],
@@ -74,7 +76,7 @@ import Testing
 
     // MARK: The check
 
-    @Test func `a store sells while it is cut off, and the check finds what it didn't`()
+    @Test func `a demo store sells while offline, and the check detects a forged sale`()
         async throws
     {
         try await LocalRig.withCluster(nodes: 1) { cluster in
@@ -104,7 +106,7 @@ import Testing
                 length: .seconds(2)
             )
             async let selling: Void = till.run()
-            // Before its first sales it has asked for rights, and so may sell when it is cut off.
+            // After its first sales the agent has an allotment, so it can sell while offline.
             let hasSold = await LocalRig.eventually(within: .seconds(30)) {
                 scoreboard.current.stores[0].sold >= 3
             }
@@ -124,7 +126,7 @@ import Testing
             let expectedLevels = await DemoCheck(cluster: cluster, records: records).run()
             #expect(expectedLevels.filter { !$0.isGood }.isEmpty, "\(expectedLevels)")
 
-            // A receipt that no agent printed.
+            // Add a receipt that no agent issued.
             try Self.forge(store.salesLog)
             let wrong = await check.run()
             #expect(wrong.map(\.isGood) == [false, false], "\(wrong)")

@@ -10,22 +10,22 @@ import Testing
     // MARK: Texts
 
     @Test(arguments: [(0, "0"), (999, "999"), (1_000, "1,000"), (-1_234_567, "-1,234,567")])
-    func `numbers are grouped`(value: Int, text: String) {
+    func `the demo groups the digits of numbers in thousands`(value: Int, text: String) {
         #expect(DemoText.number(value) == text)
     }
 
     @Test(arguments: [
         (Duration.zero, "0:00.0"), (.milliseconds(65_390), "1:05.3"), (.seconds(3_600), "60:00.0"),
     ])
-    func `times are minutes and seconds`(duration: Duration, text: String) {
+    func `the demo formats times as minutes and seconds`(duration: Duration, text: String) {
         #expect(DemoText.clock(duration) == text)
     }
 
-    @Test func `the rate is that of the last seconds`() {
+    @Test func `the rate meter reports the rate of the last few seconds`() {
         var rate = RateMeter()
         #expect(rate.perSecond == 0)
         for tenths in 0...100 {
-            // A hundred a second, then, from the fifth second on, ten.
+            // A hundred per second for five seconds, and then ten per second.
             let count = tenths <= 50 ? tenths * 10 : 500 + (tenths - 50)
             rate.note(count, at: .milliseconds(tenths * 100))
         }
@@ -64,7 +64,7 @@ import Testing
         records.record(request, Answer(position: Position(1), logTime: time, outcome: outcome))
     }
 
-    @Test func `the shelves follow from the answers`() {
+    @Test func `the demo derives its expected stock levels from the ledger's answers`() {
         let records = DemoRecords()
         let (bought, released, abandoned, late) = (
             ReservationID.mint(), ReservationID.mint(), ReservationID.mint(), ReservationID.mint()
@@ -97,7 +97,7 @@ import Testing
         #expect(records.entries.count == 10)
     }
 
-    @Test func `a long demonstration keeps a sample`() {
+    @Test func `a long demo keeps only a sample of its answers, but counts all of them`() {
         let records = DemoRecords(entriesMax: 10)
         for _ in 0..<1_000 { note(records, .receive(Receive(lines: lines(1), document: nil))) }
         #expect(records.count == 1_000)
@@ -107,7 +107,7 @@ import Testing
 
     // MARK: The check
 
-    @Test func `the check agrees with honest books, and finds what is wrong in others`()
+    @Test func `the demo's check passes on true records, and detects a sale that the ledger lacks`()
         async throws
     {
         try await LocalRig.withCluster(nodes: 1) { cluster in
@@ -137,7 +137,7 @@ import Testing
             let findings = await check.run()
             #expect(findings.map(\.isGood) == [true, true, true, true], "\(findings)")
 
-            // Something that only the shop knows of.
+            // Record a sale that was never sent to the ledger.
             let time = try #require(records.entries.last?.answer.logTime)
             note(records, .sell(Sell(lines: lines(1), document: nil)), at: time)
             let wrong = await check.run()
@@ -145,7 +145,7 @@ import Testing
         }
     }
 
-    @Test func `the demonstration runs to its end and the books balance`() async throws {
+    @Test func `the demo runs to its end and its final check passes`() async throws {
         try await LocalRig.withDirectory { directory in
             let output = directory.path + "/out"
             let child = try ChildProcess.start(
@@ -168,7 +168,7 @@ import Testing
             #expect(text.contains("ok  facts"))
             #expect(text.contains("The books balance."))
             #expect(text.matches(of: /http:\/\/127\.0\.0\.1:\d+\n/).count == 3)
-            // No terminal, no control sequences.
+            // The output isn't a terminal, so it must have no control sequences.
             #expect(!text.contains("\u{1B}"))
         }
     }

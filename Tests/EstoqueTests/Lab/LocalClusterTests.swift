@@ -13,7 +13,10 @@ import Testing
         #expect(ports.allSatisfy { (15_000..<65_536).contains($0) })
     }
 
-    @Test func `processor time is read behind the name, whatever that is`() {
+    @Test
+    func
+        `processor time is parsed from the stat line even if the process name has spaces or parentheses`()
+    {
         let stat = "42 (a ) b) S 1 42 42 0 -1 4194560 100 0 0 0 250 150 7 8 20 0 5 0 99 1000 200"
         #expect(ProcessorTime.parse(stat: stat, ticksPerSecond: 100) == .seconds(4))
         #expect(ProcessorTime.parse(stat: "42 (x) S 1", ticksPerSecond: 100) == nil)
@@ -22,7 +25,9 @@ import Testing
         #expect(ProcessorTime.own() > .zero)
     }
 
-    @Test func `a directory in use is refused, a new one is made and kept`() async throws {
+    @Test func `a named work directory is created and kept, and a non-empty one is refused`()
+        async throws
+    {
         try await LocalRig.withDirectory { directory in
             let new = try WorkDirectory(named: directory.path + "/a/b")
             new.removeIfTemporary()
@@ -31,7 +36,8 @@ import Testing
         }
     }
 
-    @Test func `a node starts, is killed, comes back and ends`() async throws {
+    @Test func `a local cluster's node can be started, killed, restarted and stopped`() async throws
+    {
         let cluster = try await LocalCluster.start(nodes: 1, executable: LocalRig.program)
         let first = try #require(cluster.pid(0))
         #expect(try await cluster.waitForLeader(within: .seconds(10)) == 0)
@@ -60,7 +66,7 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: cluster.directory.path))
     }
 
-    @Test func `a node that can't start is shown with its last words`() async throws {
+    @Test func `a local node that fails to start is reported with its exit code`() async throws {
         do {
             let cluster = try await LocalCluster.start(nodes: 1, executable: "/bin/false")
             await cluster.stop()
@@ -72,11 +78,11 @@ import Testing
         }
     }
 
-    @Test func `a node ends when its parent is gone`() async throws {
+    @Test func `a node exits when its parent process is gone`() async throws {
         try await LocalRig.withDirectory { directory in
             let node = try LocalNode.plan(1, in: directory.path)[0]
             let pid = try await startAndForget(node)
-            // The one who started it would reap it; nobody else can tell that it ended.
+            // This process started the node, so it must reap the node to see that it has exited.
             var status: Int32 = 0
             let isGone = await LocalRig.eventually { waitpid(pid, &status, WNOHANG) == pid }
             #expect(isGone)
@@ -84,7 +90,7 @@ import Testing
         }
     }
 
-    /// Starts a node and lets go of its pipe, as a parent does that dies.
+    /// Starts a node and closes its standard input, as happens when a parent dies.
     private func startAndForget(_ node: LocalNode) async throws -> pid_t {
         let child = try ChildProcess.start(
             LocalRig.program,

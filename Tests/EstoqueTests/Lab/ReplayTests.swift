@@ -30,7 +30,10 @@ import Testing
         quantities.lines.map { "\($0.sku)=\($0.quantity)" }
     }
 
-    @Test func `lines of one invoice go together, each item once`() throws {
+    @Test
+    func `the replay groups consecutive lines into invoices, and sums the quantities of each item`()
+        throws
+    {
         let (found, read, refused) = try invoices([
             "1 A 2 EIRE", "1 B 1 EIRE", "1 A 3 EIRE", "2 A -4 EIRE", "C3 B -1 EIRE", "C3 B -1 EIRE",
             "1 A 1 EIRE", "4 A 0 EIRE", "4 A 1 France",
@@ -45,7 +48,7 @@ import Testing
         #expect(found[4].location.text == "france")
     }
 
-    @Test func `what is received covers orders and losses in whole boxes`() throws {
+    @Test func `the replay receives enough whole boxes to cover all orders and losses`() throws {
         let (found, _, _) = try invoices([
             "1 A 99 EIRE", "2 A -2 EIRE", "C3 A -50 EIRE", "4 A 100 France", "5 B 1 France",
         ])
@@ -58,7 +61,7 @@ import Testing
         )
     }
 
-    @Test func `an invoice is one order, or as many as its lines need, each with a name`() throws {
+    @Test func `the replay splits a long invoice into several orders with distinct ids`() throws {
         let many = (0..<LedgerLimits.linesMax + 1).map { "1 SKU-\($0) 1 EIRE" }
         let (found, _, _) = try invoices(many + ["2 A 1 EIRE", "1 A 1 EIRE"])
         var names = RetailNames()
@@ -82,7 +85,10 @@ import Testing
         }
     }
 
-    @Test func `what comes back is of the customer's latest orders, and the rest a correction`() {
+    @Test
+    func
+        `the replay takes a return from the customer's latest orders, and leaves the rest as a correction`()
+    {
         var sold = RetailSales()
         let (store, tea) = (LocationID(unchecked: "s"), SKU(unchecked: "tea"))
         func line(_ quantity: Quantity) -> StockLine {

@@ -1,8 +1,10 @@
 import Testing
 
-/// `estoque simulate --seed`, run as people run it.
+/// Tests of `estoque simulate --seed`, run as a separate process.
 extension `The program` {
-    @Test func `the same seed twice tells the same, and ends with 0`() throws {
+    @Test func `simulating the same seed twice gives the same fingerprint, and exits with 0`()
+        throws
+    {
         let fingerprints = try (0..<2).map { _ in
             let ended = try run(["simulate", "--seed", "7", "--operations", "40"])
             #expect(ended.status == 0)
@@ -12,7 +14,7 @@ extension `The program` {
         #expect(fingerprints[0] == fingerprints[1])
     }
 
-    @Test func `several seeds are counted together, and a trace has their steps`() throws {
+    @Test func `simulate totals several seeds, and --trace prints their steps`() throws {
         let ended = try run(["simulate", "--seed", "3", "--seeds", "2", "--operations", "20"])
         #expect(ended.status == 0)
         #expect(ended.out.contains("2 worlds, seeds 3…4, 0 broken"))
@@ -25,7 +27,7 @@ extension `The program` {
         ["--seed", "1", "--seeds", "0"], ["--seed", "1", "--steps", "0"],
         ["--seed", "1", "--script", "a"],
     ])
-    func `seeds and what goes with them are checked`(arguments: [String]) throws {
+    func `simulate refuses invalid seed options with exit code 2`(arguments: [String]) throws {
         let ended = try run(["simulate"] + arguments)
         #expect(ended.status == 2)
         #expect(ended.out.isEmpty)

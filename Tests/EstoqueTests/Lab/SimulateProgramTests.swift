@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// `estoque simulate --script`, run as people run it.
+/// Tests of `estoque simulate --script`, run as a separate process.
 extension `The program` {
-    /// A directory of its own, gone afterwards.
+    /// Runs `body` with a temporary directory that holds the given files.
     private func withFiles(
         _ contents: [String: String],
         _ body: (URL) throws -> Void
@@ -22,7 +22,7 @@ extension `The program` {
     private static let shown =
         "n1 leader term=1 vote=n1 leader=n1 last=1@1 commit=1 applied=1 log=1 voters=n1\n"
 
-    @Test func `scripts that pass end with 0, and the last line counts`() throws {
+    @Test func `simulate exits with 0 when all scripts pass, and prints the totals last`() throws {
         let table = "quorum commit voters=(1) match=(3) -> 3\n"
         try withFiles(["a": Self.good, "b": table, "c": Self.good]) { directory in
             let files = ["a", "b", "c"].map { directory.appending(path: $0).path }
@@ -35,7 +35,7 @@ extension `The program` {
         }
     }
 
-    @Test func `a failure ends with 1, after the other scenarios`() throws {
+    @Test func `simulate runs the remaining scripts after a failure, and exits with 1`() throws {
         try withFiles(["a": "nodes n1\nexpect leader n1\n", "b": Self.good]) { directory in
             let files = ["a", "b"].map { directory.appending(path: $0).path }
             let ended = try run(["simulate", "--script"] + files)
@@ -45,7 +45,7 @@ extension `The program` {
         }
     }
 
-    @Test func `a wrong script ends with 2, and nothing runs`() throws {
+    @Test func `simulate runs nothing and exits with 2 if a script has a syntax error`() throws {
         try withFiles(["a": Self.good, "b": "nodes n1\n\nfrob n1\n"]) { directory in
             let files = ["a", "b"].map { directory.appending(path: $0).path }
             let ended = try run(["simulate", "--script"] + files)
@@ -55,7 +55,7 @@ extension `The program` {
         }
     }
 
-    @Test func `a file that isn't there ends with 2, and nothing runs`() throws {
+    @Test func `simulate runs nothing and exits with 2 if a file is missing`() throws {
         try withFiles(["a": Self.good]) { directory in
             let file = directory.appending(path: "a").path
             for arguments in [
@@ -69,7 +69,8 @@ extension `The program` {
         }
     }
 
-    @Test func `a golden file is written, compared, and found to differ`() throws {
+    @Test func `simulate writes a golden file, compares with it, and reports a difference`() throws
+    {
         try withFiles(["a": Self.good, "old": "n1 down\n"]) { directory in
             let file = directory.appending(path: "a").path
             let golden = directory.appending(path: "golden")
@@ -85,7 +86,7 @@ extension `The program` {
     }
 
     @Test(arguments: [[], ["--update", "--script", "x"], ["--trace"]])
-    func `simulate without a script, or with options that don't fit, ends with 2`(
+    func `simulate exits with 2 without a script, or with incompatible options`(
         arguments: [String]
     ) throws {
         let ended = try run(["simulate"] + arguments)

@@ -32,7 +32,9 @@ import Testing
         try file.finish()
     }
 
-    @Test func `stays as it was until all is there, and when that never comes`() throws {
+    @Test func `an atomic file keeps its old content until it is finished, and if it never is`()
+        throws
+    {
         try put("good", at: path)
         do {
             let file = try AtomicFile(path)
@@ -50,10 +52,10 @@ import Testing
         #expect(try names() == ["export.csv"])
     }
 
-    @Test func `keeps its permissions and its owner`() throws {
+    @Test func `replacing a file keeps its permissions and owner`() throws {
         try put("old", at: path)
         #expect(chmod(path, 0o640) == 0)
-        // Root alone can give a file away.
+        // Only root can give a file to another user.
         let owner: uid_t = getuid() == 0 ? 1_234 : getuid()
         #expect(chown(path, owner, getgid()) == 0)
         try write("new", to: path)
@@ -62,7 +64,11 @@ import Testing
         #expect(attributes[.ownerAccountID] as? Int == Int(owner))
     }
 
-    @Test func `is what a link leads to, whether it is there or not`() throws {
+    @Test
+    func
+        `writing through a symbolic link replaces its target, even if the target doesn't exist yet`()
+        throws
+    {
         let link = directory.path("latest.csv")
         try FileManager.default.createSymbolicLink(
             atPath: link,
@@ -75,7 +81,7 @@ import Testing
         #expect(try FileManager.default.destinationOfSymbolicLink(atPath: link) == "export.csv")
     }
 
-    @Test func `goes on having all of its names`() throws {
+    @Test func `replacing a file keeps all of its hard links`() throws {
         try put("a longer text than the new one", at: path)
         let other = directory.path("other.csv")
         try FileManager.default.linkItem(atPath: path, toPath: other)
@@ -89,7 +95,7 @@ import Testing
         #expect(try names() == ["export.csv", "other.csv"])
     }
 
-    @Test func `may be a descriptor of this process, which stays open`() throws {
+    @Test func `writing to one of this process's descriptors leaves the descriptor open`() throws {
         let (readEnd, writeEnd) = try FileDescriptor.pipe()
         defer { try? readEnd.close() }
         try write("one,", to: "/dev/fd/\(writeEnd.rawValue)")
@@ -100,20 +106,20 @@ import Testing
         #expect(String(decoding: bytes[..<count], as: UTF8.self) == "one,two")
     }
 
-    @Test func `may be no file at all`() throws {
+    @Test func `an atomic file can write directly to a device`() throws {
         try write("gone", to: "/dev/null")
         #expect(throws: Errno.noSpace) { try write("x", to: "/dev/full") }
     }
 
     @Test(arguments: ["", "/nowhere/export.csv"])
-    func `that can't be there is an error that names it`(path: String) throws {
+    func `an unwritable path gives an error that names it`(path: String) throws {
         let path = path.isEmpty ? directory.path : path
         let error = #expect(throws: FileError.self) { _ = try AtomicFile(path) }
         #expect(error?.description.hasPrefix("\(path) can't be written") == true)
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable), arguments: [1, 2])
-    func `keeps its content when the disk has no room for more`(names: Int) throws {
+    func `a file keeps its old content when the disk is full`(names: Int) throws {
         let disk = try SmallDisk(bytes: 1 << 20)
         let path = disk.path + "/export.csv"
         try put("good", at: path)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Server
 
-/// What an agent keeps of who may do what at its store.
+/// Tests of the agent's on-disk cache of access grants.
 @Suite struct AccessFileTests {
     private static let store = LocationID(unchecked: "faro")
     private static let grants = [
@@ -23,7 +23,9 @@ import Testing
         ),
     ]
 
-    @Test func `what was kept is there again, for the agent's own user alone`() throws {
+    @Test func `saved grants are read back, from a file that only the agent's user can read`()
+        throws
+    {
         let folder = try TemporaryDirectory()
         let file = AccessFile(in: folder.path, of: Self.store)
         #expect(try file.read() == nil)
@@ -52,7 +54,7 @@ import Testing
             "is damaged"
         ),
     ])
-    func `one that can't be used says why, and is written anew`(
+    func `an unusable access file gives the reason, and can be overwritten`(
         text: String,
         why: String
     ) throws {

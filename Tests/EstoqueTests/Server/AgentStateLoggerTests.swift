@@ -6,7 +6,7 @@ import Testing
 @testable import Server
 
 @Suite struct `What a process logs of its state` {
-    @Test func `an agent tells each state once, and each cause within it`() {
+    @Test func `an agent logs each state change once, and each cause once within a state`() {
         var filter = AgentStateLogger.ChangeFilter()
         let seen: [(String, String?)] = [
             ("CONNECTED", nil), ("CONNECTED", nil), ("CUT_OFF", nil), ("CUT_OFF", "n1"),
@@ -16,7 +16,7 @@ import Testing
         #expect(lines == [true, false, true, true, true, false, true, true])
     }
 
-    @Test func `causes that never repeat don't fill the log`() {
+    @Test func `an agent logs at most eight distinct causes for one state`() {
         var filter = AgentStateLogger.ChangeFilter()
         #expect((0..<100).count { filter.note("CUT_OFF", cause: "\($0)") } == 8)
     }
@@ -25,7 +25,10 @@ import Testing
         (-14.5, nil), (-13.5, "end in 13 days"), (-1.5, "end in a day"), (-0.5, "end within a day"),
         (0.5, "expired on"), (-400, "are not valid before"),
     ])
-    func `certificates are asked for in time`(daysFromEnd: Double, words: String?) throws {
+    func `certificate warnings begin 14 days before expiry, and cover invalid certificates`(
+        daysFromEnd: Double,
+        words: String?
+    ) throws {
         let directory = try TemporaryDirectory()
         try CertificateAuthority.make(named: "ca", in: directory.path("ca"), days: 60)
         try CertificateAuthority(in: directory.path("ca"))

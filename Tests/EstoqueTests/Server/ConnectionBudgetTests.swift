@@ -25,7 +25,12 @@ import Testing
     }
 
     @Test(arguments: kinds, [256, 1_024, 4_096, 10_000, 65_536])
-    func `all ports serve, and together leave files free`(asked: ConnectionBudget, files: Int) {
+    func
+        `under a low file limit, every port still accepts connections and some descriptors stay free`(
+            asked: ConnectionBudget,
+            files: Int
+        )
+    {
         var budget = asked
         budget.fit(files: files)
         #expect(files - limits(budget).reduce(0, +) >= min(384, files / 4))
@@ -35,7 +40,11 @@ import Testing
     }
 
     @Test(arguments: kinds)
-    func `with the files that it asks for nothing is cut down`(asked: ConnectionBudget) {
+    func
+        `no connection limit is reduced when the process gets all the file descriptors that it wants`(
+            asked: ConnectionBudget
+        )
+    {
         var budget = asked
         budget.fit(files: asked.filesWanted)
         #expect(limits(budget) == limits(asked))

@@ -6,9 +6,13 @@ import Testing
 @testable import Server
 
 struct HTTPExchangeTests {
-    /// A server that closes as soon as it has answered; the end of a request is no bytes, and was once
-    /// written after them, onto a closed connection.
-    @Test func `an answer is whole however soon the server closes the connection`() async throws {
+    /// The server closes as soon as it has answered, so the client must not write the request's empty end part
+    /// separately.
+    @Test
+    func
+        `an HTTP exchange gets the whole response even if the server closes the connection at once`()
+        async throws
+    {
         let server = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
@@ -19,7 +23,7 @@ struct HTTPExchangeTests {
             .get()
         let port = try #require(server.localAddress?.port)
         let exchange = HTTPExchange(address: NodeAddress(host: "127.0.0.1", port: port))
-        // So many at a time that a task waits for its turn between two steps.
+        // Run enough tasks at once that a task gets suspended between two steps of an exchange.
         try await withThrowingTaskGroup { tasks in
             for _ in 1...64 {
                 tasks.addTask {

@@ -7,9 +7,9 @@ import Testing
 @testable import NodeHTTP
 @testable import Server
 
-/// The imports of staff, with a program in place of `estoque import` that only says what it was asked.
+/// Tests of the staff's import jobs, with a stub script in place of `estoque import`.
 @Suite struct ImportJobServiceTests {
-    /// Says what it was asked on both ways; fails where the file says so.
+    /// A stub that records its arguments and its token, and fails or stalls if the uploaded file says so.
     private static let program = """
         #!/bin/sh
         printf '%s\\n' "$*" >> "$(dirname "$3")/asked"
@@ -91,7 +91,7 @@ import Testing
         ImportCaller(name: name, isAdmin: isAdmin, token: BearerToken())
     }
 
-    @Test func `a job that an earlier release has saved is still read`() throws {
+    @Test func `an import job saved by an earlier release can still be read`() throws {
         let saved = """
             {"id":"a","name":"prices.csv","kind":"items","phase":"asks","takenAt":1,"wishes":{"currency":"EUR"}}
             """
@@ -100,7 +100,7 @@ import Testing
         #expect(job.options == ["currency": "EUR"])
     }
 
-    @Test func `a file is checked, and imported when somebody says so`() async throws {
+    @Test func `an uploaded file is checked first, and imported only on request`() async throws {
         try await withService { service, directory, _ in
             let taken = try await take("sku\n", service)
             #expect(taken.phase == .checking)
@@ -121,7 +121,7 @@ import Testing
         }
     }
 
-    @Test func `what can't be known is asked, and nothing that is typed is an option`()
+    @Test func `a failed check waits for options, and user input can't inject a command-line flag`()
         async throws
     {
         try await withService { service, directory, _ in
@@ -149,7 +149,9 @@ import Testing
         }
     }
 
-    @Test func `an import that the node's end cut off goes on with the node`() async throws {
+    @Test func `an import interrupted by a node shutdown resumes when the node starts again`()
+        async throws
+    {
         try await withService { service, directory, again in
             let taken = try await take("sku\n", service)
             _ = try await wait(for: .checked, taken.id, service)
@@ -158,7 +160,7 @@ import Testing
             #expect(try answer(try await service.run(taken.id, by: nil)).phase == .importing)
             await service.close()
             try "sku\n".write(toFile: "\(path)/file.csv", atomically: true, encoding: .utf8)
-            // An upload that never came to its end.
+            // Simulate an upload that never finished.
             try FileManager.default.createDirectory(
                 atPath: "\(directory.path)/imports/half",
                 withIntermediateDirectories: false
@@ -171,7 +173,8 @@ import Testing
         }
     }
 
-    @Test func `the ledger is asked with the token of whoever says so, which is kept nowhere`()
+    @Test
+    func `an import job runs with the token of the user who starts it, and never saves the token`()
         async throws
     {
         try await withService(hasRoles: true) { service, directory, _ in
@@ -189,7 +192,7 @@ import Testing
         }
     }
 
-    @Test func `everybody knows of their own imports, and an admin of all`() async throws {
+    @Test func `users see only their own imports, and an admin sees all`() async throws {
         try await withService(hasRoles: true) { service, _, _ in
             let lisbon = caller("lisbon")
             let taken = try await take("sku\n", service, by: lisbon)
@@ -213,7 +216,8 @@ import Testing
         }
     }
 
-    @Test func `where there are roles, what the node's end cut off waits for somebody`()
+    @Test
+    func `with roles, an import interrupted by a node shutdown waits for a user to resume it`()
         async throws
     {
         try await withService(hasRoles: true) { service, directory, again in
@@ -240,7 +244,9 @@ import Testing
         }
     }
 
-    @Test func `what is no import is refused`() async throws {
+    @Test func `the import service refuses an unknown kind or id, an empty name and an empty file`()
+        async throws
+    {
         try await withService { service, _, _ in
             await #expect(throws: ImportRefusal.self) {
                 try await service.take("a", kind: "nodes", by: nil)

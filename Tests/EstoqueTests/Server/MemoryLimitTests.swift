@@ -13,7 +13,7 @@ struct MemoryLimitTests {
         ("2:cpu:/\n1:memory:/hidden\n0::/\n", "memory/memory.limit_in_bytes", "200\n", 200),
         ("1:memory:/\n", "memory/memory.limit_in_bytes", "18446744073709551615\n", 1_000),
     ])
-    func `the least of the machine's and the groups' limits counts`(
+    func `the memory limit is the smallest of the machine's memory and the cgroup limits`(
         groups: String,
         file: String,
         limit: String,

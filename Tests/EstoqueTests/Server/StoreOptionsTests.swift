@@ -11,21 +11,21 @@ import Testing
         return try StoreOptions.parse(needed + words).resolve()
     }
 
-    @Test func `how long an agent waits for the cluster is a setting`() throws {
+    @Test func `the flag --patience sets an agent's timeout for calls to the cluster`() throws {
         #expect(try resolve().settings.callTimeout == Milliseconds(10_000))
         #expect(
             try resolve("--patience", "1500ms").settings.callTimeout == Milliseconds(1_500)
         )
     }
 
-    @Test func `everybody who reaches an agent may sell, unless roles are asked for`() throws {
+    @Test func `an agent has no access control unless --access roles is given`() throws {
         #expect(try !resolve().hasRoles)
         #expect(try resolve("--access", "roles").hasRoles)
         #expect(throws: (any Error).self) { try resolve("--access", "some") }
     }
 
     @Test(arguments: ["0s", "999ms", "61s", "soon"])
-    func `an agent waits for a sensible time`(text: String) {
+    func `an agent refuses a --patience outside 1 to 60 seconds`(text: String) {
         #expect(throws: (any Error).self) { try resolve("--patience", text) }
     }
 }

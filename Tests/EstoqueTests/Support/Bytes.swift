@@ -1,6 +1,6 @@
 @testable import Tabular
 
-/// Bytes in memory that come in chunks of chosen sizes.
+/// An in-memory `ByteSource` that returns chunks of chosen sizes.
 struct ChunkedSource: ByteSource {
     private let bytes: [UInt8]
     private let sizes: [Int]
@@ -23,7 +23,7 @@ struct ChunkedSource: ByteSource {
     }
 }
 
-/// A record as tests compare it.
+/// A CSV record in a form that tests can compare.
 struct Row: Equatable, CustomStringConvertible {
     var line: Int
     var fields: [String] = []
@@ -32,7 +32,7 @@ struct Row: Equatable, CustomStringConvertible {
     var description: String { problem.map { "\(line): \($0)" } ?? "\(line): \(fields)" }
 }
 
-/// Reads everything.
+/// Reads all CSV records of a source.
 func rows(
     of source: ChunkedSource,
     limits: CSVLimits = CSVLimits()

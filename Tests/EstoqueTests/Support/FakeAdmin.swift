@@ -5,7 +5,7 @@ import Synchronization
 
 @testable import CLI
 
-/// A cluster that shows one status after the other, the last one again and again.
+/// A fake `ClusterAdmin` that returns a scripted series of leader reports, and then repeats the last one.
 final class FakeAdmin: ClusterAdmin {
     struct ReceivedChange: Equatable, Sendable {
         var change: MemberChange
@@ -19,14 +19,15 @@ final class FakeAdmin: ClusterAdmin {
     }
 
     private let state: Mutex<State>
-    /// What each node says when no leader does.
+    /// The nodes' own reports, which are used when there is no leader.
     private let reports: [NodeReport]
     private let answer: Result<Position, EstoqueError>
 
+    /// Creates the fake.
     /// - Parameters:
-    ///   - shown: What the leader says, time after time; nil where there is none.
-    ///   - nodes: What the nodes say of themselves.
-    ///   - answer: What a change is answered with.
+    ///   - shown: The leader's report for each successive query; nil means that there is no leader.
+    ///   - nodes: The nodes' own reports.
+    ///   - answer: The result of every change request.
     init(
         _ shown: [NodeReport?],
         nodes: [NodeReport] = [],
@@ -71,7 +72,7 @@ final class FakeAdmin: ClusterAdmin {
         return node ?? "n2"
     }
 
-    /// Has a task done by the real run, quietly.
+    /// Runs a task against this fake with the real `AdminRun`, without progress output.
     func run(
         _ task: AdminTask,
         limit: Duration = .seconds(60),
@@ -89,7 +90,9 @@ final class FakeAdmin: ClusterAdmin {
 }
 
 extension NodeReport {
-    /// What a leader says: `parts` are the members, such as `["n1": .voter]`.
+    /// Returns a leader's status report.
+    ///
+    /// `parts` lists the members, such as `["n1": .voter]`.
     static func leading(
         _ parts: KeyValuePairs<String, NodeReport.Part>,
         by node: String = "n1",

@@ -5,16 +5,16 @@ import Synchronization
 
 @testable import ImportExport
 
-/// The ledger's own rules in memory, behind a network that can fail.
+/// A fake cluster that runs the real ledger rules in memory, behind a network that can fail.
 final class FakeCluster: BatchSender, LedgerReader {
-    /// How a call goes.
+    /// The simulated fate of one call.
     enum CallResult: Sendable {
         case answered
-        /// Applied, and the answer lost.
+        /// The commands are applied, but the reply is lost.
         case lostAnswer
-        /// Nobody is reached.
+        /// No node is reached, and nothing is applied.
         case unreachable
-        /// Every second command finds no leader.
+        /// Every second command of the call fails because there is no leader.
         case everySecond
     }
 
@@ -28,7 +28,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         var stockedItemReads = 0
         var isEarlierVersion = false
         var hasRecovered = false
-        /// How much later than its position says it is.
+        /// The microseconds that `passDays` has added to the ledger's clock.
         var delay: UInt64 = 0
         var journalOffset: UInt64 = 0
         var droppedRows = 0
@@ -38,7 +38,7 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     private let state = Mutex(State())
     private let callResult: @Sendable (Int) -> CallResult
-    /// What whoever imports may do; nil: everything.
+    /// The importing user's access grant, or nil for unrestricted access.
     private let grant: AccessGrant?
 
     init(
@@ -51,16 +51,18 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     // MARK: - Looking
 
-    /// From now on every call is answered.
+    /// Ends the simulated failures, so that every later call is answered.
     func recover() { state.withLock { $0.hasRecovered = true } }
 
-    /// Answers are forgotten after one.
+    /// Advances the ledger's clock.
+    ///
+    /// After one day, the ledger has forgotten its request ids.
     func passDays(_ days: UInt64) {
         state.withLock { $0.delay += days * 86_400_000_000 }
         apply(.upsertItem(UpsertItem(sku: SKU(unchecked: "later"), title: "Later")))
     }
 
-    /// Drops every row that the journal has now, as a node does that keeps no volumes.
+    /// Drops every current journal row, like a node that keeps no volumes.
     func dropJournal() { state.withLock { $0.droppedRows = $0.ledger.journal.count } }
 
     var journalCount: Int { state.withLock { $0.ledger.journal.count } }
@@ -68,9 +70,9 @@ final class FakeCluster: BatchSender, LedgerReader {
     var callSizes: [Int] { state.withLock { $0.callSizes } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
     var readsMax: Int { state.withLock { $0.readsMax } }
-    /// How often an item was asked for with its levels at all locations.
+    /// The number of reads that fetched an item with its levels at all locations.
     var stockedItemReads: Int { state.withLock { $0.stockedItemReads } }
-    /// Then it can't give several items at once.
+    /// Whether to act like an earlier version, which can't return several items in one call.
     var isEarlierVersion: Bool {
         get { state.withLock { $0.isEarlierVersion } }
         set { state.withLock { $0.isEarlierVersion = newValue } }
@@ -128,7 +130,7 @@ final class FakeCluster: BatchSender, LedgerReader {
             state.inFlightMax = max(state.inFlightMax, state.inFlight)
             return state.callSizes.count
         }
-        // Others get their turn, so that batches overlap and end out of order.
+        // Yield to other tasks, so that batches overlap and finish out of order.
         for _ in 0..<(call % 3) { await Task.yield() }
         defer { state.withLock { $0.inFlight -= 1 } }
         let hasRecovered = state.withLock { $0.hasRecovered }
@@ -163,7 +165,7 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     // MARK: - LedgerReader
 
-    /// Lets others ask meanwhile, and counts them.
+    /// Runs a read, yielding in the middle so that the number of concurrent reads can be measured.
     private func read<Value: Sendable>(_ answer: (inout State) -> Value) async -> Value {
         state.withLock { state in
             state.reads += 1
@@ -257,7 +259,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         }
     }
 
-    /// As if it were this much longer: then nobody reads all of it.
+    /// The number of rows by which the journal pretends to be longer, so that an import doesn't read all of it.
     var journalOffset: UInt64 {
         get { state.withLock(\.journalOffset) }
         set { state.withLock { $0.journalOffset = newValue } }

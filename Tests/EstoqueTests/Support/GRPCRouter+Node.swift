@@ -5,7 +5,7 @@ import NIOPosix
 import Testing
 
 extension GRPCRouter {
-    /// Starts a node that has no methods but these; gives its address for `--node` too.
+    /// Starts a fake node with this router's methods, and returns its server and its address for `--node`.
     func startAsNode() async throws -> (server: GRPCServer, address: String) {
         var router = self
         router.unary(ServicePath.getAvailability) { _, call in call.respond([UInt8]()) }

@@ -8,7 +8,7 @@ import Testing
 struct ImportResult {
     var tally = ImportTally()
     var read = 0
-    /// By line, in the order told.
+    /// Each entry's line number and outcome, in the order in which they were reported.
     var lines: [(line: Int, outcome: EntryOutcome)] = []
     var understood: String?
     var notice: String?
@@ -22,7 +22,7 @@ struct ImportResult {
         }
     }
 
-    /// What became of each line, in a word: `2 ok`, `3 INVALID_SKU`.
+    /// A short summary of each line's outcome, such as `2 ok` or `3 INVALID_SKU`.
     var summaries: [String] {
         lines.map { line, outcome in
             switch outcome {
@@ -35,7 +35,7 @@ struct ImportResult {
         }
     }
 
-    /// Why a line was refused.
+    /// Returns the message with which a line was refused, or nil if it wasn't.
     func message(of line: Int) -> String? {
         guard case .refused(let rejection)? = outcome(of: line) else { return nil }
         return rejection.message
@@ -45,7 +45,7 @@ struct ImportResult {
 }
 
 extension ImportLimits {
-    /// Small batches, and short pauses.
+    /// Returns limits with small batches and short retry delays.
     static func small(
         entriesPerBatch: Int = 7,
         timeout: Duration = .seconds(20)
@@ -160,7 +160,7 @@ func runImport<Rows: RowMapping>(
     return report
 }
 
-/// Tries a text out.
+/// Dry-runs the import of a text.
 func dryRun<Rows: RowMapping>(
     _ text: String,
     as rows: Rows.Type,
@@ -183,7 +183,7 @@ func dryRun<Rows: RowMapping>(
 }
 
 extension FakeCluster {
-    /// Items `a`, `b`, `c` and locations `s1`, `s2`.
+    /// Creates the items `a`, `b` and `c` and the locations `s1` and `s2`, and returns this cluster.
     func stocked() -> FakeCluster {
         for sku in ["a", "b", "c"] {
             apply(.upsertItem(UpsertItem(sku: SKU(unchecked: sku), title: sku)))

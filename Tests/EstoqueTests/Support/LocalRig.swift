@@ -3,15 +3,15 @@ import Foundation
 @testable import Lab
 @testable import ProcessSupport
 
-/// The program beside its tests, and clusters made of it.
+/// Helpers for tests that run the built program, alone or as a local cluster.
 enum LocalRig {
-    /// The built program.
+    /// The path of the built `estoque`, which is beside the test executable.
     static var program: String {
         URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
             .deletingLastPathComponent().appendingPathComponent("estoque").path
     }
 
-    /// A directory that is removed afterwards.
+    /// Runs `body` with a temporary directory, and removes the directory afterwards.
     static func withDirectory<Value>(
         _ body: (WorkDirectory) async throws -> Value
     ) async throws -> Value {
@@ -20,7 +20,7 @@ enum LocalRig {
         return try await body(directory)
     }
 
-    /// A cluster that ends afterwards, whatever happens.
+    /// Runs `body` with a local cluster, and stops the cluster afterwards even if `body` throws.
     static func withCluster<Value>(
         nodes: Int,
         _ body: (LocalCluster) async throws -> Value
@@ -36,7 +36,7 @@ enum LocalRig {
         }
     }
 
-    /// Whether something becomes true in time.
+    /// Polls a condition, and returns whether it became true within `limit`.
     static func eventually(
         within limit: Duration = .seconds(10),
         _ isTrue: () async -> Bool
@@ -50,7 +50,7 @@ enum LocalRig {
     }
 }
 
-/// Gives out chosen numbers, then zeros.
+/// A fake random number generator that returns the given numbers, and then zeros.
 struct Scripted: RandomNumberGenerator {
     var numbers: [UInt64]
 

@@ -44,7 +44,9 @@ struct WorkbookFile {
         return "<Relationships>\(links.joined())</Relationships>"
     }
 
-    /// The archive, with uncompressed parts, so that a changed byte is a changed character.
+    /// The workbook as a ZIP archive.
+    ///
+    /// Its parts are uncompressed, so that changing a byte changes one character.
     var bytes: [UInt8] {
         var (body, directory) = ([UInt8](), [UInt8]())
         for (path, text) in parts.sorted(by: { $0.key < $1.key }) {
@@ -94,7 +96,7 @@ struct WorkbookFile {
         }
     }
 
-    /// Opens bytes as an import opens a file.
+    /// Opens bytes in the same way as an import opens a file.
     static func open(_ bytes: [UInt8]) throws -> any TableInput {
         let file = try AnonymousFile()
         try file.append(bytes)

@@ -5,7 +5,7 @@ import Testing
 @testable import Tabular
 
 @Suite struct `Reading CSV` {
-    /// A text and the records in it.
+    /// A CSV text, and the records that it should be read as.
     struct Sample: Sendable, CustomTestStringConvertible {
         var name: String
         var text: String
@@ -94,7 +94,10 @@ import Testing
     ]
 
     @Test(arguments: samples, [1, 2, 3, 7, 4_096])
-    func `records are the same however the bytes arrive`(_ sample: Sample, chunk: Int) throws {
+    func `CSV records are the same whatever the size of the input chunks`(
+        _ sample: Sample,
+        chunk: Int
+    ) throws {
         #expect(try rows(of: ChunkedSource(sample.text, sizes: [chunk])) == sample.rows)
     }
 
@@ -104,8 +107,9 @@ import Testing
             [0x61, 0x0A, 0xED, 0xA0, 0x80, 0x0A, 0x62], [0x61, 0x0A, 0xC0, 0x80, 0x0A, 0x62],
         ] as [[UInt8]]
     )
-    func `what is not UTF-8 is named with its line and costs nothing else`(_ bytes: [UInt8]) throws
-    {
+    func `a line with invalid UTF-8 is reported, and the other lines are read`(
+        _ bytes: [UInt8]
+    ) throws {
         #expect(
             try rows(of: ChunkedSource(bytes)) == [
                 Row(line: 1, fields: ["a"]), Row(line: 2, problem: .invalidUTF8),
@@ -115,7 +119,7 @@ import Testing
     }
 
     @Test(arguments: [true, false], [[1], [3, 2], [4_096]])
-    func `UTF-16 is read like UTF-8`(hasMark: Bool, sizes: [Int]) throws {
+    func `a UTF-16 file gives the same records as UTF-8`(hasMark: Bool, sizes: [Int]) throws {
         let text = "sku,título\r\na,\"🫖, é\"\r\n"
         let units = (hasMark ? [0xFEFF] : []) + Array(text.utf16)
         for bigEndian in [false, true] {
@@ -131,7 +135,7 @@ import Testing
         }
     }
 
-    @Test func `lines of old Macs end with carriage returns alone`() throws {
+    @Test func `lines that end with a bare carriage return, as on old Macs, are read`() throws {
         #expect(
             try rows(of: ChunkedSource("a,b\r\"c\rd\",e\r")) == [
                 Row(line: 1, fields: ["a", "b"]), Row(line: 2, fields: ["c\nd", "e"]),
@@ -139,7 +143,9 @@ import Testing
         )
     }
 
-    @Test func `spaces around fields and their quotes are none of them`() throws {
+    @Test func `spaces around fields and quotes are dropped, and spaces inside quotes are kept`()
+        throws
+    {
         #expect(
             try rows(of: ChunkedSource("a , \"b, c\" ,\" d \" ,\te\n")) == [
                 Row(line: 1, fields: ["a", "b, c", " d ", "e"])
@@ -154,7 +160,7 @@ import Testing
         return limits
     }()
 
-    @Test func `a field, a record and a line that are too long are named, and the rest is read`()
+    @Test func `an oversized field, record or line is reported, and the rest of the file is read`()
         throws
     {
         let long = String(repeating: "x", count: 17)
@@ -180,7 +186,7 @@ import Testing
     }
 
     @Test(arguments: 0..<40)
-    func `what is written as CSV is read back`(seed: UInt64) throws {
+    func `random quoted CSV fields are read back unchanged`(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
         let alphabet = ["a", "é", "🫖", ",", "\"", "\n", "\r\n", " ", "", "long text"]
         var text = ""
@@ -202,7 +208,7 @@ import Testing
     }
 
     @Test(arguments: 0..<200)
-    func `any bytes are read to their end, the same in any chunks, and no line is lost`(
+    func `random bytes give the same records in any chunk size, and no line is lost`(
         seed: UInt64
     ) throws {
         var random = SplitMix(seed: seed)
@@ -214,13 +220,13 @@ import Testing
         let chunked = try rows(of: ChunkedSource(bytes, sizes: [1, 5, 2]), limits: Self.small)
         #expect(whole == chunked)
         #expect(zip(whole, whole.dropFirst()).allSatisfy { $0.line < $1.line })
-        // Every line belongs to the record that began last before it, so that none is passed over.
+        // Check that every line belongs to a record, so that none is skipped.
         let end = UInt8(ascii: bytes.contains(UInt8(ascii: "\n")) ? "\n" : "\r")
         let lines = bytes.split(separator: end, omittingEmptySubsequences: false)
         let last = bytes.last == end || bytes.isEmpty ? lines.count - 1 : lines.count
         #expect(whole.isEmpty == bytes.isEmpty)
         for (row, next) in zip(whole, whole.dropFirst()) where next.line > row.line + 1 {
-            // Only a quoted line end makes a record longer than its line.
+            // Only a quoted line break can make a record span several lines.
             let breaks = row.fields.joined().utf8.count { $0 == UInt8(ascii: "\n") }
             #expect(row.problem != nil || breaks == next.line - row.line - 1)
         }

@@ -9,7 +9,7 @@ import Testing
     private static let text =
         "sku,location,receive\n" + (0..<20_000).map { "a,s1,\($0 * $0 % 99_991 + 1)\n" }.joined()
 
-    /// A file with that content, packed; gone when `body` is done.
+    /// Runs `body` with the path of a temporary stock file, compressed and truncated as requested.
     private func withFile(
         packedBy compression: Compression?,
         cutBy bytes: Int? = nil,
@@ -50,7 +50,7 @@ import Testing
     }
 
     @Test(arguments: [nil, Compression.gzip, .xz])
-    func `is read like one that isn't, and says how far it is`(
+    func `a compressed file is read like an uncompressed one, and reports its progress`(
         compression: Compression?
     ) async throws {
         try await withFile(packedBy: compression) { path in
@@ -64,7 +64,7 @@ import Testing
     }
 
     @Test(arguments: Compression.allCases)
-    func `that is cut off is an error, and its broken last line is not imported`(
+    func `a truncated compressed file is an error`(
         compression: Compression
     ) async throws {
         try await withFile(packedBy: compression, cutBy: 2_000) { path in
@@ -74,12 +74,12 @@ import Testing
     }
 
     @Test(arguments: Compression.allCases)
-    func `with a wrong checksum is refused before any line is sent`(
+    func `a compressed file with a wrong checksum is refused before any line is sent`(
         compression: Compression
     ) async throws {
         try await withFile(packedBy: compression) { path in
             var bytes = try Data(contentsOf: URL(fileURLWithPath: path))
-            // The trailers of both formats have a CRC-32 here, so all lines still unpack.
+            // Both formats have a CRC-32 at this offset of their trailer, so all lines still decompress.
             bytes[bytes.count - (compression == .gzip ? 8 : 12)] ^= 1
             try bytes.write(to: URL(fileURLWithPath: path))
             #expect(throws: ByteSourceError.self) {
@@ -88,7 +88,7 @@ import Testing
         }
     }
 
-    @Test func `with something behind its end is read whole`() async throws {
+    @Test func `a gzip file with trailing garbage is read completely`() async throws {
         try await withFile(packedBy: .gzip) { path in
             let file = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
             try file.seekToEnd()
@@ -98,7 +98,7 @@ import Testing
         }
     }
 
-    @Test func `may be left before its end`() async throws {
+    @Test func `a compressed file can be closed before it has been read to its end`() async throws {
         try await withFile(packedBy: .gzip) { path in
             let file = try FileSource(path)
             var bytes: [UInt8] = []
@@ -109,7 +109,7 @@ import Testing
         }
     }
 
-    @Test func `through a pipe is an error that says what helps`() {
+    @Test func `compressed input from a pipe gives an error that says how to decompress it`() {
         let error = #expect(throws: ByteSourceError.self) {
             var reader = CSVReader(ChunkedSource([0x1F, 0x8B, 8, 0], sizes: [1]))
             var record = TableRow()

@@ -24,7 +24,9 @@ import Testing
     }
 
     @Test(arguments: ["csv", "xlsx"])
-    func `comes back from a file as it was`(ending: String) throws {
+    func `text that looks like a formula survives an export and an import unchanged`(
+        ending: String
+    ) throws {
         let path = Self.path(ending)
         defer { try? FileManager.default.removeItem(atPath: path) }
         var file = try RecordFile(path, numberColumns: ExportRows.numbers)
@@ -36,7 +38,7 @@ import Testing
         #expect(rows.map { $0.trimmed(1) } == Self.texts.map { _ in "-5" })
     }
 
-    @Test func `is nothing that a spreadsheet computes, in a CSV file`() throws {
+    @Test func `a CSV export escapes text that a spreadsheet would evaluate as a formula`() throws {
         let path = Self.path("csv")
         defer { try? FileManager.default.removeItem(atPath: path) }
         var file = try RecordFile(path, numberColumns: ExportRows.numbers)
@@ -46,7 +48,7 @@ import Testing
         let cells = try Self.rows(path).dropFirst().map { $0.fields[0] }
         #expect(cells.contains("'=1+1"))
         #expect(cells.allSatisfy { !["=", "+", "-", "@", "\t"].contains($0.prefix(1)) })
-        // Nothing else is touched.
+        // Other text stays unchanged.
         #expect(cells.contains("'90s") && cells.contains("Tea"))
     }
 
@@ -54,7 +56,7 @@ import Testing
         ("=1+1", "'=1+1"), ("'=1+1", "'=1+1"), ("-5", "-5"), ("+1.234,50", "+1.234,50"),
         ("-", "'-"), ("- 20 %", "'- 20 %"), ("Tea", "Tea"), ("", ""),
     ])
-    func `stays text in a file to be mended, where numbers stay numbers`(
+    func `the file of refused rows escapes formulas, but leaves signed numbers unchanged`(
         cell: String,
         written: String
     ) {

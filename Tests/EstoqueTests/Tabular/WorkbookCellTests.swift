@@ -19,7 +19,7 @@ import Testing
             .imported(as: StockRows.self, into: cluster)
     }
 
-    @Test func `a formula without a stored result is refused by its line`() async throws {
+    @Test func `a row with a formula that has no stored result is refused`() async throws {
         let cluster = FakeCluster().stocked()
         let result = try await Self.receive(
             [
@@ -52,7 +52,9 @@ import Testing
         )
     }
 
-    @Test func `errors and rounded codes are refused only in columns that are read`() async throws {
+    @Test func `cell errors and rounded codes refuse a row only in columns that the import reads`()
+        async throws
+    {
         let error = "<c t=\"e\"><f>X()</f><v>#BUSY!</v></c>"
         let cluster = FakeCluster().stocked()
         let items = WorkbookFile(rows: [
@@ -67,13 +69,16 @@ import Testing
         #expect(try await stock.imported(as: StockRows.self, into: cluster).summaries == ["2 ok"])
     }
 
-    @Test func `errors that were saved as CSV are refused too`() async throws {
+    @Test func `spreadsheet errors that were saved as CSV text are refused`() async throws {
         let text = "sku,title\n#REF!,Tea\nx,#N/D\ny,#1 tea\n"
         let result = try await runImport(text, as: ItemRows.self, into: FakeCluster())
         #expect(result.summaries == ["2 INVALID_CELL", "3 INVALID_CELL", "4 ok"])
     }
 
-    @Test func `escapes, phonetic guides, times and unsorted cells are read as shown`() throws {
+    @Test
+    func `escapes, phonetic guides, times and unsorted cells are read as a spreadsheet shows them`()
+        throws
+    {
         let file = WorkbookFile(
             rows: [
                 [
@@ -92,7 +97,7 @@ import Testing
         #expect(try file.rows() == [first, ["2", "1", "2"]])
     }
 
-    @Test func `cells that are merged across rows are mentioned`() throws {
+    @Test func `cells that are merged across rows are mentioned in the import's notes`() throws {
         let file = WorkbookFile(sheet: "<mergeCell ref=\"A1:F1\"/><mergeCell ref=\"D2:D9\"/>")
         #expect(
             try WorkbookFile.open(file.bytes).notes == [
@@ -141,13 +146,14 @@ import Testing
         #expect(result.summaries == ["2 MALFORMED_CSV", "3 ok", "4 ok"])
     }
 
-    @Test func `two quoted words are not joined into one`() throws {
+    @Test func `two quoted words in one CSV field are an error, and are not joined`() throws {
         #expect(
             try rows(of: ChunkedSource("\"a\" \"b\"\n")) == [Row(line: 1, problem: .textAfterQuote)]
         )
     }
 
-    @Test func `a variant's SKU is the SKU, and the regular price wins over a sale price`()
+    @Test
+    func `the column Variant SKU is read as the SKU, and Regular price is preferred to Sale price`()
         async throws
     {
         let cluster = FakeCluster()
@@ -156,7 +162,7 @@ import Testing
         let result = try await runImport(text, as: ItemRows.self, into: cluster)
         #expect(cluster.item("apron-s")?.price == 1_900)
         #expect(result.understood?.contains("not used: Handle, Sale price") == true)
-        // A further size has no title of its own, and must be named instead of being passed over.
+        // A further size has no title of its own, so it must be refused instead of being skipped.
         let sizes = "Title,Variant SKU,Variant Price,Currency\n,apron-m,19,EUR\n"
         let further = try await runImport(sizes, as: ItemRows.self, into: cluster)
         #expect(further.summaries == ["2 NOT_THERE_YET"])
@@ -166,7 +172,10 @@ import Testing
         ("Handle,Title,Child SKU", "Child SKU=sku"), ("Handle,Title", "COLUMN=sku"),
         ("Parent SKU,Title,Child SKU", "COLUMN=sku"),
     ])
-    func `the hint for a missing column doesn't guess`(header: String, hint: String) async {
+    func `the hint for a missing column names a candidate only if exactly one fits`(
+        header: String,
+        hint: String
+    ) async {
         let error = await #expect(throws: FileError.self) {
             try await runImport(header + "\n", as: ItemRows.self, into: FakeCluster())
         }

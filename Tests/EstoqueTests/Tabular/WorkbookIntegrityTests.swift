@@ -16,7 +16,7 @@ import Testing
     )
     private static let rows = [["1", "sku", "receive", "day"], ["2", "tea", "177", "2026-12-18"]]
 
-    @Test func `a changed quantity fails the checksum`() throws {
+    @Test func `a workbook with a corrupted quantity fails its checksum`() throws {
         var bytes = Self.delivery.bytes
         let quantity = try #require(bytes.firstRange(of: Array(">177<".utf8)))
         bytes[quantity.lowerBound + 2] = UInt8(ascii: "9")
@@ -25,20 +25,22 @@ import Testing
     }
 
     @Test(arguments: [-1, 1])
-    func `a part whose size differs from the directory's is refused`(difference: Int) throws {
+    func `a workbook part whose size differs from the ZIP directory is refused`(
+        difference: Int
+    ) throws {
         var bytes = Self.delivery.bytes
         let entry = try #require(bytes.firstRange(of: [0x50, 0x4B, 1, 2] as [UInt8]))
         bytes[entry.lowerBound + 24] &+= UInt8(truncatingIfNeeded: difference)
         #expect(throws: ByteSourceError.self) { try WorkbookFile.open(bytes) }
     }
 
-    @Test func `zip64 is read`() throws {
+    @Test func `a zip64 workbook is read`() throws {
         var file = Self.delivery
         file.isZip64 = true
         #expect(try file.rows() == Self.rows)
     }
 
-    @Test func `parts are found by their relationships, in any letter case`() throws {
+    @Test func `workbook parts are found through their relationships, in any letter case`() throws {
         var file = Self.delivery
         let old = file.parts
         file.parts = [
@@ -56,7 +58,7 @@ import Testing
     }
 
     @Test(arguments: ["xl/sharedStrings.xml", "xl/styles.xml", "xl/sheet.xml"])
-    func `a part that is missing or cut off is an error`(path: String) throws {
+    func `a workbook with a missing or truncated part is an error`(path: String) throws {
         var file = Self.delivery
         let text = try #require(file.parts[path])
         file.parts[path] = String(text[..<(try #require(text.lastIndex(of: "<")))])
@@ -70,12 +72,14 @@ import Testing
         "<row><c r=\"A1\"><v>1</v></c><c r=\"A1\"><v>2</v></c></row>",
         "<row><c r=\"ZZZ1\"><v>1</v></c></row>", "<row><c t=\"s\"><v>7</v></c></row>",
     ])
-    func `a sheet that contradicts itself is an error`(sheet: String) {
+    func `a sheet with inconsistent rows or cells is an error`(sheet: String) {
         #expect(throws: ByteSourceError.self) { try WorkbookFile(sheet: sheet).rows() }
     }
 
     @Test(arguments: [false, true])
-    func `a damaged archive is refused or read correctly, never misread`(isZip64: Bool) throws {
+    func `a damaged workbook archive is refused or read correctly, never misread`(
+        isZip64: Bool
+    ) throws {
         var file = Self.delivery
         file.isZip64 = isZip64
         let sound = file.bytes
@@ -101,7 +105,7 @@ import Testing
         #expect(refused > 100)
     }
 
-    @Test func `any sheet is refused or gives rows with rising numbers`() throws {
+    @Test func `a random sheet is either refused or read with ascending row numbers`() throws {
         let cells = [
             "<c>", "<c r=\"B2\" t=\"s\">", "<c t=\"e\">", "<c s=\"1\">", "<c r=\"é\">",
             "<c r=\"c1\" t=\"str\">",

@@ -8,7 +8,7 @@ import Testing
 @testable import Tabular
 
 @Suite struct `Workbooks` {
-    /// Makes a workbook of parts, as other programs do.
+    /// Assembles a workbook from XML parts, as other programs write them, and runs `body` with its path.
     private static func workbook(
         sheet: String,
         shared: String = "",
@@ -34,7 +34,7 @@ import Testing
             var bytes: [UInt8] = []
             var archive = ZipWriter()
             for (name, text) in parts.sorted(by: { $0.key < $1.key }) {
-                // In pieces, as long files come.
+                // Supply small chunks, as a long file would arrive.
                 var rest = Array(text.utf8)[...]
                 try archive.add(name, to: { bytes += $0 }) {
                     defer { rest = rest.dropFirst(7) }
@@ -63,7 +63,8 @@ import Testing
         return rows
     }
 
-    @Test func `are read as their cells say`() async throws {
+    @Test func `workbook cells are read according to their types and number formats`() async throws
+    {
         let sheet = """
             <x:row r="2"><x:c r="A2" t="s"><x:v>0</x:v></x:c><x:c r="C2" t="s"><x:v>1</x:v></x:c></x:row>
             <x:row r="4" hidden="1"><x:c r="A4"><x:v>7.891234567895E12</x:v></x:c>
@@ -101,7 +102,7 @@ import Testing
         }
     }
 
-    @Test func `come back whole`() async throws {
+    @Test func `an exported workbook is read back unchanged`() async throws {
         try await Self.withFile { path in
             var file = try RecordFile(path, numberColumns: ExportRows.numbers)
             let records = [
@@ -119,7 +120,7 @@ import Testing
         }
     }
 
-    @Test func `may leave out what is empty at a row's end`() async throws {
+    @Test func `a workbook row may omit its trailing empty cells`() async throws {
         try await Self.withFile { path in
             var file = try RecordFile(path, numberColumns: ExportRows.numbers)
             try file.write(["sku", "title", "price", "currency", "attribute:size"])
@@ -134,7 +135,8 @@ import Testing
     }
 
     @Test(arguments: 0..<80)
-    func `that are damaged are refused with a reason`(seed: UInt64) async throws {
+    func `a damaged workbook is refused with a reason, or read correctly`(seed: UInt64) async throws
+    {
         var random = SplitMix(seed: seed)
         try await Self.withFile { path in
             var file = try RecordFile(path, numberColumns: ExportRows.numbers)
