@@ -246,7 +246,7 @@ struct LimitTests {
         try await EchoServer.run(limits: limits, router: router) { _, client in
             let status = await end(of: client, "/test.L/Long", ByteBuffer())?.status
             #expect(status?.code == .resourceExhausted)
-            #expect(status?.message.hasSuffix("ask for less at once") == true)
+            #expect(status?.message.hasSuffix("request less at once") == true)
             #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
         }
     }

@@ -155,7 +155,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (true, 3, "was removed"), (true, 0, "was removed"), (false, 0, "waits to be added"),
+        (true, 3, "was removed"), (true, 0, "was removed"), (false, 0, "waiting to be added"),
     ])
     func `the no-leader error says if the node was removed or hasn't been added yet`(
         isRemoved: Bool,

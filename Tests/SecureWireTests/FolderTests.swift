@@ -31,7 +31,7 @@ import Testing
         let problem = #expect(throws: CertificateProblem.self) {
             try folders.issue("n1", .node("n1", hosts: ["localhost", host]))
         }
-        #expect(problem?.description.hasPrefix("'\(host)' can't stand in a certificate") == true)
+        #expect(problem?.description.hasPrefix("'\(host)' can't be used in a certificate") == true)
         #expect(!FileManager.default.fileExists(atPath: folders.directory.path("n1")))
     }
 

@@ -35,7 +35,7 @@ import Testing
         let echo = try await Echo.start(server)
         let client = try folders.wire("till", .client("till", hosts: []))
         let refusal = try #require(await echo.refusal(of: client))
-        #expect(refusal.contains("of no authority in authority.pem"), "\(refusal)")
+        #expect(refusal.contains("not issued by an authority in authority.pem"), "\(refusal)")
         await echo.stop()
     }
 

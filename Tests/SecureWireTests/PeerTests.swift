@@ -34,7 +34,7 @@ import Testing
                 }
                 return "\(failure)"
             }
-            #expect(failure.contains("doesn't speak for n2"), "\(failure)")
+            #expect(failure.contains("is not valid for n2"), "\(failure)")
         }
         try await first.stop()
         try await second.stop()
@@ -51,7 +51,7 @@ import Testing
             guard case .waiting(let failure) = try await store.state(of: "n1") else { return nil }
             return "\(failure)"
         }
-        #expect(failure.contains("doesn't speak for n9"), "\(failure)")
+        #expect(failure.contains("is not valid for n9"), "\(failure)")
         try await node.dial(store)
         try await eventually("n9 is connected") { try await store.state(of: "n1") == .connected }
         try await node.stop()

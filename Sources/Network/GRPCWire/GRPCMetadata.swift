@@ -55,7 +55,7 @@ package struct GRPCMetadata: Hashable, Sendable, ExpressibleByDictionaryLiteral 
     package mutating func add(_ text: String, for name: String) {
         precondition(
             Self.isValid(name: name) && !name.hasSuffix("-bin"),
-            "not a name of text metadata"
+            "invalid name for text metadata"
         )
         let isPrintable = text.utf8.allSatisfy { $0 >= 0x20 && $0 <= 0x7E }
         let value =
@@ -72,7 +72,7 @@ package struct GRPCMetadata: Hashable, Sendable, ExpressibleByDictionaryLiteral 
     package mutating func add(_ bytes: [UInt8], for name: String) {
         precondition(
             Self.isValid(name: name) && name.hasSuffix("-bin"),
-            "not a name of binary metadata"
+            "invalid name for binary metadata"
         )
         entries.append(Entry(name: name, value: .binary(bytes)))
     }

@@ -51,8 +51,10 @@ package struct CertificateAuthority {
                 return try String(contentsOfFile: "\(directory)/\(name)", encoding: .utf8)
             } catch {
                 throw CertificateProblem(
-                    "\(directory) is no authority: \(name) can't be read; "
-                        + "'estoque certificate authority \(directory)' makes one"
+                    """
+                    \(directory) is not a certificate authority: \(name) can't be read; create one with 'estoque \
+                    certificate authority \(directory)'
+                    """
                 )
             }
         }
@@ -62,7 +64,7 @@ package struct CertificateAuthority {
             self.certificate = try Certificate(pemEncoded: certificate)
             self.key = try Certificate.PrivateKey(pemEncoded: key)
         } catch {
-            throw CertificateProblem("\(directory) is no authority: \(error)")
+            throw CertificateProblem("\(directory) is not a certificate authority: \(error)")
         }
     }
 
@@ -118,8 +120,10 @@ package struct CertificateAuthority {
         }
         if let host = hosts.first(where: { !CertifiedHost.isMatchable($0) }) {
             throw CertificateProblem(
-                "'\(host)' can't stand in a certificate: give each host by itself and without a port, "
-                    + "as an address or as a name of ASCII letters, digits, hyphens and dots"
+                """
+                '\(host)' can't be used in a certificate: give each host separately and without a port, as an address \
+                or as a name of ASCII letters, digits, hyphens and dots
+                """
             )
         }
         names += hosts.map { host in
@@ -145,7 +149,7 @@ package struct CertificateAuthority {
         let manager = FileManager.default
         for (name, _, _) in files where manager.fileExists(atPath: "\(directory)/\(name)") {
             throw CertificateProblem(
-                "\(directory) has a \(name) already: name a new directory, or move that one away"
+                "\(directory) already has a \(name): choose a new directory, or move that file away"
             )
         }
         try manager.createDirectory(atPath: directory, withIntermediateDirectories: true)

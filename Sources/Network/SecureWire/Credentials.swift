@@ -45,7 +45,9 @@ struct Credentials: Sendable {
                 own = (chain.map { .certificate($0) }, .privateKey(key))
             } catch {
                 guard String(decoding: key, as: UTF8.self).contains("ENCRYPTED") else {
-                    throw CertificateProblem("\(CertificateFolder.key) has no private key in PEM")
+                    throw CertificateProblem(
+                        "\(CertificateFolder.key) has no private key in PEM format"
+                    )
                 }
                 throw CertificateProblem(
                     "\(folder.path)/\(CertificateFolder.key) is encrypted with a passphrase. Replace it with the "
@@ -127,7 +129,7 @@ struct Credentials: Sendable {
         _ name: String
     ) throws(CertificateProblem) -> [NIOSSLCertificate] {
         guard let certificates = try? NIOSSLCertificate.fromPEMBytes(bytes), !certificates.isEmpty
-        else { throw CertificateProblem("\(name) has no certificate in PEM") }
+        else { throw CertificateProblem("\(name) has no certificate in PEM format") }
         return certificates
     }
 }

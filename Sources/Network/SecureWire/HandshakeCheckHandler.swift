@@ -84,8 +84,10 @@ final class HandshakeCheckHandler: ChannelInboundHandler {
         guard certificate.permits(usage) else {
             return "the other side's certificate lacks the extended key usage \(usage.rawValue)"
         }
-        return "the other side's certificate is of no authority in \(CertificateFolder.authority), "
-            + "or of one that has expired"
+        return """
+            the other side's certificate was not issued by an authority in \(CertificateFolder.authority), or that \
+            authority has expired
+            """
     }
 
     private static let wrongHost = "the other side's certificate is for another host or address"
@@ -93,8 +95,8 @@ final class HandshakeCheckHandler: ChannelInboundHandler {
     private static let known: [(marker: String, message: String)] = [
         ("WRONG_VERSION_NUMBER", "the other side speaks plain text"),
         ("HTTP_REQUEST", "the other side speaks plain text"),
-        ("PEER_DID_NOT_RETURN_A_CERTIFICATE", "the other side shows no certificate"),
-        ("CERTIFICATE_REQUIRED", "the other side wants a certificate"),
+        ("PEER_DID_NOT_RETURN_A_CERTIFICATE", "the other side presented no certificate"),
+        ("CERTIFICATE_REQUIRED", "the other side requires a certificate"),
         ("CERTIFICATE_EXPIRED", "the other side says that this certificate has expired"),
         ("UNKNOWN_CA", "the other side doesn't trust the authority of this certificate"),
         ("BAD_CERTIFICATE", "the other side doesn't accept this certificate"),

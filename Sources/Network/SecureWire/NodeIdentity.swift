@@ -94,10 +94,10 @@ extension SecureWire {
             return allowsPlaintext ? nil : "\(node) speaks plain text"
         }
         guard let certificate = handler.peerCertificate else {
-            return "\(node) shows no certificate"
+            return "\(node) presented no certificate"
         }
         guard NodeIdentity.speaks(certificate, for: node, at: host) else {
-            return "the certificate of \(certificate.quotedSubject) doesn't speak for \(node)"
+            return "the certificate of \(certificate.quotedSubject) is not valid for \(node)"
         }
         return nil
     }

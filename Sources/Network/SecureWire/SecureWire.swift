@@ -83,7 +83,9 @@ package final class SecureWire: Sendable {
         guard files != current.files else { return nil }
         let next = try Credentials(files, in: folder)
         guard next.servers != nil || !canServe else {
-            throw CertificateProblem("\(folder.path) has lost its \(CertificateFolder.certificate)")
+            throw CertificateProblem(
+                "\(folder.path) no longer has a \(CertificateFolder.certificate)"
+            )
         }
         // Never replace valid certificates with expired or future ones; a later refresh loads them once they are valid.
         if let lapse = next.lapse(at: now), self.lapse(at: now) == nil {

@@ -166,7 +166,7 @@ package final class Authorizer: Sendable {
                 counts[denial.rawValue],
                 labels: [("reason", denial.label)]
             )
-            .help("Requests that were refused since their sender may not make them, by reason.")
+            .help("Requests denied by access control, by reason.")
         }
     }
 }

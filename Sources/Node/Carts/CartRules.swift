@@ -46,13 +46,16 @@ package enum CartRules {
             guard confirm.recipient == nil || confirm.order == nil else {
                 throw .invalid(
                     field: "order_reference",
-                    "must be left out with a recipient: the ledger gives the number"
+                    "must be omitted if there is a recipient, because the ledger assigns the order number"
                 )
             }
             changed = confirm.reservation
         case .release(var release):
             guard release.lines.isEmpty else {
-                throw .invalid(field: "lines", "must be left out: a cart releases a whole hold")
+                throw .invalid(
+                    field: "lines",
+                    "must be omitted, because a cart releases a whole hold"
+                )
             }
             release.reason = Reference(unchecked: "cart")
             request.command = .release(release)

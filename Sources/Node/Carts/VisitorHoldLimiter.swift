@@ -100,12 +100,12 @@ final class VisitorHoldLimiter: Sendable {
     var samples: [NodeMetrics.Sample] {
         let (open, refused) = state.withLock { ($0.holds.count(at: .now()), $0.refused) }
         let held: NodeMetrics.Sample = .gauge("estoque_visitor_holds", open)
-            .help("Open holds that this node took for callers without a name.")
+            .help("Open holds that anonymous callers took through this node.")
         return [held]
             + refused.sorted { $0.key < $1.key }
             .map { limit, count in
                 .counter("estoque_visitor_holds_refused_total", count, labels: [("limit", limit)])
-                    .help("Holds refused to callers without a name, by the limit that was reached.")
+                    .help("Holds refused to anonymous callers, by the limit that was reached.")
             }
     }
 
@@ -199,14 +199,15 @@ extension CartRefusal {
         switch violation {
         case .client(let open):
             self = .tooManyHolds(
-                "this address has \(open) holds open; confirm or give back one, or wait "
-                    + "until one expires",
+                "this address has \(open) holds open; confirm or release one, or wait until one expires",
                 of: nil
             )
         case .item(let sku, let left):
             self = .tooManyHolds(
-                "so much of \(sku.text) is in carts that \(left) more may be held; take "
-                    + "fewer, or wait until a hold ends",
+                """
+                too much of \(sku.text) is in carts, so only \(left) more may be held; request fewer, or wait until a \
+                hold ends
+                """,
                 of: sku
             )
         case .node(let open):

@@ -75,9 +75,9 @@ package final class ChangePublisher: Sendable {
         let (followers, steps) = counts
         return [
             .gauge("estoque_followers", followers)
-                .help("Agents, feeds and others that wait for the next change."),
+                .help("Subscribers, such as store agents and feeds, waiting for the next change."),
             .counter("estoque_follower_steps_total", steps)
-                .help("Rows read and followers considered, to tell changes to whom they concern."),
+                .help("Rows read and subscriber queries examined in order to deliver changes."),
         ]
     }
 

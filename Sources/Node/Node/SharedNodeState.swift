@@ -117,7 +117,7 @@ final class SharedNodeState: Sendable {
                 "estoque_staleness_bound_seconds",
                 status.staleness.map { Double($0.nanoseconds) / 1e9 } ?? .infinity
             )
-            .help("Upper bound on the age of this node's state; +Inf when unknown.")
+            .help("Upper bound on the staleness of this node's state; +Inf when unknown.")
         )
         metrics.samples += changes.samples
         return metrics

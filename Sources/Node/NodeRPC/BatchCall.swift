@@ -18,7 +18,9 @@ extension LedgerServices {
                 do throws(Problem) {
                     let commands = try SessionCodec.batchRequests(from: bytes.readableBytesSpan)
                     guard !commands.isEmpty else {
-                        throw Problem(InvalidRequest(field: "commands", "must be at least one"))
+                        throw Problem(
+                            InvalidRequest(field: "commands", "must contain at least one command")
+                        )
                     }
                     let batch = BatchCall(
                         handle,

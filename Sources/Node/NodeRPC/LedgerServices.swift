@@ -112,12 +112,12 @@ extension LedgerServices {
     package func fullStatus(room names: [String]) -> GRPCStatus {
         let advice =
             names.isEmpty
-            ? "no other node has told of room: raise --connections-max, or add a learner"
-            : "there is room at \(names.joined(separator: ", "))"
+            ? "no other node has reported free slots: raise --connections-max, or add a learner"
+            : "there are free slots at \(names.joined(separator: ", "))"
         return GRPCStatus(
             Problem(
                 reason: .tooManyConnections,
-                message: "this node has as many connections as it serves; \(advice)",
+                message: "this node has reached its connection limit; \(advice)",
                 metadata: [MetadataName.room: names.joined(separator: " ")],
                 retryDelay: limits.retryDelay
             )
@@ -134,9 +134,9 @@ extension LedgerServices {
         if let noLeaderReason = node.noLeaderReason {
             problem.message = noLeaderReason
         } else if status.isRemoved {
-            problem.message = "this node was removed from its cluster; ask another"
+            problem.message = "this node was removed from its cluster; use another node"
         } else if !status.cluster.isEmpty, status.members.isEmpty {
-            problem.message = "this node waits to be added to its cluster; ask another"
+            problem.message = "this node is waiting to be added to its cluster; use another node"
         }
         return problem
     }

@@ -152,7 +152,7 @@ import Testing
             Issue.record("the transfer was not abandoned")
             return
         }
-        #expect(reason.contains("3 pieces"))
+        #expect(reason.contains("3 chunks"))
         #expect(!isThere(disk))
         guard case .failed = incoming.take(Self.chunk(at: 100), of: Self.position) else {
             Issue.record("a chunk was accepted after the transfer was abandoned")
@@ -260,7 +260,7 @@ import Testing
             Issue.record("\(outcome)")
             return
         }
-        #expect(reason.contains("not what was sent"))
+        #expect(reason.contains("checksum doesn't match"))
         #expect(!isThere(disk))
     }
 
@@ -296,14 +296,14 @@ import Testing
             Issue.record("the snapshot was accepted")
             return
         }
-        #expect(large.contains("1000 bytes, more than 999"))
+        #expect(large.contains("1000 bytes, more than the limit of 999"))
         let tooTight = try make(disk, freeBytes: 1_009)
         guard case .failed(let tight) = send(to: tooTight, tooTight.begin(try Self.fetch())).outcome
         else {
             Issue.record("the snapshot was accepted")
             return
         }
-        #expect(tight.contains("room for 1009"))
+        #expect(tight.contains("only 1009 free"))
         #expect(!isThere(disk))
         let fitting = try make(disk, freeBytes: 1_010)
         #expect(send(to: fitting, fitting.begin(try Self.fetch())).outcome == .complete)

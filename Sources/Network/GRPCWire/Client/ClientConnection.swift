@@ -56,13 +56,15 @@ final class ClientConnection: WireConnectionOwner {
         switch state {
         case .connecting, .ready:
             guard queue.count < wire.limits.queuedCallsMax else {
-                call.failInQueue(GRPCStatus(.resourceExhausted, "too many calls wait already"))
+                call.failInQueue(
+                    GRPCStatus(.resourceExhausted, "too many calls are queued on this connection")
+                )
                 return call
             }
             if let deadline {
                 if deadline <= .now() {
                     call.failInQueue(
-                        GRPCStatus(.deadlineExceeded, "the deadline has passed already")
+                        GRPCStatus(.deadlineExceeded, "the deadline has already passed")
                     )
                     return call
                 }

@@ -152,14 +152,14 @@ package final class GRPCClientCall: WireStream {
             return
         }
         guard RequestHead.isGRPC(headers.first(name: "content-type") ?? "") else {
-            abandon(GRPCStatus(.unknown, "the answer is not gRPC"))
+            abandon(GRPCStatus(.unknown, "the response is not gRPC"))
             return
         }
         onEvent?(.initialMetadata(GRPCMetadata(received: headers)))
     }
 
     private func readEnd(_ headers: HPACKHeaders) -> GRPCCallEnd {
-        var fallback = GRPCStatus(.unknown, "the answer has no status")
+        var fallback = GRPCStatus(.unknown, "the response has no status")
         if !isAnswerBegun, let httpStatus = headers.first(name: ":status"), httpStatus != "200" {
             fallback = StatusHeaders.status(forHTTP: httpStatus)
         }
@@ -179,7 +179,7 @@ package final class GRPCClientCall: WireStream {
         let ending =
             end
             ?? GRPCCallEnd(
-                status: GRPCStatus(.unknown, "the answer has no trailers"),
+                status: GRPCStatus(.unknown, "the response has no trailers"),
                 trailers: [:],
                 mayHaveRun: true
             )
@@ -225,7 +225,7 @@ package final class GRPCClientCall: WireStream {
         }
         switch reason {
         case nil:
-            finish(.unanswered(GRPCStatus(.unknown, "the stream ended without an answer")))
+            finish(.unanswered(GRPCStatus(.unknown, "the stream ended without a response")))
         case .reset(let code):
             finish(.reset(code))
         case .refusedByGoAway:
@@ -270,7 +270,12 @@ extension GRPCCallEnd {
         case .cancel:
             unanswered(GRPCStatus(.cancelled, "the server cancelled the stream"))
         case .enhanceYourCalm:
-            unanswered(GRPCStatus(.resourceExhausted, "the server asks for calm"))
+            unanswered(
+                GRPCStatus(
+                    .resourceExhausted,
+                    "the server reset the stream because of excessive load"
+                )
+            )
         case .inadequateSecurity:
             unanswered(GRPCStatus(.permissionDenied, "the connection is not secure enough"))
         default:

@@ -146,7 +146,7 @@ package final class GRPCClientConnection: Sendable {
                 guard messageCount == 1 else {
                     let status = GRPCStatus(
                         .unimplemented,
-                        "\(messageCount) answers instead of one"
+                        "received \(messageCount) responses instead of one"
                     )
                     completion(.failure(.unanswered(status)))
                     return
@@ -157,7 +157,7 @@ package final class GRPCClientConnection: Sendable {
         }
         call.deadlineExtension = deadlineExtension
         if !call.send(message, end: true) {
-            call.abandon(GRPCStatus(.resourceExhausted, "too much waits to be sent already"))
+            call.abandon(GRPCStatus(.resourceExhausted, "the connection's send buffer is full"))
         }
         return call
     }

@@ -73,7 +73,7 @@ extension WireConnection {
         if liveness.isPingOutstanding
             && now - liveness.lastSeenAt >= limits.keepaliveInterval + limits.keepaliveTimeout
         {
-            close(because: GRPCStatus(.unavailable, "the peer answers no more"))
+            close(because: GRPCStatus(.unavailable, "the peer has stopped responding"))
             return
         }
         if !liveness.isPingOutstanding && now - liveness.lastSeenAt >= limits.keepaliveInterval {
@@ -248,7 +248,7 @@ extension GRPCStatus {
     fileprivate static var notHTTP2: GRPCStatus {
         GRPCStatus(
             .unavailable,
-            "what answers there is no gRPC: is it the HTTP address? The node's gRPC address is meant"
+            "the server there doesn't speak gRPC: is it the HTTP address? Use the node's gRPC address"
         )
     }
 
@@ -256,8 +256,10 @@ extension GRPCStatus {
     fileprivate static var closedBeforePreface: GRPCStatus {
         GRPCStatus(
             .unavailable,
-            "the peer closed the connection before a word of gRPC: is it the address for other nodes, does it "
-                + "want TLS, or has it too many connections? The node's gRPC address is meant"
+            """
+            the peer closed the connection before the gRPC handshake: is it the address for other nodes, does it \
+            require TLS, or does it have too many connections? Use the node's gRPC address
+            """
         )
     }
 }

@@ -24,7 +24,7 @@ package struct GRPCRouter: Sendable {
 
     /// Returns the status for calls on a connection that is over the server's connection limit.
     package var whenFull: @Sendable () -> GRPCStatus = {
-        GRPCStatus(.unavailable, "this server has as many connections as it serves")
+        GRPCStatus(.unavailable, "this server has reached its connection limit")
     }
 
     package init() {}
@@ -47,7 +47,7 @@ package struct GRPCRouter: Sendable {
     private mutating func add(_ path: String, _ handler: Handler) {
         precondition(
             path.hasPrefix("/") && handlers[path] == nil,
-            "one handler for each method's path"
+            "a method's path must start with / and have only one handler"
         )
         handlers[path] = handler
     }

@@ -101,7 +101,7 @@ package final class GRPCServerCall: WireStream {
         then completion: @escaping (Value) -> Void
     ) {
         guard !isFinished else { return }
-        precondition(offloaded == nil, "no message comes while one is worked on")
+        precondition(offloaded == nil, "a call must offload only one message at a time")
         pauseReading(holding: message.readableBytes)
         let (handle, bound) = (handle, NIOLoopBound(completion, eventLoop: eventLoop))
         offloaded = OffloadedWork {
@@ -132,7 +132,7 @@ package final class GRPCServerCall: WireStream {
     package func send(_ message: ByteBuffer) {
         guard !isFinished else { return }
         guard !lacksCapacity(message.readableBytes) else {
-            let text = "too many long answers wait on this connection; ask again"
+            let text = "too many large responses are queued on this connection; try again"
             return giveUp(GRPCStatus(.unavailable, text))
         }
         if !isAnswerBegun { sendInitialMetadata(GRPCMetadata()) }
@@ -162,8 +162,10 @@ package final class GRPCServerCall: WireStream {
         // Refuse an oversized unary response, because its caller, unlike a stream's, can request less.
         guard message.readableBytes <= wire.limits.pendingOutputBytesMax else {
             let text =
-                "an answer of \(message.readableBytes) bytes exceeds the limit of "
-                + "\(wire.limits.pendingOutputBytesMax); ask for less at once"
+                """
+                a response of \(message.readableBytes) bytes exceeds the limit of \
+                \(wire.limits.pendingOutputBytesMax); request less at once
+                """
             return fail(GRPCStatus(.resourceExhausted, text))
         }
         send(message)

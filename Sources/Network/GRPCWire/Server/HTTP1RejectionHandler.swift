@@ -10,7 +10,7 @@ final class HTTP1RejectionHandler: ChannelInboundHandler, RemovableChannelHandle
 
     private static let methods = ["GET ", "HEAD", "POST", "PUT ", "PATC", "DELE", "OPTI"]
     private static let message =
-        "This port speaks gRPC. Browsers and curl go to the node's HTTP address (--http-address).\n"
+        "This port speaks gRPC. For browsers and curl, use the node's HTTP address (--http-address).\n"
 
     private let coalescer: OutboundCoalescer
 

@@ -89,7 +89,7 @@ final class ServerConnection: WireConnectionOwner {
     }
 
     func wireOutputOverflowed(_ wire: WireConnection) {
-        wire.fail(.enhanceYourCalm, "the peer does not read its answers")
+        wire.fail(.enhanceYourCalm, "the peer is not reading its responses")
     }
 
     func wireIdled(_ wire: WireConnection) {
@@ -110,12 +110,20 @@ final class ServerConnection: WireConnectionOwner {
 
     /// Closes this unauthenticated connection, because a new connection needs its slot.
     func evictUnauthenticated() {
-        wire.fail(.enhanceYourCalm, "all places are taken, and nobody is known here")
+        wire.fail(
+            .enhanceYourCalm,
+            "the connection limit is reached, and this connection is not authenticated"
+        )
     }
 
     /// Closes the connection after it lost its slot, with a GOAWAY that lets the client safely retry a call in flight.
     func leave(isIdle: Bool, within time: TimeAmount) {
-        if isIdle { return wire.fail(.noError, "all places are taken, and this one was idle") }
+        if isIdle {
+            return wire.fail(
+                .noError,
+                "the connection limit is reached, and this connection was idle"
+            )
+        }
         drain()
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) { self.cutOff() }
     }

@@ -101,7 +101,7 @@ package final class GRPCHealthService: Sendable {
     /// it.
     private func watch(_ service: String, _ call: GRPCServerCall) {
         guard service.utf8.count <= Self.serviceNameBytesMax else {
-            let text = "a service's name has at most \(Self.serviceNameBytesMax) bytes"
+            let text = "a service name may have at most \(Self.serviceNameBytesMax) bytes"
             return call.fail(GRPCStatus(.invalidArgument, text))
         }
         let handle = call.handle

@@ -133,7 +133,7 @@ package struct JSONReader {
         if plain.allSatisfy(UTF8.isASCII) { return String(decoding: plain, as: UTF8.self) }
         guard let text = String(validating: plain, as: UTF8.self) else {
             index = start
-            throw failure("has a text that is not UTF-8")
+            throw failure("has a string that is not UTF-8")
         }
         return text
     }
@@ -147,7 +147,7 @@ package struct JSONReader {
                 code = 0x10000 + (code & 0x3FF) << 10 + (trail & 0x3FF)
             }
         }
-        guard let scalar = Unicode.Scalar(code) else { throw failure("has half a character") }
+        guard let scalar = Unicode.Scalar(code) else { throw failure("has an unpaired surrogate") }
         return scalar
     }
 
@@ -191,7 +191,7 @@ package struct JSONReader {
     }
 
     private var unexpected: Failure {
-        here == nil ? Failure(description: "ends too soon") : failure("has something else")
+        here == nil ? Failure(description: "ends too soon") : failure("has an unexpected character")
     }
 
     private func failure(_ what: String) -> Failure {

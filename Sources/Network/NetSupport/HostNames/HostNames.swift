@@ -76,8 +76,8 @@ package enum NameFailure: Error, Equatable, CustomStringConvertible {
 
     package var description: String {
         switch self {
-        case .unanswered(let host): "no name server has said where \(host) is"
-        case .unknown(let host): "no machine is known by the name \(host)"
+        case .unanswered(let host): "no name server answered the lookup of \(host)"
+        case .unknown(let host): "unknown host name \(host)"
         }
     }
 }

@@ -65,7 +65,7 @@ package struct ClusterBootstrap: Sendable {
             header.membership = Membership.encode(found.configuration)
             install = found
         }
-        guard let install else { preconditionFailure("the store has a header") }
+        guard let install else { preconditionFailure("the database must have a header") }
         let log = try LogStorage.open(
             fileSystem: PosixFileSystem(),
             directory: directory.log,
@@ -99,7 +99,7 @@ package struct ClusterBootstrap: Sendable {
                 level: old.level,
                 ledger: old.ledger
             )
-        else { throw DatabaseError(.unrecognizedFile, "\(address) is too long for an address") }
+        else { throw DatabaseError(.unrecognizedFile, "the address \(address) is too long") }
         let last = LogPosition(
             index: LogIndex(header.ledger.position.rawValue + Self.positionsSkipped),
             term: Term(max(header.term, term.rawValue) + 1)

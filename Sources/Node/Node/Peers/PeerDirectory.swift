@@ -110,12 +110,12 @@ final class PeerDirectory {
         returnAddress: PeerAddress?
     ) -> PeerVerdict {
         guard !hasRetired(peer) else {
-            return .retired("\(peer) was removed from this cluster; its name is not used again")
+            return .retired("\(peer) was removed from this cluster, and its name can't be reused")
         }
         let isMember = configuration.isMember(peer)
         guard isMember || settings[peer] != nil || met[peer] != nil || met.count < Self.metMax
         else {
-            return .refused("too many nodes that are no members have come by")
+            return .refused("too many nodes that aren't members have connected")
         }
         if let known = incarnations[peer] {
             guard known == incarnation else {
@@ -139,7 +139,7 @@ final class PeerDirectory {
             return nil
         } catch {
             incarnations[peer] = nil
-            return "its data directory could not be noted: \(error)"
+            return "the identity of its data directory could not be saved: \(error)"
         }
     }
 

@@ -61,7 +61,7 @@ package struct DiskWatermarks: Equatable, Sendable {
                 throw .dataDirectory(
                     path: path,
                     reason:
-                        "it is damaged; let a new node take this one's place (`estoque cluster replace`)"
+                        "it is damaged; replace this node with a new one (`estoque cluster replace`)"
                 )
             }
             marks = Dictionary(found) { _, later in later }

@@ -48,9 +48,11 @@ final class RollbackDetector {
             let remembered = "start \(frame.yours.starts) and position \(frame.yours.settled)"
             return node.stopAfter(
                 .wentBackInTime(
-                    "this data directory is an older copy: \(peer) remembers a later state of it (\(remembered); "
-                        + "the log here ends at \(last)). Let a new node take its place: "
-                        + "estoque cluster replace \(node.core.id) NAME=HOST:PORT"
+                    """
+                    this data directory is an older copy: \(peer) remembers a later state of it (\(remembered); the \
+                    log here ends at \(last)). Replace this node with a new one: estoque cluster replace \
+                    \(node.core.id) NAME=HOST:PORT
+                    """
                 )
             )
         }
@@ -75,9 +77,9 @@ final class RollbackDetector {
             .wentBackInTime(
                 """
                 this data directory was wiped, or \(peer) is left over from another ledger (\(peer) reports: \
-                \(refusal.text)). To keep the ledger of \(peer), add a node with a new name in this one's place: \
+                \(refusal.text)). To keep the ledger of \(peer), replace this node with one that has a new name: \
                 estoque cluster replace \(node.core.id) NAME=HOST:PORT; if most nodes were wiped, use `estoque node \
-                recover` on \(peer). To give that ledger up, stop \(peer) and delete its data before you start this \
+                recover` on \(peer). To discard that ledger, stop \(peer) and delete its data before you start this \
                 node again
                 """
             )

@@ -37,7 +37,7 @@ package struct DataDirectory: Sendable {
 
     /// The error text for a data directory that contains the ``restoring`` marker.
     package static let unfinishedRestore =
-        "a restore into it is under way, or was cut off: then empty it, and restore again"
+        "a restore into it is running or was interrupted; if it was interrupted, empty the directory and restore again"
 
     /// Returns the temporary path at which a file is written until it is complete and durable.
     package static func draft(of path: String) -> String { path + ".tmp" }

@@ -83,13 +83,13 @@ package final class IncomingSnapshot {
     /// Writes the next chunk, and verifies the whole snapshot after the last one.
     package func take(_ chunk: SnapshotChunk, of position: LogPosition) -> Outcome {
         guard let fetch, fetch.last == position else {
-            return .failed("nothing is being brought here from \(position)")
+            return .failed("no snapshot at \(position) is being received")
         }
         do {
             guard try isAcceptable(chunk, position) else {
                 badChunks += 1
                 guard badChunks < limits.badChunksMax else {
-                    return abandon("\(badChunks) pieces in a row were not what was sent")
+                    return abandon("\(badChunks) chunks in a row were corrupt or out of order")
                 }
                 return .wanted(offset: offset)
             }
@@ -119,7 +119,7 @@ package final class IncomingSnapshot {
         do throws(FileSystemError) {
             try removeFiles()
         } catch {
-            return .failed("\(reason); and then: \(error)")
+            return .failed("\(reason); cleaning up failed too: \(error)")
         }
         return .failed(reason)
     }
@@ -249,13 +249,14 @@ enum IncomingSnapshotError: Error, CustomStringConvertible {
 
     var description: String {
         switch self {
-        case .wrongChecksum: "the whole is not what was sent"
+        case .wrongChecksum: "the snapshot's checksum doesn't match"
         case .otherPosition(let position, let term):
-            "it is at position \(position) of term \(term), which is not what was offered"
-        case .otherMembers: "it has other members than were offered"
-        case .tooLarge(let bytes, let limit): "it has \(bytes) bytes, more than \(limit)"
+            "the snapshot is at position \(position) of term \(term), which is not what was offered"
+        case .otherMembers: "the snapshot's members differ from those that were offered"
+        case .tooLarge(let bytes, let limit):
+            "the snapshot has \(bytes) bytes, more than the limit of \(limit)"
         case .notEnoughSpace(let bytes, let freeBytes):
-            "it has \(bytes) bytes, and the disk has room for \(freeBytes)"
+            "the snapshot has \(bytes) bytes, and the disk has only \(freeBytes) free"
         }
     }
 }

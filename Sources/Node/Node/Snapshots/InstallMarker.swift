@@ -60,7 +60,10 @@ struct InstallMarker: Hashable {
         let file = try fileSystem.open(directory.marker, create: false)
         let bytes = try file.read(at: 0, count: bytesMax)
         guard let marker = InstallMarker(decoding: bytes) else {
-            throw NodeStartError.damaged(path: directory.marker, reason: "it fails its check")
+            throw NodeStartError.damaged(
+                path: directory.marker,
+                reason: "its checksum or format is invalid"
+            )
         }
         return marker
     }

@@ -70,7 +70,7 @@ final class NodeSnapshots: Sendable {
         let file = try fileSystem.open(path, create: false)
         let byteCount = UInt64(try file.size())
         guard let configuration = Membership.decode(header.membership) else {
-            throw DatabaseError(.corrupt, "the membership beside the position can't be read")
+            throw DatabaseError(.corrupt, "the membership in the database header can't be read")
         }
         let description = SnapshotDescription(
             last: LogPosition(

@@ -77,7 +77,7 @@ package struct SnapshotCache {
     /// Records that a snapshot is being built, and returns its path; `peer` is nil for a backup.
     package mutating func begin(for peer: NodeID?, floor: LogIndex, in directory: String) -> String
     {
-        precondition(inProgress == nil, "one copy at a time is made")
+        precondition(inProgress == nil, "only one snapshot may be built at a time")
         lastNumber += 1
         let path = "\(directory)/\(lastNumber).sqlite"
         inProgress = PendingSnapshot(path: path, floor: floor, peers: peer.map { [$0] } ?? [])

@@ -44,7 +44,9 @@ package final class SnapshotInstaller: SnapshotInstallHook {
             if try fileSystem.exists(directory.incoming) {
                 let progress = try IncomingProgress.read(fileSystem, directory.progress)
                 guard let state = progress?.description, state.last == install.last else {
-                    throw LogError.installFailed("the state at \(install.last.index) is not here")
+                    throw LogError.installFailed(
+                        "the snapshot at \(install.last.index) has not been received"
+                    )
                 }
                 let marker = InstallMarker(
                     state: state,
@@ -53,7 +55,7 @@ package final class SnapshotInstaller: SnapshotInstallHook {
                 )
                 try marker.write(to: directory, fileSystem)
             } else if try InstallMarker.read(directory, fileSystem)?.install != install {
-                throw LogError.installFailed("the state at \(install.last.index) is gone")
+                throw LogError.installFailed("the snapshot at \(install.last.index) is missing")
             }
             close()
             let users = DatabaseUsers.wait(for: directory.database, within: .seconds(10))

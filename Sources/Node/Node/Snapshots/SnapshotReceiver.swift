@@ -40,7 +40,7 @@ final class SnapshotReceiver {
 
     private func begin(_ fetch: SnapshotFetch) {
         node.logger.info(
-            "fetching a copy of the state",
+            "fetching a snapshot",
             metadata: ["peer": "\(fetch.leader)", "snapshot.index": "\(fetch.last.index)"]
         )
         let report = node.callback { $0.snapshotReceiver.fetchWent(fetch.last, $1) }
@@ -62,7 +62,7 @@ final class SnapshotReceiver {
             node.step(.fetchCompleted(position))
         case .failed(let reason):
             node.logger.warning(
-                "could not fetch a copy of the state",
+                "could not fetch a snapshot",
                 metadata: ["snapshot.index": "\(position.index)", "error": "\(reason)"]
             )
             node.step(.fetchFailed(position))
@@ -111,7 +111,7 @@ final class SnapshotReceiver {
         node.view.locations = [:]
         node.shared.changes.reset(to: node.core.machine.state.header)
         node.logger.notice(
-            "installed a copy of the state",
+            "installed a snapshot",
             metadata: ["snapshot.index": "\(last.index)"]
         )
         node.view.loadAccess()

@@ -77,7 +77,7 @@ final class SnapshotSource {
             node.counters.snapshotsTaken += 1
             node.counters.snapshotBytesCopied += description.byteCount
             node.logger.info(
-                "took a copy of the state",
+                "took a snapshot",
                 metadata: [
                     "snapshot.index": "\(description.last.index)",
                     "snapshot.bytes": "\(description.byteCount)",
@@ -88,7 +88,7 @@ final class SnapshotSource {
         case .failure(let error):
             node.counters.snapshotsFailed += 1
             node.logger.warning(
-                "could not take a copy of the state",
+                "could not take a snapshot",
                 metadata: ["error": "\(error)"]
             )
             _ = cache.fail(now: now)

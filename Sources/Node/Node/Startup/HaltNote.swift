@@ -15,9 +15,11 @@ package struct HaltNote: Sendable, CustomStringConvertible {
     package let reason: String
 
     package var description: String {
-        "the node of \(directory) has halted: \(reason). What is on its disk may not be what it has promised "
-            + "the others. Let a new node with a new name take its place (`estoque cluster replace`); or, if "
-            + "the cause is known and mended, let it start again: estoque node clear-halt --data \(directory)"
+        """
+        the node of \(directory) has halted: \(reason). Its disk may lack data that it has acknowledged to other \
+        nodes. Replace it with a node that has a new name (`estoque cluster replace`); or, if the cause is known and \
+        fixed, allow it to start again: estoque node clear-halt --data \(directory)
+        """
     }
 
     /// Reads the halt note in a data directory, and returns nil if there is none.
@@ -28,7 +30,7 @@ package struct HaltNote: Sendable, CustomStringConvertible {
         let bytes = try fileSystem.open(path, create: false).read(at: 0, count: Self.bytesMax)
         let text = String(decoding: bytes, as: UTF8.self).split(separator: "\n").first
         self.directory = directory
-        reason = text.map(String.init) ?? "nothing more is known"
+        reason = text.map(String.init) ?? "no reason was recorded"
     }
 
     private static let bytesMax = 4_096

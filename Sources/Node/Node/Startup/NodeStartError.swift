@@ -36,21 +36,24 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     package var description: String {
         switch self {
         case .notAMember(let id):
-            "\(id) is not among the members; name it there with its peer address"
+            "\(id) is not among the members; add it to the members, with its peer address"
         case .badMembers(let reason):
-            "the members are not right: \(reason)"
+            "the list of members is invalid: \(reason)"
         case .dataDirectory(let path, let reason):
             "the data directory \(path) can't be used: \(reason)"
         case .otherCluster(let path, let found, let described):
-            "the data directory \(path) belongs to another cluster (\(found)) than the one that "
-                + "the settings describe (\(described)); nothing was changed. The addresses of its first "
-                + "members are part of what a cluster is known by: if they have changed since, start each "
-                + "of its nodes with --cluster-id \(found)"
+            """
+            the data directory \(path) belongs to another cluster (\(found)) than the one that the settings describe \
+            (\(described)); nothing was changed. A cluster's id is derived from the addresses of its first members; \
+            if those addresses have changed, start each node with --cluster-id \(found)
+            """
         case .halted(let note):
             note.description
         case .badPeerDirectory(let path):
-            "\(path) is damaged: expected lines of a node's id and its incarnation, and their "
-                + "checksum; move the file away, and this node will learn its peers anew"
+            """
+            \(path) is damaged: expected one line for each node with its id and incarnation, and then a checksum; \
+            move the file away, and this node will learn its peers again
+            """
         case .damaged(let path, let reason):
             "\(path) is damaged: \(reason); \(LogDamage.remedy)"
         case .log(let reason):
@@ -58,7 +61,7 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
         case .store(let reason):
             "the database can't be opened: \(reason)"
         case .restore(let reason):
-            "log and database don't fit together: \(reason)"
+            "the log and the database don't match: \(reason)"
         case .listen(let address, let reason):
             "can't listen on \(address): \(reason)"
         }

@@ -54,7 +54,7 @@ struct RecoveredFiles: Sendable {
             try make(directory, fileSystem)
             guard try !fileSystem.exists(directory.recovery) else {
                 throw NodeStartError.restore(
-                    "a recovery was cut off; the same `estoque node recover` finishes it"
+                    "a recovery was interrupted; run the same `estoque node recover` command again to finish it"
                 )
             }
             guard try !fileSystem.exists(directory.restoring) else {
@@ -122,7 +122,7 @@ struct RecoveredFiles: Sendable {
     ) throws(DatabaseError) -> DatabaseHeader {
         if let position = try file.dropDamagedLog() {
             logger.warning(
-                "the database's write-ahead log is damaged; went back to its last checkpoint",
+                "the database's write-ahead log is damaged; rolled back to its last checkpoint",
                 metadata: ["store.position": "\(position)"]
             )
         }
@@ -194,14 +194,14 @@ struct RecoveredFiles: Sendable {
                 voters: settings.members.map(\.id),
                 addresses: addresses
             )
-        else { throw .badMembers("they are no configuration") }
+        else { throw .badMembers("the members don't form a valid Raft configuration") }
         return first
     }
 
     private static func note(_ report: RecoveryReport, _ logger: Logger) {
         if let torn = report.tornTail {
             logger.notice(
-                "cut off an interrupted write at the log's end",
+                "truncated an interrupted write at the end of the log",
                 metadata: [
                     "log.file": "\(torn.file)", "log.offset": "\(torn.offset)",
                     "log.bytes": "\(torn.byteCount)",
@@ -220,7 +220,7 @@ struct RecoveredFiles: Sendable {
             )
         case .undone(let position):
             logger.warning(
-                "a snapshot that was to be installed is damaged; went back to the state before",
+                "the snapshot that was being installed is damaged; kept the previous database",
                 metadata: ["snapshot.index": "\(position.index)"]
             )
         }

@@ -26,21 +26,27 @@ extension ReplicaHalt {
     package var explanation: String {
         switch self {
         case .damage(let reason):
-            "the database is damaged: \(reason). Where a sound node is left, start it, and then this one after "
-                + "`estoque node clear-halt`; otherwise go back to a backup with `estoque restore`"
+            """
+            the database is damaged: \(reason). If a healthy node remains, start that node, then run `estoque node \
+            clear-halt` and start this one; otherwise restore a backup with `estoque restore`
+            """
         case .state(let reason), .wentBackInTime(let reason): reason
-        case .shortage(let reason): "\(reason); its files are sound, and it may start again"
+        case .shortage(let reason):
+            "\(reason); the node's files are intact, and it can be restarted"
         case .unreadableEntry(let index, let what): Self.unknown(index, what)
         case .consensus(.unreadableConfiguration(let index)):
             Self.unknown(index, "a list of members")
         case .missingEntry(let index):
-            "entry \(index) is committed, and neither in the log nor in the database"
+            "entry \(index) is committed, but is in neither the log nor the database"
         case .consensus(.storageFailed): "the log's disk failed"
         case .consensus(.truncationBelowCommit(let index, let commit)):
-            "the leader's log differs from this one at entry \(index), though all up to \(commit) were committed"
+            """
+            the leader's log differs from this one at entry \(index), although all entries up to \(commit) were \
+            committed
+            """
         case .consensus(.twoLeaders(let term, let one, let other)):
-            "both \(one) and \(other) lead in term \(term)"
-        case .consensus(.driverContract(let fault)): "a mistake in this program: \(fault)"
+            "both \(one) and \(other) are leaders in term \(term)"
+        case .consensus(.driverContract(let fault)): "internal error: \(fault)"
         }
     }
 

@@ -35,10 +35,10 @@ extension RestoredState {
         var configuration = LoggedConfiguration(index: 0, configuration: founding)
         if !membership.isEmpty {
             guard let stored = Membership.decode(membership) else {
-                throw .store("the membership beside the position can't be read")
+                throw .store("the membership in the database header can't be read")
             }
             guard stored.configuration.level <= FeatureVersion.newest.rawValue else {
-                throw .store("a later version has written it: start that one")
+                throw .store("it was written by a later version of estoque; start that version")
             }
             configuration = stored
         }

@@ -16,11 +16,11 @@ extension LedgerTally {
         ]
         var samples: [NodeMetrics.Sample] = holds.map { state, count in
             .counter("estoque_reservations_total", count, labels: [("state", state)])
-                .help("Steps of reservations applied since the start, by what they became.")
+                .help("Reservation state changes applied since the node started, by new state.")
         }
         samples.append(
             .counter("estoque_store_facts_repeated_total", repeatedFacts)
-                .help("Facts of stores since the start that had been taken in before.")
+                .help("Duplicate facts received from stores since the node started.")
         )
         for (reason, label) in Self.reasons {
             samples.append(
@@ -29,7 +29,7 @@ extension LedgerTally {
                     holdsRefused[reason.rawValue],
                     labels: [("reason", label)]
                 )
-                .help("Holds refused since the start, by reason.")
+                .help("Holds refused since the node started, by reason.")
             )
             samples.append(
                 .counter(
@@ -37,13 +37,13 @@ extension LedgerTally {
                     refused[reason.rawValue],
                     labels: [("reason", label)]
                 )
-                .help("Commands refused by a rule of the ledger since the start, by reason.")
+                .help("Commands refused by a ledger rule since the node started, by reason.")
             )
         }
         for (kind, label) in Self.kinds {
             samples.append(
                 .counter("estoque_commands_total", self[kind], labels: [("kind", label)])
-                    .help("Commands applied and done since the start, by kind.")
+                    .help("Commands applied successfully since the node started, by kind.")
             )
         }
         return samples

@@ -17,49 +17,51 @@ final class MetricsCollector {
         var samples: [NodeMetrics.Sample] = [
             .gauge("estoque_raft_term", raft.term.rawValue).help("Current term."),
             .gauge("estoque_remembered_answers", node.core.machine.state.rememberedAnswers.count)
-                .help("Answers that a repeated request would get again, at most."),
+                .help("Upper bound on the number of answers remembered for retried requests."),
             .gauge(
                 "estoque_remembered_answers_index_bytes",
                 node.core.machine.state.rememberedAnswers.indexBytes
             )
-            .help("What the index of identities takes for remembered answers."),
+            .help("Bytes used by the index of request ids for remembered answers."),
             .gauge("estoque_raft_is_leader", raft.role == .leader)
-                .help("1 on the node that leads."),
+                .help("1 if this node is the leader."),
             .gauge("estoque_writes_refused", node.health.writeRefusal != nil)
-                .help("1 while this node can't write for itself: a disk is full, held or stalled."),
+                .help(
+                    "1 while this node can't write to its own disks, because one is full, locked, stalled or damaged."
+                ),
             .gauge("estoque_raft_commit_index", raft.commitIndex.rawValue)
                 .help("Highest log index known to be committed."),
             .gauge("estoque_raft_last_index", raft.last.index.rawValue)
                 .help("Last index of the log."),
             .gauge("estoque_raft_durable_index", raft.durableIndex.rawValue)
-                .help("Last index of the log that is on this node's disk."),
+                .help("Last log index that is durable on this node's disk."),
             .counter("estoque_raft_elections_total", node.counters.elections)
-                .help("Elections this node has stood in."),
+                .help("Elections in which this node was a candidate."),
             .counter("estoque_raft_leader_changes_total", node.counters.leaderChanges)
-                .help("Changes of the leader this node knows."),
+                .help("Leader changes seen by this node."),
             .gauge("estoque_applied_position", node.core.appliedIndex.rawValue)
                 .help("Position applied in memory."),
             .gauge("estoque_stored_position", node.writeBack.storedPosition.rawValue)
-                .help("Position that SQLite holds."),
+                .help("Position committed to SQLite."),
             .gauge("estoque_checkpointed_position", node.writeBack.checkpointedPosition.rawValue)
-                .help("Position that SQLite holds even after a loss of power."),
+                .help("Position checkpointed in SQLite, which survives a power loss."),
             .gauge("estoque_requests_in_flight", node.core.requestsInFlight)
                 .help("Requests queued, proposed or forwarded."),
             .gauge("estoque_view_items", node.shared.view.count)
-                .help("Items in the readers' memory."),
+                .help("Items in the read cache."),
             .gauge("estoque_view_bytes", node.shared.view.bytes)
-                .help("About what the readers' memory takes."),
+                .help("Approximate memory used by the read cache."),
             .counter("estoque_view_items_fetched_total", node.counters.itemsFetched)
-                .help("Items that readers asked for and the readers' memory lacked."),
+                .help("Items fetched after a miss in the read cache."),
             .gauge("estoque_view_fetches_waiting", node.reads.waitingCount)
                 .help(
-                    "Reads that wait for their turn, for items from the state, or for a dry run."
+                    "Lookups, item fetches and dry runs waiting in the run queue."
                 ),
             .counter(
                 "estoque_peer_malformed_frames_total",
                 node.counters.malformedFrames + node.core.malformedMessages
             )
-            .help("Frames from peers that could not be understood."),
+            .help("Frames from peers that could not be decoded."),
         ]
         samples += node.health.samples
         samples += logSamples()
@@ -71,7 +73,7 @@ final class MetricsCollector {
             let labels = [(name: "peer", value: peer.peer.name)]
             samples += [
                 .gauge("estoque_peer_connected", outbound.state == .connected, labels: labels)
-                    .help("1 while the connection to the peer stands."),
+                    .help("1 while the peer is connected."),
                 .counter("estoque_peer_sent_bytes_total", outbound.bytes, labels: labels)
                     .help("Bytes sent to the peer."),
                 .counter("estoque_peer_dropped_frames_total", outbound.dropped, labels: labels)
@@ -90,34 +92,34 @@ final class MetricsCollector {
             .counter("estoque_log_written_bytes_total", log.counters.bytes)
                 .help("Bytes written to the log."),
             .counter("estoque_log_syncs_total", log.counters.syncs)
-                .help("Times that the log was made durable."),
+                .help("Syncs of the log to disk."),
             .counter("estoque_log_sync_seconds_total", seconds)
-                .help("Time spent making the log durable."),
+                .help("Time spent syncing the log to disk."),
             .gauge("estoque_log_segments", log.counters.segments)
-                .help("Segment files made since the start."),
+                .help("Log segment files created since the node started."),
         ]
     }
 
     private func snapshotSamples() -> [NodeMetrics.Sample] {
         [
             .counter("estoque_snapshots_taken_total", node.counters.snapshotsTaken)
-                .help("Copies of the state made for other nodes."),
+                .help("Snapshots built for other nodes and for backups."),
             .counter("estoque_snapshots_failed_total", node.counters.snapshotsFailed)
-                .help("Copies of the state that could not be made."),
+                .help("Snapshots that could not be built."),
             .counter("estoque_snapshots_installed_total", node.counters.snapshotsInstalled)
-                .help("States taken over from other nodes."),
+                .help("Snapshots from other nodes that were installed."),
             .counter("estoque_snapshots_copied_bytes_total", node.counters.snapshotBytesCopied)
-                .help("Bytes of the copies made."),
+                .help("Total size of the snapshots built."),
             .counter("estoque_snapshots_sent_bytes_total", node.counters.snapshotBytesSent)
-                .help("Bytes of copies sent to other nodes."),
+                .help("Snapshot bytes sent to other nodes."),
             .counter("estoque_snapshots_received_bytes_total", node.counters.snapshotBytesReceived)
-                .help("Bytes of states received."),
+                .help("Snapshot bytes received from other nodes."),
             .gauge("estoque_snapshots_kept", node.snapshotSource.cache.copies.count)
-                .help("Copies of the state kept for other nodes."),
+                .help("Snapshots cached for other nodes."),
             .gauge("estoque_log_bytes", node.logDriver.compaction.logBytes)
-                .help("Bytes that the log's segments took when it was last looked through."),
+                .help("Size of the log's segment files at the last compaction check."),
             .gauge("estoque_log_first_index", node.log.firstIndex.rawValue)
-                .help("First index that the log still has."),
+                .help("First index that has not been compacted from the log."),
         ]
     }
 
@@ -127,7 +129,10 @@ final class MetricsCollector {
         return [
             .gauge("estoque_clock_seconds_ahead", Double(own) / 1e6)
                 .help(
-                    "How far this node's clock is ahead of the others', below 0 behind; 0 within a second."
+                    """
+                    How far this node's clock is ahead of the other nodes' clocks; negative if behind, 0 if within a \
+                    second.
+                    """
                 ),
             .gauge("estoque_clocks_disputed", clocks.isDisputed)
                 .help("1 while no majority of the voters' clocks agrees."),
@@ -135,7 +140,7 @@ final class MetricsCollector {
                 "estoque_ledger_time_seconds_ahead",
                 Double(clocks.ledgerMicrosecondsAhead) / 1e6
             )
-            .help("How far the ledger's time is ahead of the clocks; 0 within a second."),
+            .help("How far the ledger's time is ahead of the nodes' clocks; 0 if within a second."),
         ]
     }
 }

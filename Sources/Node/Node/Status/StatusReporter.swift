@@ -51,7 +51,7 @@ final class StatusReporter {
             node.connections.dialPeers()
         case .membershipGaveUp(let member, let reason):
             node.logger.warning(
-                "promotion given up",
+                "promotion of a learner abandoned",
                 metadata: ["raft.node": "\(member)", "raft.reason": "\(reason)"]
             )
             givenUp = AbandonedPromotion(
@@ -62,12 +62,12 @@ final class StatusReporter {
         case .handingOver(let target):
             node.counters.handovers += 1
             node.logger.warning(
-                "leadership is handed over, this node can't apply or write",
+                "handing over leadership, because this node can't apply or write",
                 metadata: ["raft.node": "\(target)"]
             )
         case .transferAbandoned(let target):
             node.logger.warning(
-                "transfer of leadership given up",
+                "leadership transfer abandoned",
                 metadata: ["raft.node": "\(target)"]
             )
         case .storageStalled(let isStalled):
@@ -263,12 +263,12 @@ final class StatusReporter {
             )
         }
         for clock in before.wrong where !clocks.wrong.contains(where: { $0.node == clock.node }) {
-            node.logger.notice("a clock is right again", metadata: ["raft.node": "\(clock.node)"])
+            node.logger.notice("a clock is correct again", metadata: ["raft.node": "\(clock.node)"])
         }
         if clocks.isDisputed != before.isDisputed {
             node.logger.warning(
                 clocks.isDisputed
-                    ? "no majority of clocks agrees; the ledger's time runs on without them"
+                    ? "no majority of clocks agrees; the ledger's time advances without them"
                     : "a majority of clocks agrees again"
             )
         }
@@ -276,8 +276,8 @@ final class StatusReporter {
         if isAhead != (before.ledgerMicrosecondsAhead > 0) {
             node.logger.notice(
                 isAhead
-                    ? "the ledger's time is ahead of the clocks, and comes back slowly"
-                    : "the ledger's time is right again",
+                    ? "the ledger's time is ahead of the clocks, and is being corrected gradually"
+                    : "the ledger's time is correct again",
                 metadata: ["seconds.ahead": "\(clocks.ledgerMicrosecondsAhead / 1_000_000)"]
             )
         }

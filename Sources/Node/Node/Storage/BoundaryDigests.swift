@@ -86,8 +86,10 @@ struct BoundaryDigests {
     /// Returns a permanent failure, so that the caller doesn't retry the same position forever.
     private static func none(of position: Position) -> QueryFailure {
         .notKept(
-            "this node has no digest of position \(position.rawValue): it was busy with another one "
-                + "or with very many writes, or has started or taken a copy since; ask for a new position"
+            """
+            this node has no digest of position \(position.rawValue): it was busy with another digest or with heavy \
+            writes, or it has restarted or installed a snapshot since; request a digest of a new position
+            """
         )
     }
 }

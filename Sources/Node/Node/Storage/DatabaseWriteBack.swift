@@ -91,7 +91,10 @@ final class DatabaseWriteBack {
     func databaseStalled(_ error: DatabaseError, epoch: UInt64) {
         guard epoch == databaseEpoch else { return }
         node.health.databaseMonitor.failed(error)
-        node.logger.error("database can't be written now", metadata: ["store.error": "\(error)"])
+        node.logger.error(
+            "database can't be written at the moment",
+            metadata: ["store.error": "\(error)"]
+        )
     }
 
     /// Records that everything through `position` is checkpointed, and so survives a power loss without the log.

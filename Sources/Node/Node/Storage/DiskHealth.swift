@@ -27,7 +27,9 @@ final class DiskHealth {
     var writeRefusal: String? {
         if isLogFull { return "the log's disk is full (\(node.peers.directory.log))" }
         let database = node.peers.directory.database
-        if isDamaged { return "the database is damaged, and waits for a copy (\(database))" }
+        if isDamaged {
+            return "the database is damaged, and the node is waiting for a snapshot (\(database))"
+        }
         // A leader that hasn't been able to hand over keeps accepting writes until the backlog is full.
         guard let trouble = databaseMonitor.trouble,
             trouble == .full || node.core.isApplyPaused || node.core.raftStatus.role != .leader
@@ -36,7 +38,7 @@ final class DiskHealth {
         case .full: return "the database's disk is full (\(database))"
         case .held:
             return "\(databaseMonitor.holders ?? "a process") holds the database (\(database))"
-        case .stalled: return "the database's disk takes nothing (\(database))"
+        case .stalled: return "the database's disk is not accepting writes (\(database))"
         }
     }
 
@@ -68,11 +70,11 @@ final class DiskHealth {
 
     private func noteStall() {
         guard let trouble = databaseMonitor.trouble else {
-            node.logger.notice("database takes changes again")
+            node.logger.notice("database accepts writes again")
             return
         }
         node.logger.error(
-            "database takes no changes",
+            "database is not accepting writes",
             metadata: [
                 "store.trouble": "\(trouble)", "store.path": "\(node.peers.directory.database)",
                 "store.holders": "\(databaseMonitor.holders ?? "unknown")",
@@ -106,7 +108,7 @@ final class DiskHealth {
         isDamaged = true
         node.counters.damages += 1
         node.logger.error(
-            "database is damaged; asking for a copy of a sound one",
+            "database is damaged; requesting a snapshot from a healthy node",
             metadata: ["store.error": "\(node.database.damage?.message ?? damage)"]
         )
         node.snapshotReceiver.releaseState()
@@ -123,18 +125,18 @@ final class DiskHealth {
         let flags: [NodeMetrics.Sample] = troubles.map { disk, cause, isSo in
             .gauge("estoque_disk_trouble", isSo, labels: [("disk", disk), ("cause", cause)])
                 .help(
-                    "1 while a disk takes nothing: full, held by another process, stalled, or damaged."
+                    "1 while a disk accepts no writes: full, held by another process, stalled, or damaged."
                 )
         }
         return flags + [
             .gauge("estoque_store_waiting_seconds", waited)
-                .help("How long applied changes have waited while the database took none."),
+                .help("How long applied changes have been waiting without any database commit."),
             .counter("estoque_raft_handovers_total", node.counters.handovers)
-                .help("Times this node gave leadership away because it couldn't apply or write."),
+                .help("Times this node handed over leadership because it couldn't apply or write."),
             .counter("estoque_store_damages_total", node.counters.damages)
                 .help("Times the database was found damaged."),
             .counter("estoque_store_patrols_total", node.counters.scrubs)
-                .help("Times all pages of the database were read and found sound."),
+                .help("Completed scrubs that read every database page and found no damage."),
         ]
     }
 }

@@ -16,13 +16,13 @@ final class VolumeTransfer {
 
     func updateVolumes(_ report: RetentionReport?, _ failure: DatabaseError?) {
         if let failure, failure != volumes.failure {
-            node.logger.error("volumes can't be kept", metadata: ["store.error": "\(failure)"])
+            node.logger.error("volume maintenance failed", metadata: ["store.error": "\(failure)"])
         }
         volumes.failure = failure
         guard let report else { return }
         if let newest = report.missing.first, volumes.report.missing.isEmpty {
             node.logger.warning(
-                "volumes are missing, and fetched from other nodes",
+                "volumes are missing; fetching them from other nodes",
                 metadata: ["count": "\(report.missing.count)", "newest": "\(newest.name)"]
             )
         }
@@ -99,12 +99,14 @@ struct VolumeWatch {
     var samples: [NodeMetrics.Sample] {
         [
             .gauge("estoque_retention_seconds", Double(report.retention.days) * 86_400)
-                .help("How long what is over stays in the database; 0: for good."),
+                .help(
+                    "How long closed documents and journal rows stay in the database; 0 means forever."
+                ),
             .gauge("estoque_journal_rows_in_database", report.rowsLive)
-                .help("Rows of the journal that haven't moved into volumes."),
+                .help("Journal rows that have not been moved into volumes."),
             .gauge("estoque_volumes", report.volumes).help("Volumes that this node has."),
             .gauge("estoque_volumes_missing", report.missing.count)
-                .help("Volumes that it should have and hasn't."),
+                .help("Volumes that this node should have but lacks."),
             .gauge("estoque_volumes_failing", failure != nil)
                 .help("1 while volumes can't be read, written, fetched or dropped."),
         ]

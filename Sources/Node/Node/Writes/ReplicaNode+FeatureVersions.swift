@@ -86,8 +86,8 @@ extension ReplicaNode {
         let status = status
         let (field, what) =
             level == FeatureVersion.articleNames.rawValue
-            ? ("sku", "has spaces or letters beyond ASCII")
-            : ("command", "has something of a newer version")
+            ? ("sku", "has spaces or non-ASCII letters")
+            : ("command", "uses a feature of a newer version")
         let violation = FieldViolation(
             field: field,
             description: """

@@ -28,7 +28,7 @@ struct RequestCounts {
     var histogram: NodeMetrics.Histogram {
         NodeMetrics.Histogram(
             "estoque_request_duration_seconds",
-            help: "Time from a request's arrival on this node to its verdict.",
+            help: "Time from a request's arrival on this node to its result.",
             bounds: DurationHistogram.bounds,
             counts: durations.counts,
             sum: Double(durations.sumNanoseconds) / 1e9
@@ -41,11 +41,11 @@ struct RequestCounts {
             .counter("estoque_requests_answered_total", answered)
                 .help("Requests applied and answered, refusals included."),
             .counter("estoque_requests_refused_total", refused)
-                .help("Requests refused by a rule of the ledger."),
+                .help("Requests refused by a ledger rule."),
             .counter("estoque_requests_replayed_total", replayed)
-                .help("Requests that had been answered before."),
+                .help("Retried requests that received their earlier answer again."),
             .counter("estoque_requests_unknown_total", unknown)
-                .help("Requests whose outcome this node could not tell."),
+                .help("Requests whose outcome this node could not determine."),
             .counter("estoque_requests_turned_away_total", turnedAway)
                 .help("Requests refused before they reached the log."),
         ]
@@ -79,15 +79,17 @@ struct FactCounts {
     var samples: [NodeMetrics.Sample] {
         [
             .gauge("estoque_fact_submissions_waiting", waiting)
-                .help("Submissions of stores that wait for their turn at this node."),
+                .help("Submissions of facts from stores that are queued on this node."),
             .gauge("estoque_fact_bytes_under_way", bytesInFlight)
-                .help("Bytes of submissions that are being committed."),
+                .help("Bytes of fact submissions in flight to the log."),
             .counter("estoque_fact_submissions_started_total", started)
-                .help("Submissions of stores that were sent to the log."),
+                .help("Submissions of facts from stores that were sent to the log."),
             .counter("estoque_fact_submissions_refused_total", refused)
-                .help("Submissions that were refused while they waited, to be sent again later."),
+                .help(
+                    "Submissions of facts that were refused while queued; the stores retry them."
+                ),
             .counter("estoque_fact_wait_seconds_total", Double(waitedNanoseconds) / 1e9)
-                .help("Total time that the started submissions had waited."),
+                .help("Total time that the started submissions of facts spent queued."),
         ]
     }
 }

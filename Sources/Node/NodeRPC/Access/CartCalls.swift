@@ -52,7 +52,7 @@ extension LedgerServices {
         case .invalid(let field, let text): Problem(InvalidRequest(field: field, text))
         case .holdNotFound(let id): Problem(.reservationNotFound(id))
         case .holdExists:
-            Problem(reason: .reservationExists, message: "a hold with this id exists already")
+            Problem(reason: .reservationExists, message: "a hold with this id already exists")
         case .tooManyHolds(let advice, let sku):
             Problem(
                 reason: .tooManyHolds,

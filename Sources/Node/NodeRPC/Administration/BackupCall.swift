@@ -111,7 +111,7 @@ private final class BackupCall {
             case .failed(.read(.overloaded)):
                 var problem = services.problem(ReadFailure.overloaded)
                 problem.message =
-                    "\(services.node.status.id) gives one backup at a time; wait, or ask another node"
+                    "\(services.node.status.id) runs one backup at a time; wait, or use another node"
                 self = .failure(problem)
             case .failed(let failure):
                 self = .failure(services.problem(failure))

@@ -29,7 +29,7 @@ extension LedgerServices {
             (request, fields) in
             let old = fields.node(request.nodeID, "node_id")
             let new = fields.node(request.newNodeID, "new_node_id")
-            if old == new { fields.refuse("new_node_id", "must be another node than node_id") }
+            if old == new { fields.refuse("new_node_id", "must differ from node_id") }
             // The address may be omitted for a learner, because the log already has it.
             let address =
                 request.newPeerAddress.isEmpty && isLearner(new)

@@ -58,7 +58,7 @@ extension LedgerTable {
         case .transfers: self = .transfers
         case .unspecified: throw InvalidRequest(field: "table", "is required")
         case .UNRECOGNIZED(let number):
-            throw InvalidRequest(field: "table", "\(number) is no table")
+            throw InvalidRequest(field: "table", "\(number) is not a known table")
         }
     }
 }

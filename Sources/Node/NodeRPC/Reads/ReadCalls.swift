@@ -221,7 +221,7 @@ extension Consistency {
             guard proto.maxStalenessMs <= UInt64(Int64.max / 1_000_000) else {
                 throw InvalidRequest(
                     field: "consistency.max_staleness_ms",
-                    "is longer than any age"
+                    "is too large"
                 )
             }
             self = .bounded(maxStaleness: .milliseconds(Int64(proto.maxStalenessMs)))
@@ -230,7 +230,10 @@ extension Consistency {
         case .linearizable:
             self = .linearizable
         case .UNRECOGNIZED(let number):
-            throw InvalidRequest(field: "consistency.level", "\(number) is no level")
+            throw InvalidRequest(
+                field: "consistency.level",
+                "\(number) is not a known consistency level"
+            )
         }
     }
 }

@@ -25,7 +25,7 @@ extension LedgerServices {
         for call: GRPCServerCall
     ) {
         guard case .replayFact(let bare) = incoming.request.command else {
-            preconditionFailure("the message has one kind of command")
+            preconditionFailure("a replay request must hold a ReplayFact command")
         }
         let deadline = deadline(of: call)
         let handle = call.handle
@@ -124,8 +124,8 @@ extension Problem {
     fileprivate static func unreadableFact(_ mark: FactMark, _ unread: UnreadFact) -> Problem {
         Problem(
             reason: .factUnreadable,
-            message: "this node can't read facts of kind \(unread.kind) in version "
-                + "\(unread.version), or the fact breaks a rule",
+            message:
+                "this node can't read facts of kind \(unread.kind) in version \(unread.version), or the fact is invalid",
             metadata: [
                 MetadataName.location: mark.location.text,
                 MetadataName.epoch: String(mark.epoch),

@@ -135,7 +135,7 @@ extension StoreTable {
         case .openTransfers: self = .openTransfers(location)
         case .unspecified: throw InvalidRequest(field: "table", "is required")
         case .UNRECOGNIZED(let number):
-            throw InvalidRequest(field: "table", "\(number) is no table")
+            throw InvalidRequest(field: "table", "\(number) is not a known table")
         }
     }
 }

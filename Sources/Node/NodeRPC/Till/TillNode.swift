@@ -114,7 +114,7 @@ package final class TillNode: LedgerNode, Service {
 
     /// The error text for a request that needs the cluster while the store is offline.
     package var noLeaderReason: String? {
-        "the cluster can't be reached from this store now, and only it can answer that"
+        "the cluster can't be reached from this store now, and only the cluster can answer this request"
     }
 
     /// Returns the agent's own status, or nil for any other node.
