@@ -1,4 +1,4 @@
-"""The README's first sale and the shop's day in the docs: each line of it runs as it is typed, beside `cluster/local` on free ports."""
+"""Each command of docs/getting-started.md runs as it is typed, beside `cluster/local` on free ports."""
 import contextlib
 import os
 import pathlib
@@ -17,9 +17,7 @@ UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 def typed():
     """The commands of the tour, each with the first line that it is to print; empty where none is shown."""
-    tour = "".join(
-        re.search(f"^# *{heading}.*?(?=^## )", (ROOT / page).read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)[0]
-        for page, heading in (("README.md", "# A first sale"), ("docs/commands.md", "The command line")))
+    tour = (ROOT / "docs/getting-started.md").read_text(encoding="utf-8")
     for kind, block in re.findall("^```(console|sh)\n(.*?)^```", tour, re.MULTILINE | re.DOTALL):
         if kind == "sh":
             yield from ((line, "") for line in block.splitlines())
@@ -30,13 +28,12 @@ def typed():
 
 
 def free_base():
-    """A number whose successors, as `cluster/local` takes them, are free ports."""
+    """Returns a base for `cluster/local` whose next 99 ports are free."""
     while True:
         base = random.randrange(20_000, 30_000, 100)
         with contextlib.suppress(OSError), contextlib.ExitStack() as held:
-            for tens in (0, 10, 20, 30):
-                for i in (1, 2, 3):
-                    held.enter_context(socket.socket()).bind(("127.0.0.1", base + tens + i))
+            for offset in range(1, 100):
+                held.enter_context(socket.socket()).bind(("127.0.0.1", base + offset))
             return base
 
 
