@@ -4,25 +4,25 @@ kind: ConfigMap
 metadata:
   name: estoque
 data:
-  # What differs from pod to pod. Who has lost its volume needs a new id: see docs/members.md.
+  # Each pod's own settings. A pod that has lost its volume needs a new id: see README.md.
   estoque-0.json: '{"id": "n1"}'
   estoque-1.json: '{"id": "n2"}'
   estoque-2.json: '{"id": "n3"}'
 ---
-# Gives the pods their names.
+# Gives each pod a DNS name.
 apiVersion: v1
 kind: Service
 metadata:
   name: estoque
 spec:
   clusterIP: None
-  # Nodes become ready together, so they must find each other before.
+  # A node is ready only after an election, so the nodes must find each other before they are ready.
   publishNotReadyAddresses: true
   selector: {app: estoque}
   ports:
     - {name: peers, port: 7001}
 ---
-# For clients: whichever nodes are ready.
+# Sends clients to the nodes that are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -49,7 +49,7 @@ metadata:
 spec:
   serviceName: estoque
   replicas: 3
-  # One after the other, the first would wait for a majority for ever.
+  # If the pods started one at a time, the first would wait for a majority for ever.
   podManagementPolicy: Parallel
   # An update waits for the readiness probe. This is only a margin, which some Kubernetes versions ignore.
   minReadySeconds: 30
@@ -59,7 +59,7 @@ spec:
     metadata:
       labels: {app: estoque}
     spec:
-      # Two nodes on one machine would be lost together, and the majority with them.
+      # If two nodes shared a machine, its failure would cost the majority.
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -74,7 +74,7 @@ spec:
         # By default every mount would make the node's private files accessible to the group again.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
-      # Variables such as ESTOQUE_PORT, which Kubernetes makes of services, are no settings.
+      # Kubernetes would set variables such as ESTOQUE_PORT for its services, which look like settings of the node.
       enableServiceLinks: false
       containers:
         - name: estoque
@@ -93,7 +93,7 @@ spec:
             - {name: peers, containerPort: 7001}
             - {name: grpc, containerPort: 7002}
             - {name: http, containerPort: 7003}
-          # Until it has read its log a node doesn't listen.
+          # A node doesn't listen until it has read its log.
           startupProbe:
             httpGet: {path: /livez, port: http}
             periodSeconds: 5

@@ -1,8 +1,8 @@
-# Tried by `promtool test rules`: each alert with what makes it fire, and what doesn't.
+# Run with `promtool test rules`. Each test shows what fires an alert, and what does not.
 rule_files: [alerts.yml]
 evaluation_interval: 15s
 tests:
-  - name: a healthy cluster alerts of nothing
+  - name: a healthy cluster fires no alert
     interval: 15s
     input_series:
       - {series: 'up{job="estoque",instance="n1"}', values: '1x80'}
@@ -84,14 +84,14 @@ tests:
       - {alertname: EstoqueFeedFull, eval_time: 20m}
       - {alertname: EstoqueFeedResets, eval_time: 20m}
 
-  - name: a cluster that is down is critical, though its nodes tell nothing any more
+  - name: a cluster that is down is critical, although its nodes report no metrics
     interval: 15s
     input_series:
       - {series: 'up{job="estoque",instance="n1"}', values: '1x20 0x60'}
       - {series: 'up{job="estoque",instance="n2"}', values: '1x20 0x60'}
       - {series: 'estoque_raft_is_leader{job="estoque",instance="n1"}', values: '1x20 stale'}
       - {series: 'estoque_raft_is_leader{job="estoque",instance="n2"}', values: '0x20 stale'}
-      # Another cluster's leader leads that one.
+      # The leader of another cluster must not count.
       - {series: 'up{job="other-estoque",instance="m1"}', values: '1x80'}
       - {series: 'estoque_raft_is_leader{job="other-estoque",instance="m1"}', values: '1x80'}
     alert_rule_test:
@@ -101,19 +101,19 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: critical}
             exp_annotations:
-              summary: "no node of estoque leads: nothing can be written"
-              action: "See with `estoque cluster status` which nodes run and reach each other; a majority of voters must."
+              summary: "estoque has no leader, and accepts no writes"
+              action: "Run `estoque cluster status`. A majority of the voters must be running and able to reach each other."
       - alertname: EstoqueNodeDown
         eval_time: 15m
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "n1 does not answer"
-              action: "Look at its process and its log. With a majority of nodes the cluster goes on; a lost disk needs `estoque cluster replace`."
+              action: "Check its process and its log. The cluster keeps running while a majority is up. If the disk is lost, use `estoque cluster replace`."
           - exp_labels: {job: estoque, severity: warning, instance: n2}
             exp_annotations:
               summary: "n2 does not answer"
-              action: "Look at its process and its log. With a majority of nodes the cluster goes on; a lost disk needs `estoque cluster replace`."
+              action: "Check its process and its log. The cluster keeps running while a majority is up. If the disk is lost, use `estoque cluster replace`."
       - {alertname: EstoqueNotWatched, eval_time: 15m}
       - {alertname: EstoqueTwoLeaders, eval_time: 15m}
       - {alertname: EstoqueLeadershipUnstable, eval_time: 15m}
@@ -150,8 +150,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Prometheus has no Estoque node to scrape: no other alert can fire"
-              action: "Look at its targets. Is the job there, with `estoque` in its name? Does what finds the nodes still find them?"
+              summary: "Prometheus scrapes no Estoque node, so no other alert can fire"
+              action: "Check Prometheus's targets and its service discovery. The job's name must contain `estoque`."
       - {alertname: EstoqueNodeDown, eval_time: 15m}
       - {alertname: EstoqueNoLeader, eval_time: 15m}
       - {alertname: EstoqueTwoLeaders, eval_time: 15m}
@@ -190,7 +190,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "n1 does not answer"
-              action: "Look at its process and its log. With a majority of nodes the cluster goes on; a lost disk needs `estoque cluster replace`."
+              action: "Check its process and its log. The cluster keeps running while a majority is up. If the disk is lost, use `estoque cluster replace`."
 
   - name: EstoqueNoLeader fires
     interval: 15s
@@ -202,8 +202,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: critical}
             exp_annotations:
-              summary: "no node of estoque leads: nothing can be written"
-              action: "See with `estoque cluster status` which nodes run and reach each other; a majority of voters must."
+              summary: "estoque has no leader, and accepts no writes"
+              action: "Run `estoque cluster status`. A majority of the voters must be running and able to reach each other."
 
   - name: EstoqueTwoLeaders fires
     interval: 15s
@@ -216,8 +216,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: critical}
             exp_annotations:
-              summary: "several nodes of estoque say that they lead"
-              action: "A leader without its quorum steps down within an election timeout. Is one job scraping two clusters?"
+              summary: "several nodes of estoque report that they are the leader"
+              action: "Check whether one job scrapes two clusters. Within one cluster, a leader without a quorum steps down after an election timeout."
 
   - name: EstoqueLeadershipUnstable fires
     interval: 15s
@@ -229,8 +229,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
-              summary: "the leader of estoque changes again and again"
-              action: "Look for slow disks (EstoqueLogSyncSlow), paused processes and a network that loses packets."
+              summary: "the leader of estoque keeps changing"
+              action: "Look for slow disks (EstoqueLogSyncSlow), paused processes and packet loss."
 
   - name: EstoqueStale fires
     interval: 15s
@@ -242,8 +242,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "what n1 shows may be +Inf old"
-              action: "It is cut off from the leader, or doesn't keep up. Readers that ask for a bound are refused there."
+              summary: "reads at n1 may be +Inf out of date"
+              action: "The node is cut off from the leader, or can't keep up. It refuses reads with a tighter staleness bound. Run `estoque cluster status`."
 
   - name: EstoqueApplyBehind fires
     interval: 15s
@@ -257,7 +257,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "n1 has 20k committed entries to apply"
-              action: "Usually its database can't be written fast enough: see EstoqueStoreBehind."
+              action: "Usually the node can't write its database fast enough: see EstoqueStoreBehind."
 
   - name: EstoqueStoreBehind fires
     interval: 15s
@@ -271,7 +271,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "the database of n1 is 60k entries behind"
-              action: "At 65536 apply waits, and then writes do. Is the disk slow or nearly full?"
+              action: "Check whether the disk is slow or nearly full. At 65536 entries the node stops applying, and writes then wait."
 
   - name: EstoqueWritesRefused fires
     interval: 15s
@@ -283,8 +283,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: critical, instance: n1}
             exp_annotations:
-              summary: "n1 refuses writes: a disk is full"
-              action: "Make room; `/readyz/write` names the disk. Reads go on."
+              summary: "n1 refuses writes, because a disk is full, locked or stalled"
+              action: "`/readyz/write` names the disk and the cause. If the disk is full, free some space. Reads go on."
 
   - name: EstoqueDiskFills fires for a disk that is nearly full or will be, and for none with room or time
     interval: 5m
@@ -304,12 +304,12 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: low}
             exp_annotations:
-              summary: "the disk of low has 90B left: less than a tenth, or than a week takes"
-              action: "Give it more room, or keep fewer days: `estoque retention keep`."
+              summary: "the disk of low has 90B free: under 10%, or full within a week"
+              action: "Enlarge the disk, or keep fewer days with `estoque retention keep`."
           - exp_labels: {job: estoque, severity: warning, instance: filling}
             exp_annotations:
-              summary: "the disk of filling has 400B left: less than a tenth, or than a week takes"
-              action: "Give it more room, or keep fewer days: `estoque retention keep`."
+              summary: "the disk of filling has 400B free: under 10%, or full within a week"
+              action: "Enlarge the disk, or keep fewer days with `estoque retention keep`."
 
   - name: EstoqueLogSyncSlow fires
     interval: 15s
@@ -322,8 +322,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 needs 100ms to make its log durable"
-              action: "Every write waits for that on a majority of nodes. Move the log to a faster disk."
+              summary: "n1 takes 100ms to sync its log"
+              action: "Every write waits for this sync on a majority of the nodes. Move the data directory to a faster disk."
 
   - name: EstoqueLogGrows fires
     interval: 15s
@@ -336,7 +336,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "the log of n1 takes 2.794GiB"
-              action: "It is kept for what the database or a peer has not got: see EstoqueStoreBehind and EstoquePeerDisconnected."
+              action: "The node retains entries that its database or a peer still lacks: see EstoqueStoreBehind and EstoquePeerDisconnected."
 
   - name: EstoquePeerDisconnected fires
     interval: 15s
@@ -349,7 +349,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1, peer: n2}
             exp_annotations:
               summary: "n1 has no connection to n2"
-              action: "`estoque cluster status` says why."
+              action: "`estoque cluster status` shows the cause."
 
   - name: EstoqueOutcomesUnknown fires
     interval: 15s
@@ -361,8 +361,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 can't tell what became of 1 requests a second"
-              action: "Their clients ask again with the same id. It comes with changes of the leader, or too many requests."
+              summary: "1 requests a second at n1 end with an unknown outcome"
+              action: "Look for leader changes or overload. Clients must retry those requests with the same request id."
 
   - name: EstoqueTurnedAway fires
     interval: 15s
@@ -375,8 +375,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 turns away 10% of the requests"
-              action: "There is no leader, a disk is full, or there is more to do than the cluster can."
+              summary: "n1 rejects 10% of its requests before they reach the log"
+              action: "Check for a missing leader, a full disk, or more load than the cluster can handle."
 
   - name: EstoqueRequestsSlow fires
     interval: 15s
@@ -390,8 +390,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
-              summary: "one request in a hundred takes more than 990ms in estoque"
-              action: "See EstoqueLogSyncSlow, and the load."
+              summary: "the 99th percentile of request latency in estoque is 990ms"
+              action: "Check the load, and the time of log syncs (EstoqueLogSyncSlow)."
 
   - name: EstoqueHTTPErrors fires
     interval: 15s
@@ -405,7 +405,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "10% of the HTTP requests at n1 fail"
-              action: "503 is told when a read can't be had at its level, or there is too much of something: the problem's type says what."
+              action: "A 503 means that the node can't provide a read's consistency level, or has reached a limit. The `reason` in the response says which."
 
   - name: EstoqueFeedBehind fires
     interval: 15s
@@ -418,8 +418,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "the stream of changes of n1 is 20k positions behind"
-              action: "Its bookmarks say so too. The node's readers' threads or its HTTP loops have no time."
+              summary: "the change feed of n1 is 20k positions behind"
+              action: "The node's reader threads or HTTP threads are overloaded: check its CPU. Clients see the delay in the feed's bookmarks."
 
   - name: EstoqueClientsCutOff fires
     interval: 15s
@@ -433,12 +433,12 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 cuts off clients that are slow to take its answers or to finish their requests"
-              action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
+              summary: "n1 closes the connections of clients that send or read too slowly"
+              action: "Put a buffering proxy in front of its HTTP port, or raise --buffer-memory if the machine has memory to spare."
           - exp_labels: {job: estoque, severity: warning, instance: n2}
             exp_annotations:
-              summary: "n2 cuts off clients that are slow to take its answers or to finish their requests"
-              action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
+              summary: "n2 closes the connections of clients that send or read too slowly"
+              action: "Put a buffering proxy in front of its HTTP port, or raise --buffer-memory if the machine has memory to spare."
 
   - name: EstoqueConnectionsReplaced fires
     interval: 15s
@@ -451,8 +451,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 has more gRPC connections than places, and closes idle ones"
-              action: "Look for a program that opens a channel for each call (ss -tn shows its address); if all are meant, raise --connections-max."
+              summary: "n1 is at its limit of gRPC connections, and closes idle ones"
+              action: "Look for a program that opens a channel for each call (ss -tn shows its address). If all connections are needed, raise --connections-max."
 
   - name: EstoqueFeedFull fires
     interval: 15s
@@ -464,8 +464,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 turns away those who want to follow its changes"
-              action: "Add a learner, or raise --watchers-max if there is memory."
+              summary: "n1 rejects new subscribers of its change feed"
+              action: "Add a learner, or raise --watchers-max if the machine has memory to spare."
 
   - name: EstoqueFeedResets fires
     interval: 15s
@@ -477,8 +477,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 resets 2 streams a second"
-              action: "By the label `reason`: slow clients, cursors that wait in vain, or a feed that lost what it kept."
+              summary: "n1 resets 2 change streams a second"
+              action: "See the label `reason` of estoque_feed_resets_total: clients are too slow, their cursors are ahead of the node, or the feed has dropped changes that they need."
 
   - name: EstoqueStoreSilent fires
     interval: 15s
@@ -491,7 +491,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
-              summary: "2 stores of estoque are not heard of"
+              summary: "2 stores of estoque have stopped reporting"
               action: "`/ops` names them. Check each store's link and agent; its allotted units can't be reserved online until it is back. See docs/runbooks.md#a-store-is-silent."
 
   - name: EstoqueStoreForked fires at once, and for forks alone
@@ -508,8 +508,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: critical}
             exp_annotations:
-              summary: "two databases speak for one store of estoque: the store is frozen"
-              action: "A copy or an old backup of its database has spoken. Find out which one is true, and let that agent take over with a new epoch. See docs/runbooks.md#a-store-is-frozen."
+              summary: "a store of estoque is frozen, because two databases have reported for it"
+              action: "A copy or an old backup of the store's database was started. Choose the machine that stays, and run `estoque store reprovision` there. See docs/runbooks.md#a-store-is-frozen."
 
   - name: EstoqueConflictsOpen fires, and counts each conflict once
     interval: 15s
@@ -537,8 +537,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
-              summary: "3 facts of stores of estoque are put aside"
-              action: "They are of a kind or version that the nodes don't know, or were salvaged. Bring the nodes up to date, then replay them."
+              summary: "3 facts from stores of estoque are in quarantine"
+              action: "The nodes couldn't book these facts, or they were salvaged from an old database. Upgrade the nodes if the agents are newer, then use `estoque store quarantine list` and `replay`."
 
   - name: EstoqueFactsRefused fires when it goes on
     interval: 15s
@@ -554,8 +554,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
-              summary: "stores of estoque tell more than is taken in"
-              action: "After a long outage this ends by itself, and nothing is lost meanwhile: what stores have sold is known later. If it doesn't end, the nodes are too slow for what happens in the stores."
+              summary: "stores of estoque send facts faster than the cluster books them"
+              action: "After a long outage this ends by itself; nothing is lost, and sales only arrive later. If it lasts, the nodes are too slow: raise --facts-share, or see docs/sizing.md."
 
   - name: EstoqueCertificateEnds fires two weeks before
     interval: 15s
@@ -568,8 +568,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: critical, instance: n1}
             exp_annotations:
-              summary: "n1 has no valid certificate in 10d 0h 0m 0s"
-              action: "Put a new one into its `--certificates` folder: it is taken within ten seconds. Without one nobody connects to the node any more."
+              summary: "the certificate of n1 expires in 10d 0h 0m 0s"
+              action: "Put a new certificate into its `--certificates` folder; the node loads it within ten seconds. After the expiry, nobody can connect to the node."
 
   - name: EstoqueCertificateRejected fires
     interval: 15s
@@ -610,7 +610,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "the last proven backup of n1 is older than a day"
+              summary: "the last verified backup of n1 is older than a day"
               action: "`journalctl -u estoque-backup` says why; `systemctl start estoque-backup` takes one."
 
   - name: EstoqueBackupLacksVolumes fires
@@ -639,7 +639,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "n1 has archived nothing for five minutes"
-              action: "Its log says why. It catches up by itself while its log still has the entries."
+              action: "Its log says why. Once that is fixed, the archive catches up by itself, if the node still has the entries."
 
   - name: EstoqueArchiveGap fires
     interval: 15s
@@ -653,7 +653,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "the archive of n1 lacks entries"
-              action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
+              action: "Take a backup now. A restore stops at the gap, unless another node has archived the missing entries."
 
   - name: EstoqueVolumesFailing fires
     interval: 15s
@@ -666,8 +666,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 can't keep its volumes"
-              action: "Its log says why. Old rows stay in its database meanwhile, which grows."
+              summary: "n1 can't read or write its volumes"
+              action: "Its log says why. Meanwhile old rows stay in the database, so the database grows."
 
   - name: EstoqueVolumesMissing fires
     interval: 15s
@@ -680,8 +680,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 lacks volumes, and gets none from the other nodes"
-              action: "Put them back from a copy, or give them up with --volumes-days."
+              summary: "n1 lacks volumes, and can't fetch them from another node"
+              action: "Copy them back from a backup, or give up that history with --volumes-days."
 
   - name: EstoqueDatabaseDamaged fires
     interval: 15s
@@ -694,8 +694,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
-              summary: "n1 has found its database damaged"
-              action: "It takes a copy from the leader by itself. Check its disk and memory."
+              summary: "n1 has found damage in its database"
+              action: "The node repairs itself with a snapshot from the leader. Check its disk and memory."
 
   - name: EstoqueClockWrong fires
     interval: 15s
@@ -708,7 +708,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning, instance: n1}
             exp_annotations:
               summary: "the clock of n1 is 1m 30s off"
-              action: "Set it right, and have it kept right (chrony, `timedatectl set-ntp true`). Holds go by the clocks of the majority."
+              action: "Correct the clock, and keep it synchronized (chrony, `timedatectl set-ntp true`). Holds are not affected, because they follow the majority's clocks."
 
   - name: EstoqueClocksDisputed fires
     interval: 15s
@@ -721,7 +721,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
               summary: "no majority of the clocks of estoque agrees"
-              action: "Set them right soon: the ledger's time runs on without them, and stands still while no node runs."
+              action: "Correct the clocks soon. Meanwhile the ledger keeps time by itself, and its time stops while all nodes are down."
 
   - name: EstoqueLedgerTimeAhead fires
     interval: 15s
@@ -734,4 +734,4 @@ tests:
           - exp_labels: {job: estoque, severity: info}
             exp_annotations:
               summary: "the ledger's time of estoque is 1h 0m 0s ahead"
-              action: "Clocks were wrong together. It comes back by itself, in ten times as long; holds last a ninth longer meanwhile."
+              action: "Most clocks were ahead at the same time. The ledger's time corrects itself, which takes ten times the error. Meanwhile holds last 11% longer."
