@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct AnswerMappingTests {
     @Test(arguments: Samples.outcomes, [true, false])
-    func `an answer survives the wire`(outcome: Outcome, replayed: Bool) throws {
+    func `an answer round-trips through protobuf, both plain and tagged`(outcome: Outcome, replayed: Bool) throws {
         let answer = Samples.answer(outcome, replayed: replayed)
         let unary: [UInt8] = ProtoAnswer(answer).wireBytes
         #expect(Answer(try ProtoAnswer(serializedBytes: unary)) == answer)
@@ -15,14 +15,14 @@ import Testing
         #expect(CommandResult(message) == .answered(answer))
     }
 
-    @Test func `entities survive the wire`() throws {
+    @Test func `items, locations and stock levels round-trip through protobuf`() throws {
         #expect(Item(ProtoItem(Samples.item)) == Samples.item)
         #expect(Location(ProtoLocation(Samples.location)) == Samples.location)
         for level in Samples.levels { #expect(LevelView(ProtoStockLevel(level)) == level) }
     }
 
     @Test(arguments: [Item.State.active, .archived])
-    func `an item's states survive`(state: Item.State) {
+    func `every item state round-trips through protobuf`(state: Item.State) {
         var item = Samples.item
         item.state = state
         #expect(Item(ProtoItem(item)) == item)
@@ -32,7 +32,7 @@ import Testing
         arguments: [Location.Kind.store, .warehouse],
         [Location.State.active, .draining, .closed]
     )
-    func `a location's kinds and states survive`(kind: Location.Kind, state: Location.State) {
+    func `every location kind and state round-trips through protobuf`(kind: Location.Kind, state: Location.State) {
         var location = Samples.location
         location.kind = kind
         location.state = state
@@ -40,18 +40,18 @@ import Testing
     }
 
     @Test(arguments: [Owner.Kind.customer, .store, .order])
-    func `an owner's kinds survive`(kind: Owner.Kind) {
+    func `every owner kind round-trips through protobuf`(kind: Owner.Kind) {
         let owner = Owner(kind: kind, reference: Samples.document)
         #expect(Owner(ProtoOwner(owner)) == owner)
     }
 
-    @Test func `computed quantities are sent along`() {
+    @Test func `a stock level's message includes the derived available quantities`() {
         let level = ProtoStockLevel(Samples.levels[0])
         #expect(level.available == -14)
         #expect(level.availableOnline == -21)
     }
 
-    @Test func `an answer that makes no sense is none`() {
+    @Test func `an empty or invalid answer message decodes to nil`() {
         #expect(Answer(ProtoAnswer()) == nil)
         #expect(CommandResult(ProtoTaggedAnswer()) == nil)
         var answer = ProtoAnswer(Samples.answer(.reservation(Samples.held())))

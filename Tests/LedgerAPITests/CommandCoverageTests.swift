@@ -3,12 +3,12 @@ import LedgerAPI
 import SwiftProtobuf
 import Testing
 
-/// Walks all kinds of journal rows, and names whatever was forgotten when a command was added.
+/// Checks every kind of journal row, and reports any step that was forgotten when a command was added.
 @Suite struct CommandCoverageTests {
-    /// The least role that may send a command, where a store owns all that the command touches.
+    /// The least privileged role that may send a command, assuming that a store owns every location involved.
     enum Sender { case cart, store, admin, nobody }
 
-    /// Each kind's stored number, public word and permission, none of which may ever change.
+    /// Each kind's stored number, public name and permission, none of which may ever change.
     static let pinned: [JournalRow.Kind: (number: UInt8, word: String, sender: Sender)] = [
         .upsertItem: (1, "UPSERT_ITEM", .admin),
         .upsertLocation: (2, "UPSERT_LOCATION", .admin),
@@ -72,7 +72,7 @@ import Testing
     }
 
     @Test(arguments: JournalRow.Kind.allCases)
-    func `a kind keeps its number and its word in the journal`(kind: JournalRow.Kind) throws {
+    func `each journal row kind keeps its stored number and its public name`(kind: JournalRow.Kind) throws {
         let pinned = try #require(Self.pinned[kind], "add \(kind) to this suite's table")
         #expect(kind.rawValue == pinned.number)
         #expect(kind.word == pinned.word)
@@ -80,7 +80,7 @@ import Testing
     }
 
     @Test(arguments: sentKinds)
-    func `a command survives the log's codec and its method's message`(
+    func `each command round-trips through the log's codec and its gRPC message`(
         kind: JournalRow.Kind
     ) throws {
         let request = try sample(of: kind)
@@ -94,7 +94,7 @@ import Testing
     }
 
     @Test(arguments: sentKinds)
-    func `a command has an rpc, and a field in Command if a batch may contain it`(
+    func `each command has an RPC, and a field in Command if a batch may contain it`(
         kind: JournalRow.Kind
     ) throws {
         let method = try #require(CommandMethod(kind: kind))
@@ -117,7 +117,7 @@ import Testing
     }
 
     @Test(arguments: sentKinds)
-    func `a command is allowed to the roles that it is meant for`(kind: JournalRow.Kind) throws {
+    func `each command is allowed for exactly the intended roles`(kind: JournalRow.Kind) throws {
         let command = try sample(of: kind).command
         func allows(_ role: AccessRole) -> Bool {
             AccessGrant(name: Actor(unchecked: "caller"), role: role, locations: [], tokens: [])
@@ -129,7 +129,7 @@ import Testing
     }
 
     @Test(arguments: sentKinds)
-    func `a command about goods that have moved can be sent as a fact`(
+    func `each command that moves physical goods has a sample fact`(
         kind: JournalRow.Kind
     ) throws {
         let command = try sample(of: kind).command

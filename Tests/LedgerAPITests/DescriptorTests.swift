@@ -55,14 +55,14 @@ import Testing
         ("grpc.reflection.v1.ServerReflection", ["ServerReflectionInfo"]),
         ("grpc.reflection.v1alpha.ServerReflection", ["ServerReflectionInfo"]),
     ])
-    func `the descriptors tell of every service`(service: String, methods: [String]) throws {
+    func `the reflection descriptors list every service with its methods`(service: String, methods: [String]) throws {
         let found = files.lazy.flatMap { file in
             file.service.map { (name: "\(file.package).\($0.name)", service: $0) }
         }.first { $0.name == service }
         #expect(try #require(found).service.method.map(\.name) == methods)
     }
 
-    @Test func `a file comes after those that it imports`() {
+    @Test func `each descriptor file follows the files that it imports`() {
         var seen: Set<String> = []
         for file in files {
             for dependency in file.dependency {

@@ -17,7 +17,7 @@ import Testing
         FactPayload.decode(kind: kind, version: version, bytes: bytes, at: Samples.store)
     }
 
-    /// Put aside with the same bytes.
+    /// Expects the payload to decode as an unknown fact with its bytes unchanged.
     private func expectUnread(
         _ bytes: [UInt8],
         kind: UInt32 = UInt32(JournalRow.Kind.receive.rawValue),
@@ -40,7 +40,7 @@ import Testing
     }
 
     @Test(arguments: Samples.facts)
-    func `of every kind comes back as it was written`(fact: Fact) throws {
+    func `a fact of every kind decodes to what was encoded`(fact: Fact) throws {
         let written = FactPayload.encode(fact, occurredAt: time)
         #expect(written.version == 1)
         let content = FactPayload.decode(
@@ -50,19 +50,19 @@ import Testing
             at: Samples.store
         )
         #expect(content == .known(fact))
-        // The time is in the bytes, and so in the link.
+        // The time is part of the payload, and so of the fact's hash.
         #expect(
             try ProtoFactPayload(serializedBytes: written.bytes).occurredAtUs == time.microseconds
         )
         #expect(FactPayload.encode(fact).bytes != written.bytes)
     }
 
-    @Test func `has samples of every physical command, each with its kind in the journal`() {
+    @Test func `the sample facts cover every physical command, with its journal kind number`() {
         let kinds = Samples.facts.map { FactPayload.encode($0).kind }
         #expect(kinds == [3, 4, 5, 9, 12, 13, 15, 16, 18, 19, 30])
     }
 
-    @Test func `of another kind or version is put aside with its bytes`() throws {
+    @Test func `a payload with the wrong kind or version decodes as unknown, keeping its bytes`() throws {
         let bytes = FactPayload.encode(Samples.facts[0]).bytes
         #expect(decode(bytes) == .known(Samples.facts[0]))
         expectUnread(bytes, kind: UInt32(JournalRow.Kind.sell.rawValue))
@@ -72,13 +72,13 @@ import Testing
         expectUnread(bytes, version: 2)
     }
 
-    @Test func `that can't be read is put aside with its bytes`() throws {
+    @Test func `a malformed payload or one with unknown fields decodes as unknown, keeping its bytes`() throws {
         expectUnread([])
         expectUnread([0xFF])
         let bytes = FactPayload.encode(Samples.facts[0]).bytes
         expectUnread([UInt8](bytes.dropLast()))
         expectUnread([UInt8](repeating: 0, count: 4_096))
-        // Field 100 of a newer agent, in the payload and in the fact.
+        // An unknown field 100 from a newer agent, first in the payload and then in its command.
         let newer: [UInt8] = [0xA0, 0x06, 0x2A]
         expectUnread(bytes + newer)
         expectUnread(
@@ -91,7 +91,7 @@ import Testing
         expectUnread(bytes + [UInt8](repeating: 0x22, count: LedgerLimits.factBytesMax))
     }
 
-    @Test func `that breaks a rule is put aside with its bytes`() throws {
+    @Test func `a payload that fails validation decodes as unknown, keeping its bytes`() throws {
         expectUnread(try payload { $0.receive.lines[0].sku = " not one" })
         expectUnread(try payload { $0.receive.lines[0].locationID = "store-8" })
         expectUnread(try payload { $0.receive.lines[0].quantity = -1 })
@@ -112,7 +112,7 @@ import Testing
         expectUnread(try payload { $0.what = nil })
     }
 
-    @Test func `of a sale is read by its own reader as the generated messages read it`() {
+    @Test func `the fast decoder for sale facts agrees with the generated messages`() {
         let lines = [("tea", 3), ("5601234567890", 200)].map {
             StockLine(sku: SKU(unchecked: $0), location: Samples.store, quantity: $1)
         }
@@ -151,7 +151,7 @@ import Testing
         #expect(known > 1_000)
     }
 
-    @Test func `survives bytes that are broken anywhere`() {
+    @Test func `a payload with any byte corrupted decodes to a valid fact or to its raw bytes`() {
         for fact in Samples.facts {
             let written = FactPayload.encode(fact, occurredAt: time)
             for index in written.bytes.indices {

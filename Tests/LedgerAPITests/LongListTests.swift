@@ -6,7 +6,7 @@ import Testing
 @testable import LedgerAPI
 
 struct LongListTests {
-    /// With a field behind its lines.
+    /// Returns a Reserve message with this many lines, followed by another field.
     private func reserve(lines: Int) -> ProtoReserveRequest {
         .with {
             $0.requestID = "r"
@@ -33,7 +33,7 @@ struct LongListTests {
         LongLists.shortened(bytes.span.bytes, 0..<bytes.count)
     }
 
-    @Test func `a list keeps one entry too many, and all else stays`() {
+    @Test func `truncation leaves an overlong list one entry over the limit and keeps other fields`() {
         let (long, short) = (reserve(lines: 3_000), reserve(lines: 1_001))
         #expect(shortened(long.wireBytes) == short.wireBytes)
         #expect(shortened(batched(long).wireBytes) == batched(short).wireBytes)
@@ -41,9 +41,9 @@ struct LongListTests {
         #expect(shortened(short.wireBytes) == nil)
     }
 
-    @Test func `a list that is too long is refused by name, and its end is not decoded`() throws {
+    @Test func `an overlong list is rejected by field name without decoding its tail`() throws {
         var long = reserve(lines: 3_000).wireBytes
-        // A last line that is no message.
+        // Appends a malformed last line, which would fail if it were decoded.
         long += [FieldKey.block(5), 1, 0xFF]
         let invalid = try #require(throws: InvalidRequest.self) {
             try IncomingRequest(reserve(lines: 3_000))
@@ -57,9 +57,9 @@ struct LongListTests {
         #expect(throws: invalid) { try requests.first?.request.get() }
     }
 
-    /// Commands that can't be decoded, and sound ones behind a group, which only the generated messages know.
+    /// Covers malformed commands, and valid ones after a protobuf group, which only the generated decoder can skip.
     @Test(arguments: [([UInt8](), [0xFF as UInt8]), ([0x7B, 0x7C], [])])
-    func `too many commands are refused for their number`(start: [UInt8], command: [UInt8]) {
+    func `a message with too many commands is rejected for its count, whatever they contain`(start: [UInt8], command: [UInt8]) {
         let count = APILimits.commandsPerMessageMax + 1
         let bytes = start + Array(repeating: block(1, command), count: count).joined()
         let violation = FieldViolation(field: "commands", description: "must be at most 16384")
@@ -68,10 +68,10 @@ struct LongListTests {
         #expect(throws: problem) { try SessionCodec.sessionRequests(from: bytes.span.bytes) }
     }
 
-    @Test func `a message that is taken is read whole`() throws {
+    @Test func `a valid message is decoded from its full bytes, not from the truncated copy`() throws {
         var hold = reserve(lines: 1_000)
         let later = ProtoReserveRequest.with { $0.ttlMs = 2_000 }.wireBytes
-        // Of a field that is no list the last counts.
+        // For a field that isn't repeated, the last value wins.
         let bytes = hold.wireBytes + Array(repeating: later, count: 2_000).joined() + [0x30, 7]
         #expect(shortened(bytes) != nil)
         hold.ttlMs = 7
@@ -79,13 +79,13 @@ struct LongListTests {
         #expect(try read.request == IncomingRequest(hold).request)
     }
 
-    @Test func `a damaged message that can be decoded still can when it is shortened`() {
+    @Test func `a corrupted message that is decodable stays decodable after truncation`() {
         var random = SplitMix(seed: 5)
         let sound = batched(reserve(lines: 1_100)).wireBytes
         var decoded = 0
         for _ in 0..<40 {
             var bytes = sound
-            // Where the lengths are, or anywhere in what is kept.
+            // Corrupts either the length prefixes at the start, or any byte of the part that is kept.
             let end = Bool.random(using: &random) ? 16 : bytes.count / 2
             bytes[.random(in: 0..<end, using: &random)] = .random(in: 0...255, using: &random)
             guard let short = shortened(bytes), (try? ProtoCommand(serializedBytes: bytes)) != nil

@@ -46,7 +46,7 @@ import Testing
         Problem(cluster: reason, "why", configuration: configuration, retryDelay: delay)
     }
 
-    @Test func `what an admin is refused says where the members are, and when to ask again`() {
+    @Test func `a rejected cluster change carries the configuration position or a retry delay`() {
         let moved = Self.cluster(.configurationMoved, at: Position(7))
         #expect(moved.metadata["configuration_position"] == "7")
         #expect(moved.retryDelay == nil)
@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test(arguments: problems)
-    func `a problem has the code and the reason of the table, and survives both wires`(
+    func `a problem has the expected code and reason, and round-trips as a status and as a message`(
         problem: Problem,
         code: Int,
         reason: String
@@ -71,7 +71,7 @@ import Testing
         )
     }
 
-    @Test func `the details of a status have the type URLs that other gRPC libraries look for`()
+    @Test func `a status's details have the type URLs that other gRPC libraries expect`()
         throws
     {
         var problem = Problem(.insufficientStock(Samples.shortages))
@@ -94,7 +94,7 @@ import Testing
         #expect(retry.retryDelay.nanos == 250_000_000)
     }
 
-    @Test func `a status stays small however long its lists are`() throws {
+    @Test func `a gRPC status stays within 4 KiB however long its lists are`() throws {
         let long = String(repeating: "x", count: 64)
         let shortages = (0..<1_000).map { _ in
             Shortage(
@@ -126,7 +126,7 @@ import Testing
         }
     }
 
-    @Test func `a status of somebody else is none of ours`() throws {
+    @Test func `a status without Estoque's ErrorInfo doesn't decode as a problem`() throws {
         var status = RPCStatus()
         status.code = 14
         #expect(Problem.decode(statusBytes: status.wireBytes) == nil)

@@ -10,18 +10,18 @@ import Testing
     }
 
     @Test(arguments: Refusal.Reason.allCases)
-    func `has a row for each refusal`(reason: Refusal.Reason) {
+    func `the reason table has a row for each refusal`(reason: Refusal.Reason) {
         #expect(Reason.all.contains(Reason(reason)), "add it to ReasonTable.swift")
     }
 
-    @Test func `lists all its rows`() throws {
+    @Test func `the list of all reasons includes every row of the reason table`() throws {
         let rows = try text("Sources/API/LedgerAPI/Errors/ReasonTable.swift").matches(
             of: /\("([A-Z_]+)",/
         )
         #expect(Set(rows.map { String($0.1) }) == Set(Reason.all.map(\.rawValue)))
     }
 
-    @Test func `is in the manual`() throws {
+    @Test func `the manual's page of errors lists every reason with its status and title`() throws {
         let lines = try text("docs/errors.md").split(separator: "\n")
         for reason in Reason.all {
             let parts = ["`\(reason)`", "\(reason.status)", reason.title]

@@ -3,7 +3,7 @@ import LedgerAPI
 import SwiftProtobuf
 import Testing
 
-/// One line of the table of errors.
+/// A refusal with the gRPC code, reason and metadata that clients must see for it.
 struct RefusalCase: Sendable, CustomTestStringConvertible {
     var refusal: Refusal
     var code: Int
@@ -140,7 +140,7 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
 
 @Suite struct RefusalTests {
     @Test(arguments: RefusalCase.all)
-    func `a refusal has the code and the reason of the table`(row: RefusalCase) {
+    func `each refusal maps to its expected gRPC code, reason and metadata`(row: RefusalCase) {
         let problem = Problem(row.refusal)
         #expect(problem.code.rawValue == row.code)
         #expect(problem.reason.rawValue == row.reason)
@@ -150,7 +150,7 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
     }
 
     @Test(arguments: RefusalCase.all, [true, false])
-    func `the status of a unary call brings back the refusal and its answer`(
+    func `a refusal and its answer round-trip through a unary call's status`(
         row: RefusalCase,
         replayed: Bool
     ) throws {
@@ -162,7 +162,7 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
     }
 
     @Test(arguments: RefusalCase.all)
-    func `the message of a session brings back the refusal and its answer`(
+    func `a refusal and its answer round-trip through a session message`(
         row: RefusalCase
     ) throws {
         let answer = Samples.answer(.refused(row.refusal))
@@ -184,14 +184,14 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
             Problem(.maxTTLReached(Samples.reservation, latest: .init(microseconds: 1)))
         ),
     ])
-    func `a refusal that lacks a fact is told as a problem only`(name: String, problem: Problem) {
+    func `a problem that lacks required metadata can't be converted to a refusal`(name: String, problem: Problem) {
         var lacking = problem
         lacking.metadata[name] = nil
         #expect(Refusal(problem) != nil)
         #expect(Refusal(lacking) == nil)
     }
 
-    @Test func `a refusal of a newer server keeps its words`() throws {
+    @Test func `a refusal with an unknown reason becomes a problem with that reason and message`() throws {
         var refusal = ProtoRefusal()
         refusal.position = 4
         refusal.problem.code = 9

@@ -5,13 +5,13 @@ import Testing
 
 @Suite struct RequestMappingTests {
     @Test(arguments: Samples.commands)
-    func `a request survives the wire`(command: Command) throws {
+    func `each request round-trips through protobuf`(command: Command) throws {
         let request = Samples.request(command)
         let bytes: [UInt8] = ProtoCommand(request).wireBytes
         #expect(try Request(ProtoCommand(serializedBytes: bytes)) == request)
     }
 
-    @Test func `attributes arrive sorted by their bytes`() throws {
+    @Test func `decoded attributes are sorted by the UTF-8 bytes of their names`() throws {
         var proto = ProtoUpsertItemRequest()
         proto.requestID = "r"
         proto.actor = "a"
@@ -28,7 +28,7 @@ import Testing
         #expect(item.attributes.map(\.value) == ["3", "5", "1", "4", "2"])
     }
 
-    @Test func `fields of a newer client are passed over`() throws {
+    @Test func `unknown fields from a newer client are ignored`() throws {
         let request = Samples.request(Samples.commands[7])
         guard case .reserve(let inner)? = ProtoCommand(request).command else {
             Issue.record("the sample is no reserve")
@@ -42,7 +42,7 @@ import Testing
     }
 
     @Test(arguments: Samples.commands)
-    func `a request that only asks says so, and is else the same`(command: Command) throws {
+    func `a dry run decodes as the same request with validateOnly set`(command: Command) throws {
         let request = Samples.request(command)
         let read = try CommandMethod(command).request(from: request.validationBytes.span.bytes)
         #expect(read == IncomingRequest(request: request, validateOnly: true))

@@ -13,7 +13,7 @@ extension Samples {
 
     static let unread = UnreadFact(kind: 99, version: 7, payload: [0, 255, 1])
 
-    /// Those that a message says in full.
+    /// The commands that round-trip unchanged through their protobuf messages.
     static let storeCommands: [Command] = [
         .registerStore(RegisterStore(location: store, instance: instance)),
         .registerStore(
@@ -56,7 +56,7 @@ extension Samples {
         ),
     ]
 
-    /// One of every kind, with every field away from its default.
+    /// One fact of every kind, with non-default values in every field.
     static let facts: [Fact] = [
         Fact(
             command: .receive(Receive(lines: lines, document: document)),

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerAPI
 
-/// Values of every kind, with every field away from its default.
+/// Sample values of every kind, with non-default values in every field.
 enum Samples {
     static let sku = SKU(unchecked: "TSHIRT-RED-M")
     static let store = LocationID(unchecked: "store-7")
@@ -174,7 +174,7 @@ enum Samples {
 }
 
 extension Request {
-    /// The request of a Session's or a Batch's message.
+    /// Decodes the request in a command of a Session or a Batch.
     init(_ proto: ProtoCommand) throws(InvalidRequest) {
         self = try IncomingRequest(proto).request
     }

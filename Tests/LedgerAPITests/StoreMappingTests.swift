@@ -24,7 +24,7 @@ import Testing
         return submission
     }
 
-    /// With the links that the agent makes.
+    /// Returns the facts with the chain hashes that an agent would compute.
     private func linked(
         _ contents: [SubmittedFact.Content],
         of submission: SubmitFacts
@@ -67,7 +67,7 @@ import Testing
     }
 
     @Test(arguments: Samples.storeCommands)
-    func `survives the wire, asked for or only asked about`(command: Command) throws {
+    func `each store command round-trips through protobuf, also as a dry run`(command: Command) throws {
         let request = Samples.request(command)
         #expect(try read(command) == IncomingRequest(request: request))
         let asked = try CommandMethod(command).request(from: request.validationBytes.span.bytes)
@@ -75,7 +75,7 @@ import Testing
         #expect(!CommandMethod(command).path.hasPrefix("/estoque.v1.LedgerService/"))
     }
 
-    @Test func `facts get their links from the node that takes them in`() throws {
+    @Test func `the receiving node computes the hashes of submitted facts`() throws {
         for salvage in [false, true] {
             let command = Command.submitFacts(
                 submission {
@@ -85,12 +85,12 @@ import Testing
             )
             #expect(try read(command) == IncomingRequest(request: Samples.request(command)))
         }
-        // Whatever links the sender has made, those that count are of the bytes that came.
+        // The sender's own hashes are ignored; the node hashes the bytes that it received.
         let lying = submission { $0.facts[1].hash = .start }
         #expect(
             try read(.submitFacts(lying)).request.command == .submitFacts(submission())
         )
-        // Another byte anywhere before gives another link.
+        // A different previous hash changes every later hash.
         let other = submission { $0.previousHash = .start }
         guard case .submitFacts(let taken) = try read(.submitFacts(other)).request.command else {
             Issue.record("another command came out")
@@ -101,7 +101,7 @@ import Testing
         #expect(taken.facts.map(\.content) == submission().facts.map(\.content))
     }
 
-    @Test func `a submission names its violations`() throws {
+    @Test func `an invalid submission of facts is rejected with the invalid field's name`() throws {
         #expect(try violations { _ in } == [])
         #expect(try violations { $0.locationID = "" } == ["location_id"])
         #expect(try violations { $0.epoch = 0 } == ["epoch"])
@@ -130,7 +130,7 @@ import Testing
         )
     }
 
-    @Test func `a replay comes without the fact, which the node has kept`() throws {
+    @Test func `a replay request identifies the quarantined fact without carrying its content`() throws {
         for drops in [false, true] {
             let message = ProtoReplayFactRequest(
                 Samples.mark,
@@ -157,20 +157,20 @@ import Testing
     }
 
     @Test(arguments: Samples.storeOutcomes)
-    func `an answer survives the wire`(outcome: Outcome) throws {
+    func `each answer to a store command round-trips through protobuf`(outcome: Outcome) throws {
         let answer = Samples.answer(outcome)
         #expect(Answer(messageBytes: answer.messageBytes.span.bytes) == answer)
     }
 
     @Test(arguments: Samples.conflicts)
-    func `a conflict survives the wire`(conflict: Conflict) throws {
+    func `each kind of conflict round-trips through protobuf`(conflict: Conflict) throws {
         let proto = ProtoConflict(Samples.conflictKey, conflict)
         #expect(StoreRecordKey(proto.conflictID) == Samples.conflictKey)
         let bytes: [UInt8] = proto.wireBytes
         #expect(Conflict(try ProtoConflict(serializedBytes: bytes)) == conflict)
     }
 
-    @Test func `a fact that was put aside is listed as it was written`() throws {
+    @Test func `a quarantined fact is listed with its raw payload`() throws {
         var aside = QuarantinedFact(
             mark: Samples.mark,
             fact: SubmittedFact(
@@ -181,7 +181,7 @@ import Testing
             since: LogTime(microseconds: 9)
         )
         #expect(QuarantinedFact(ProtoQuarantinedFact(aside)) == aside)
-        // A salvaged one could be read.
+        // A salvaged fact is decodable, but is still listed as raw bytes.
         aside.fact.content = .known(Samples.facts[2])
         let listed = try #require(QuarantinedFact(ProtoQuarantinedFact(aside)))
         guard case .unknown(let unread) = listed.fact.content else {
@@ -197,7 +197,7 @@ import Testing
         #expect(content == .known(Samples.facts[2]))
     }
 
-    @Test func `what a fact left in the journal survives the wire`() {
+    @Test func `a fact's journal record round-trips through protobuf`() {
         let trace = FactTrace(
             mark: Samples.mark,
             hash: Samples.link,
@@ -213,7 +213,7 @@ import Testing
         ("", "conflict_id"), ("7-1", "conflict_id"), ("1-700000000-0-0", "conflict_id"),
         ("07-700000003-4d2-2", "conflict_id"),
     ])
-    func `only a conflict can be resolved`(name: String, field: String) throws {
+    func `resolving a conflict rejects an id that isn't a valid conflict id`(name: String, field: String) throws {
         let bytes = Samples.request(Samples.storeCommands[7]).methodBytes
         var message = try ProtoResolveConflictRequest(serializedBytes: bytes)
         message.conflictID = name
@@ -224,7 +224,7 @@ import Testing
         #expect(problem?.violations.map(\.field) == [field])
     }
 
-    @Test func `no command about stores is one of a Session or a Batch`() throws {
+    @Test func `store commands can't be sent in a Session or a Batch`() throws {
         for command in Samples.storeCommands {
             #expect(ProtoCommand(Samples.request(command)).command == nil)
             let batch = Samples.request(.batch(Batch(commands: [command])))

@@ -2,7 +2,7 @@ import Ledger
 import LedgerAPI
 import Testing
 
-/// A valid command with one field spoilt, and what shall be said.
+/// A command with one invalid field, and the violation that it must produce.
 struct Spoilt: Sendable, CustomTestStringConvertible {
     var field: String
     var description: String
@@ -11,7 +11,7 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
 
     var testDescription: String { "\(name): \(field) \(description)" }
 
-    /// The sample command of the kind that `spoil` is about, spoilt by it.
+    /// Takes the sample command at `index`, and applies `spoil` to make one field invalid.
     init(
         _ field: String,
         _ description: String,
@@ -145,14 +145,14 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
 
 @Suite struct ViolationTests {
     @Test(arguments: Spoilt.identities + Spoilt.catalogue + Spoilt.movements + Spoilt.reservations)
-    func `a spoilt field is named with its path`(spoilt: Spoilt) {
+    func `an invalid field is reported with its path and description`(spoilt: Spoilt) {
         let expected = InvalidRequest(violations: [
             FieldViolation(field: spoilt.field, description: spoilt.description)
         ])
         #expect(throws: expected) { try Request(spoilt.command) }
     }
 
-    @Test func `an empty command lists everything that is missing`() {
+    @Test func `an empty command reports every missing field`() {
         var command = ProtoCommand()
         command.reserve = ProtoReserveRequest()
         let invalid = #expect(throws: InvalidRequest.self) { try Request(command) }
@@ -164,7 +164,7 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
         )
     }
 
-    @Test func `the list of violations has a limit`() {
+    @Test func `the number of reported violations is capped`() {
         var command = ProtoCommand()
         command.sell.requestID = "r"
         command.sell.actor = "a"

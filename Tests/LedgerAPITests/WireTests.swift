@@ -4,7 +4,7 @@ import SwiftProtobuf
 import TestSupport
 import Testing
 
-/// The hand-written readers and writers against the generated messages.
+/// Compares the hand-written protobuf encoders and decoders with the generated messages.
 @Suite struct WireTests {
     static let requests = Samples.commands.map(Samples.request)
     static let results: [CommandResult] =
@@ -14,7 +14,7 @@ import Testing
         + ProblemTests.problems.map { .failed($0.problem) }
 
     @Test(arguments: requests)
-    func `a request has the bytes that the generated message has`(request: Request) throws {
+    func `the hand-written request encoder matches the generated messages`(request: Request) throws {
         let command = ProtoCommand(request)
         let method = CommandMethod(request.command)
         var bytes: [UInt8] = []
@@ -40,7 +40,7 @@ import Testing
         #expect(read == IncomingRequest(request: request))
     }
 
-    @Test func `a session's message brings all its requests with their tags`() throws {
+    @Test func `a session message round-trips all its requests with their tags`() throws {
         var bytes: [UInt8] = []
         for (tag, request) in Self.requests.enumerated() {
             SessionCodec.append(request, tag: UInt64(tag), to: &bytes)
@@ -50,7 +50,7 @@ import Testing
         #expect(read.map(\.request) == Self.requests.map { .success(IncomingRequest(request: $0)) })
     }
 
-    @Test func `a batch's message brings all its requests by index`() throws {
+    @Test func `a batch message round-trips all its requests, tagged by index`() throws {
         var bytes: [UInt8] = []
         for request in Self.requests { SessionCodec.append(request, to: &bytes) }
         let read = try SessionCodec.batchRequests(from: bytes.span.bytes)
@@ -58,7 +58,7 @@ import Testing
         #expect(read.map(\.request) == Self.requests.map { .success(IncomingRequest(request: $0)) })
     }
 
-    @Test func `an invalid command does not touch the others of its message`() throws {
+    @Test func `an invalid command doesn't affect the other commands in its message`() throws {
         var proto = ProtoSessionRequest()
         proto.commands = Self.requests.prefix(3).enumerated().map { index, request in
             .with {
@@ -80,7 +80,7 @@ import Testing
         )
     }
 
-    @Test func `answers have the bytes that the generated message has`() throws {
+    @Test func `the hand-written answer encoder matches the generated messages`() throws {
         for result in Self.results {
             var bytes: [UInt8] = []
             SessionCodec.append(result, tag: 7, to: &bytes)
@@ -98,7 +98,7 @@ import Testing
     }
 
     @Test(arguments: Samples.outcomes)
-    func `a unary answer survives`(outcome: Outcome) throws {
+    func `each unary answer round-trips through protobuf`(outcome: Outcome) throws {
         let answer = Samples.answer(outcome)
         let bytes = answer.messageBytes
         // Maps have no order on the wire.
@@ -107,7 +107,7 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 64, 1_000], [0, 64, Int.max])
-    func `a receipt is what the generated message writes`(facts: Int, credit: Int) {
+    func `a receipt for facts is encoded exactly as the generated message would be`(facts: Int, credit: Int) {
         for fate in Samples.fates {
             let receipt = FactsReceipt(
                 location: LocationID(unchecked: String(repeating: "~", count: 64)),
@@ -124,7 +124,7 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 127, 128, 129, 16_383, 16_384, 20_000])
-    func `a message of any length has its length before it`(lines: Int) throws {
+    func `nested messages get the right length prefix at any size`(lines: Int) throws {
         var reservation = Samples.held()
         let line = ReservationLine(
             sku: SKU(unchecked: "A"),
@@ -139,7 +139,7 @@ import Testing
         #expect(answer.messageBytes == ProtoAnswer(answer).wireBytes)
     }
 
-    @Test func `there is room for the longest of every field`() throws {
+    @Test func `the encoders reserve enough capacity for the largest value of every field`() throws {
         let longest = String(repeating: "~", count: 64)
         let sku = SKU(unchecked: longest)
         let location = LocationID(unchecked: longest)
@@ -218,7 +218,7 @@ import Testing
         }
     }
 
-    @Test func `a message with too many commands is refused whole`() throws {
+    @Test func `a message with too many commands is rejected as a whole`() throws {
         let one: [UInt8] = [0x0A, 0x00]
         let most = [UInt8](repeating: 0, count: APILimits.commandsPerMessageMax).flatMap { _ in one
         }
@@ -233,7 +233,7 @@ import Testing
         #expect(problem?.violations.map(\.field) == ["commands"])
     }
 
-    @Test func `spoilt bytes are read as the generated messages read them`() throws {
+    @Test func `the fast decoder agrees with the generated messages on corrupted requests`() throws {
         var random = SplitMix(seed: 2_026)
         var bytes: [UInt8] = []
         for (tag, request) in Self.requests.enumerated() {
@@ -263,7 +263,7 @@ import Testing
         #expect(readable > 100)
     }
 
-    @Test func `spoilt answers are read as the generated messages read them`() throws {
+    @Test func `the fast decoder agrees with the generated messages on corrupted answers`() throws {
         var random = SplitMix(seed: 4_711)
         for result in Self.results {
             var bytes: [UInt8] = []
@@ -285,7 +285,7 @@ import Testing
 }
 
 extension SplitMix {
-    /// The bytes with some of them changed, cut off, left out or doubled.
+    /// Returns the bytes with a few random changes, truncations, deletions or duplications.
     mutating func spoil(_ bytes: [UInt8]) -> [UInt8] {
         var spoilt = bytes
         for _ in 0...Int.random(in: 0...2, using: &self) {

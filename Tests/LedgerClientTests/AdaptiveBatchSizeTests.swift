@@ -2,7 +2,7 @@ import LedgerClient
 import Testing
 
 struct AdaptiveBatchSizeTests {
-    /// The rows of ten calls over a line that carries so many a second.
+    /// Returns the batch sizes of ten calls over a link that carries `perSecond` rows a second.
     private func rows(of portion: inout AdaptiveBatchSize, perSecond: Int) -> [Int] {
         (0..<10).map { _ in
             let rows = portion.rows
@@ -11,7 +11,7 @@ struct AdaptiveBatchSizeTests {
         }
     }
 
-    @Test func `it doubles until it fills its time, and follows the line at once when that slows`()
+    @Test func `the batch size doubles up to the target time, and shrinks at once when the link slows`()
     {
         var portion = AdaptiveBatchSize(25...1_000, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 256).prefix(6) == [25, 50, 100, 200, 256, 256])
@@ -20,7 +20,7 @@ struct AdaptiveBatchSizeTests {
         #expect(rows(of: &portion, perSecond: 10).prefix(3) == [125, 25, 25])
     }
 
-    @Test func `rows too long for the line come singly, and short ones from afar do not`() {
+    @Test func `the batch size drops below its minimum to avoid timeouts, but not for latency alone`() {
         var portion = AdaptiveBatchSize(64...500, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 1).prefix(3) == [64, 4, 4])
         for _ in 0..<3 { portion.note(portion.rows, took: .seconds(8)) }
@@ -29,7 +29,7 @@ struct AdaptiveBatchSizeTests {
         #expect(portion.rows == 64)
     }
 
-    @Test func `a short call that was quick changes nothing`() {
+    @Test func `a small, quick call doesn't shrink the batch size`() {
         var portion = AdaptiveBatchSize(25...1_000, in: .seconds(1), timeout: .seconds(8))
         _ = rows(of: &portion, perSecond: 50_000)
         portion.note(3, took: .zero)

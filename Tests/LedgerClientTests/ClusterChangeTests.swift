@@ -5,7 +5,7 @@ import LedgerClient
 import SwiftProtobuf
 import Testing
 
-/// Changes of the cluster go from node to node only while they certainly were not begun.
+/// The client retries a cluster change on another node only if the change certainly hasn't started.
 @Suite struct ClusterChangeTests {
     private static let delay = Milliseconds(1)
     private static let accepted = ProtoChangeMembersResponse.with {
@@ -36,12 +36,12 @@ import Testing
         }
     }
 
-    /// Nobody knows, as a node says it, and as a proxy does that lost its node.
+    /// Two forms of an unknown outcome: a node's own error, and that of a proxy that lost its node.
     private static let unknowns = [
         GRPCStatus(.changeUnknown), GRPCStatus(.unavailable, "the connection was reset"),
     ]
 
-    @Test func `a change isn't begun again without the time for it, so its refusal stays clear`()
+    @Test func `a cluster change isn't retried with too little time left, so its outcome stays known`()
         async throws
     {
         let busy = Problem(
@@ -70,7 +70,7 @@ import Testing
         Problem(cluster: .termNotOpen, "", configuration: nil, retryDelay: delay),
         Problem(cluster: .leadershipMoving, "", configuration: nil, retryDelay: delay),
     ])
-    func `a node that did nothing is left for another`(problem: Problem) async throws {
+    func `a cluster change that a node certainly didn't start is retried on another node`(problem: Problem) async throws {
         let first = try await FakeNode.start(
             reads: [ServicePath.removeMember: { _ in .failure(GRPCStatus(problem)) }]
         )
@@ -87,7 +87,7 @@ import Testing
         }
     }
 
-    @Test func `a node that isn't there is passed over`() async throws {
+    @Test func `a cluster change skips an unreachable node`() async throws {
         let gone = try await FakeNode.start()
         await gone.stop()
         let here = try await FakeNode.start(
@@ -100,7 +100,7 @@ import Testing
     }
 
     @Test(arguments: unknowns)
-    func `what may have been begun is not asked for again; the status is looked at`(
+    func `a cluster change with an unknown outcome isn't retried, and the error reports the status`(
         end: GRPCStatus
     ) async throws {
         let answers: [String: @Sendable (Int) -> Result<[UInt8], GRPCStatus>] = [
@@ -136,7 +136,7 @@ import Testing
             (.replace("n2", with: "n9", at: nil), false),
         ] as [(MemberChange, Bool)]
     )
-    func `the status shows a change that is begun or done`(
+    func `the error for an unknown outcome says whether the status shows the change`(
         change: MemberChange,
         isSeen: Bool
     ) async throws {
@@ -158,7 +158,7 @@ import Testing
         }
     }
 
-    @Test func `a refusal is final`() async throws {
+    @Test func `a refused cluster change isn't retried`() async throws {
         let refusal = Problem(
             cluster: .quorumAtRisk,
             "too few",

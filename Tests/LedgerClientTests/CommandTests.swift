@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct CommandTests {
     @Test(arguments: Way.allCases)
-    func `a hold comes back with its place in the log`(way: Way) async throws {
+    func `reserving returns the hold with its log position and replay flag`(way: Way) async throws {
         let node = try await FakeNode.start { request, number in
             guard case .reserve(let reserve) = request.command else { return .silence }
             var answer = FakeNode.answer(number)
@@ -29,7 +29,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a refusal is an error that says everything`(way: Way) async throws {
+    func `a refusal is thrown as an error with its code, reason, shortages and position`(way: Way) async throws {
         let node = try await FakeNode.start { _, number in
             var answer = FakeNode.answer(number)
             answer.outcome = .refused(.insufficientStock([Sample.shortage]))
@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a quota tells how long to wait and is not asked again`(way: Way) async throws {
+    func `a quota refusal carries a retry delay and isn't retried`(way: Way) async throws {
         let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
         let node = try await FakeNode.start { _, number in
             var answer = FakeNode.answer(number)
@@ -75,7 +75,7 @@ import Testing
         }
     }
 
-    @Test func `an answer of another kind is no answer`() async throws {
+    @Test func `an answer of the wrong type is an error with an unknown outcome`() async throws {
         let node = try await FakeNode.start()
         try await withClient(of: [node]) { client in
             let error = await #expect(throws: EstoqueError.self) {
@@ -86,7 +86,7 @@ import Testing
         }
     }
 
-    @Test func `a batch is answered command by command`() async throws {
+    @Test func `a batch returns a separate result for each command`() async throws {
         let node = try await FakeNode.start { request, number in
             var answer = FakeNode.answer(number)
             switch number {
@@ -111,7 +111,7 @@ import Testing
         }
     }
 
-    @Test func `ids are minted as random UUIDs in lower case`() {
+    @Test func `generated request ids are random lower-case UUIDs`() {
         let ids = Set((0..<100).map { _ in RequestID.mint().text })
         #expect(ids.count == 100)
         for id in ids {

@@ -9,9 +9,9 @@ import Testing
 
 @testable import LedgerClient
 
-/// Nodes that their callers reach, and their leader doesn't.
+/// Tests failover from nodes that clients can reach but that are cut off from the leader.
 struct CutOffTests {
-    /// What a node says of itself.
+    /// The status that a fake node reports: whether it has a leader, and its staleness.
     struct Word: Sendable {
         var hasLeader: Bool
         var age: UInt64?
@@ -27,10 +27,10 @@ struct CutOffTests {
         }
     }
 
-    /// Of the nodes and the client, so that a machine that stalls makes none seem more silent than another.
+    /// One event loop for the nodes and the client, so that a stall of the machine delays them all equally.
     private let loop = MultiThreadedEventLoopGroup.singleton.next()
 
-    /// A node that says the words in turn, and the last one for ever.
+    /// Starts a node that reports these statuses in turn, and then repeats the last one.
     private func node(saying words: [Word], holdsAnswers: Bool = false) async throws -> FakeNode {
         try await FakeNode.start(
             on: loop,
@@ -39,7 +39,7 @@ struct CutOffTests {
         )
     }
 
-    /// No attempt's time runs out.
+    /// Options with timeouts so long that only the failure detector can cause a failover.
     private var options: ClientOptions {
         var options = ClientOptions()
         options.timeout = .seconds(60)
@@ -52,7 +52,7 @@ struct CutOffTests {
     @Test(arguments: [
         [Word.cutOff], [Word(hasLeader: false)], [Word(hasLeader: true, age: 300), .cutOff],
     ])
-    func `one that knows no leader is left for one that does`(words: [Word]) async throws {
+    func `the client leaves a node without a leader for a node that has one`(words: [Word]) async throws {
         let nodes = [
             try await node(saying: words, holdsAnswers: true), try await node(saying: [.led]),
         ]
@@ -62,7 +62,7 @@ struct CutOffTests {
         }
     }
 
-    @Test func `so are two that are cut off together`() async throws {
+    @Test func `the client fails over past two nodes that are both cut off`() async throws {
         let nodes = [
             try await node(saying: [.cutOff], holdsAnswers: true),
             try await node(saying: [.cutOff], holdsAnswers: true),
@@ -75,16 +75,16 @@ struct CutOffTests {
     }
 
     @Test(arguments: [
-        // An election goes on.
+        // An election is in progress.
         ([Word.cutOff], Word(hasLeader: false, age: 100)),
-        // The other has yet to miss the same leader.
+        // The other node is about to lose the same leader.
         ([.cutOff], Word(hasLeader: true, age: 2_990)),
-        // The election ends between two questions.
+        // The election ends between two status queries.
         ([.cutOff, .led], .led),
-        // It is only behind.
+        // The node is stale, but still has a leader.
         ([Word(hasLeader: true, age: 3_000)], .led),
     ])
-    func `it is waited for while no other does better`(own: [Word], other: Word) async throws {
+    func `a node isn't treated as cut off while no other node is clearly healthier`(own: [Word], other: Word) async throws {
         let nodes = [try await node(saying: own), try await node(saying: [other])]
         try await withClient(of: nodes, options: options, on: loop) { client in
             let directory = client.failover.nodes
@@ -96,7 +96,7 @@ struct CutOffTests {
         }
     }
 
-    @Test func `a client doesn't go home to it`() async throws {
+    @Test func `a client doesn't return to its first node while that node is cut off`() async throws {
         let nodes = [
             try await node(saying: [.cutOff], holdsAnswers: true), try await node(saying: [.led]),
         ]

@@ -11,7 +11,7 @@ import Testing
     static let delay = Milliseconds(1)
 
     @Test(arguments: Way.allCases)
-    func `a command that one node can't take goes to another with the same id`(
+    func `a command that fails on one node is retried on another with the same id`(
         way: Way
     ) async throws {
         let first = try await FakeNode.start { _, _ in
@@ -23,7 +23,7 @@ import Testing
             #expect(answer == FakeNode.answer(0))
             #expect(first.requests.count == 1)
             #expect(first.requests == second.requests)
-            // The node that answered is asked first from now on.
+            // The node that answered is now the preferred one.
             _ = try await way.sender(of: client).send(Sample.sell)
             #expect(first.requests.count == 1)
             #expect(second.requests.count == 2)
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a node that isn't there is passed over`(way: Way) async throws {
+    func `a command skips an unreachable node`(way: Way) async throws {
         let gone = try await FakeNode.start()
         await gone.stop()
         let here = try await FakeNode.start()
@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a leader that is named is asked next, even if it was unknown`(way: Way) async throws {
+    func `the client follows a leader hint, even to a node that it didn't know`(way: Way) async throws {
         let leader = try await FakeNode.start()
         let other = try await FakeNode.start()
         let hint = "\(leader.address)"
@@ -61,7 +61,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a leader may be named in the trailers`(way: Way) async throws {
+    func `the client follows a leader hint in the gRPC trailers`(way: Way) async throws {
         let leader = try await FakeNode.start()
         let hint = "\(leader.address)"
         let follower = try await FakeNode.start { _, _ in
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `nodes that name each other do not keep a client busy`() async throws {
+    @Test func `useless leader hints don't make the client retry in a tight loop`() async throws {
         let first = try await FakeNode.start { _, _ in
             .result(.failed(.notLeader(hint: "nonsense", retryDelay: Self.delay)))
         }
@@ -96,7 +96,7 @@ import Testing
         }
     }
 
-    @Test func `a clear refusal stays one when another attempt would hardly have time`()
+    @Test func `a command isn't retried with too little time left, so its outcome stays known`()
         async throws
     {
         let delays = [Self.delay, Milliseconds(8_000)]
@@ -116,7 +116,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a silent node is given up for another, with the same id`(way: Way) async throws {
+    func `a command that times out on one node is retried on another with the same id`(way: Way) async throws {
         let silent = try await FakeNode.start { _, _ in .silence }
         let second = try await FakeNode.start()
         var options = ClientOptions()
@@ -129,7 +129,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `when nobody answers in time, the outcome is unknown`(way: Way) async throws {
+    func `the outcome is unknown if no node answers before the timeout`(way: Way) async throws {
         let silent = try await FakeNode.start { _, _ in .silence }
         var options = ClientOptions()
         options.timeout = .seconds(1)
@@ -145,7 +145,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a connection that breaks is no reason to forget a command`(way: Way) async throws {
+    func `a command is retried on another node when its connection breaks`(way: Way) async throws {
         let silent = try await FakeNode.start { _, _ in .silence }
         let second = try await FakeNode.start()
         try await withClient(of: [silent, second]) { client in
@@ -158,7 +158,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `an overloaded node is asked again`(way: Way) async throws {
+    func `a command is retried with the same id when the node is overloaded`(way: Way) async throws {
         let node = try await FakeNode.start { _, number in
             number < 2
                 ? .result(.failed(.overloaded(retryDelay: Self.delay)))
@@ -172,7 +172,7 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a malformed command is not asked again`(way: Way) async throws {
+    func `a malformed command isn't retried`(way: Way) async throws {
         let violation = FieldViolation(field: "lines", description: "must not be empty")
         let invalid = InvalidRequest(violations: [violation])
         let node = try await FakeNode.start { _, _ in .result(.failed(Problem(invalid))) }
@@ -187,7 +187,7 @@ import Testing
         }
     }
 
-    @Test func `a cancelled task stops asking`() async throws {
+    @Test func `cancelling the caller's task stops the retries`() async throws {
         let node = try await FakeNode.start { _, _ in
             .result(.failed(.noQuorum(retryDelay: Milliseconds(60_000))))
         }
@@ -200,7 +200,7 @@ import Testing
                         try await client.send(Sample.sell)
                     }
                     #expect(error?.reason == .cancelled)
-                    // The attempt before may have been written.
+                    // The earlier attempt may have been applied.
                     #expect(error?.isOutcomeUnknown == true)
                 }
                 try await eventually("the node was asked") { node.requests.count == 1 }
@@ -209,7 +209,7 @@ import Testing
         }
     }
 
-    @Test func `a closed client asks nobody`() async throws {
+    @Test func `a closed client fails calls without sending them`() async throws {
         let node = try await FakeNode.start()
         try await withClient(of: [node]) { client in
             _ = try await client.send(Sample.sell)
@@ -223,9 +223,9 @@ import Testing
     }
 }
 
-/// Connections that do not come about.
+/// Tests of establishing connections.
 @Suite struct ConnectTests {
-    /// A listener that takes connections and never says a word.
+    /// Runs `body` with a listener that accepts connections but never sends anything.
     private func withMutePort(_ body: (NodeAddress) async throws -> Void) async throws {
         let listener = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .bind(host: "127.0.0.1", port: 0).get()
@@ -240,7 +240,7 @@ import Testing
         try result.get()
     }
 
-    @Test func `a mute node holds nobody up beyond the deadline`() async throws {
+    @Test func `calls to a node that never completes the handshake fail by their deadline`() async throws {
         try await withMutePort { mute in
             var options = ClientOptions()
             options.connectTimeout = .seconds(600)
@@ -261,7 +261,7 @@ import Testing
         }
     }
 
-    @Test func `callers share the connection that one of them makes`() async throws {
+    @Test func `concurrent callers share one connection`() async throws {
         let node = try await FakeNode.start()
         try await withClient(of: [node]) { client in
             try await withThrowingTaskGroup(of: Void.self) { group in

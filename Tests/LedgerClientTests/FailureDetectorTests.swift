@@ -6,11 +6,11 @@ import NIOPosix
 import TestSupport
 import Testing
 
-/// Nodes that say nothing any more, while no attempt's time runs out.
+/// Tests failover from nodes that stop responding, with timeouts too long to be the cause.
 struct FailureDetectorTests {
     private static let pause = Duration.milliseconds(30)
 
-    /// A thread for nodes; while it stands still, their connections neither answer nor break.
+    /// A thread for nodes that can be frozen, so that their connections neither respond nor close.
     private final class Machine: Sendable {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         private let thaw = DispatchSemaphore(value: 0)
@@ -40,7 +40,7 @@ struct FailureDetectorTests {
         return options
     }
 
-    /// The first node runs on the machine; so does the second, and the client, where they are said to.
+    /// Runs `body` with two nodes; the first runs on the `Machine`, and optionally the second and the client too.
     private func withTwoNodes(
         secondThere: Bool = false,
         clientThere: Bool = false,
@@ -61,13 +61,13 @@ struct FailureDetectorTests {
         try await machine.group.shutdownGracefully()
     }
 
-    /// Connects, without knowing the question; a node that is named isn't passed over.
+    /// Opens a connection to this node, with a query that the fake node doesn't implement.
     private func connect(_ client: EstoqueClient, to node: FakeNode) async {
         _ = try? await client.leaderStatus(through: node.address, timeout: .seconds(60))
     }
 
     @Test(arguments: Way.allCases)
-    func `a node that falls silent is left for the next`(way: Way) async throws {
+    func `the client leaves a node that stops responding for the next one`(way: Way) async throws {
         try await withTwoNodes(asksOnce: true) { client, nodes, machine in
             await connect(client, to: nodes[0])
             try await machine.frozen {
@@ -82,7 +82,7 @@ struct FailureDetectorTests {
         }
     }
 
-    @Test func `one that takes no connection is passed over by all who wait for it`() async throws {
+    @Test func `all callers waiting for a connection to a frozen node move to another node`() async throws {
         try await withTwoNodes { client, nodes, machine in
             try await machine.frozen {
                 try await withThrowingTaskGroup { group in
@@ -94,7 +94,7 @@ struct FailureDetectorTests {
         }
     }
 
-    @Test func `of five, one is left though the next has fallen silent too`() async throws {
+    @Test func `with five nodes, a frozen node is detected even if the next one is frozen too`() async throws {
         let machine = Machine()
         var nodes: [FakeNode] = []
         for place in 0..<5 {
@@ -112,7 +112,7 @@ struct FailureDetectorTests {
         try await machine.group.shutdownGracefully()
     }
 
-    @Test func `one that lives is waited for`() async throws {
+    @Test func `the client waits for a node that is slow but alive`() async throws {
         try await withTwoNodes(secondThere: true, clientThere: true, holdsAnswers: true) {
             client,
             nodes,
@@ -127,7 +127,7 @@ struct FailureDetectorTests {
         }
     }
 
-    @Test func `so is one behind a line over which no other answers either`() async throws {
+    @Test func `the client stays with a silent node if no other node responds either`() async throws {
         try await withTwoNodes(secondThere: true) { client, nodes, machine in
             await connect(client, to: nodes[0])
             var answer: Task<Answer, any Error>?

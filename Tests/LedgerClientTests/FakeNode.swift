@@ -10,17 +10,17 @@ import Testing
 /// What a fake node does with a command.
 enum Reaction: Sendable {
     case result(CommandResult)
-    /// Says nothing, now or later.
+    /// The node never answers.
     case silence
     /// Ends the call (or the whole session) with a status and trailers.
     case end(GRPCStatus, GRPCMetadata)
 }
 
-/// A node without a ledger: it reacts to commands as a test tells it, and remembers them.
+/// A gRPC node without a ledger, which records commands and reacts to them as the test specifies.
 final class FakeNode: Sendable {
     struct Memory {
         var requests: [Request] = []
-        /// How many commands each message of a session had.
+        /// The number of commands in each session message received.
         var sessionMessages: [Int] = []
         var held: [(@Sendable () -> Void)] = []
         var reads: [[UInt8]] = []
@@ -66,11 +66,11 @@ final class FakeNode: Sendable {
 
     var requests: [Request] { memory.state.withLock { $0.requests } }
     var sessionMessages: [Int] { memory.state.withLock { $0.sessionMessages } }
-    /// How many messages of answers a node with `holdsAnswers` holds back.
+    /// The number of response messages that a node with `holdsAnswers` is holding back.
     var heldCount: Int { memory.state.withLock { $0.held.count } }
     var reads: [[UInt8]] { memory.state.withLock { $0.reads } }
 
-    /// Sends what a node with `holdsAnswers` holds back.
+    /// Sends the responses that a node with `holdsAnswers` has held back.
     func releaseAnswers() {
         let held = memory.state.withLock { state in
             defer { state.held = [] }
@@ -81,7 +81,7 @@ final class FakeNode: Sendable {
 
     func stop() async { await server.shutdown(within: .zero) }
 
-    /// The answer number `number` of a node: a version, for want of a ledger.
+    /// Returns the node's default answer to its command with this number, whose outcome is just a version.
     static func answer(_ number: Int) -> Answer {
         Answer(
             position: Position(UInt64(number) + 1),
@@ -91,7 +91,7 @@ final class FakeNode: Sendable {
     }
 }
 
-/// What the handlers of a fake node share.
+/// The state and request handlers of a `FakeNode`.
 final class FakeMemory: Sendable {
     let state = Mutex(FakeNode.Memory())
     private let holdsAnswers: Bool
@@ -163,7 +163,7 @@ final class FakeMemory: Sendable {
         let requests = (try? SessionCodec.sessionRequests(from: message.readableBytesSpan)) ?? []
         state.withLock { $0.sessionMessages.append(requests.count) }
         var bytes: [UInt8] = []
-        // Backwards: answers come in any order.
+        // Handles the commands in reverse, because a session's answers may come in any order.
         for tagged in requests.reversed() {
             guard case .success(let request) = tagged.request else { continue }
             switch react(request.request) {
@@ -200,7 +200,7 @@ final class FakeMemory: Sendable {
 }
 
 extension GRPCStatus {
-    /// What a node sends for a problem.
+    /// Builds the status that a real node would send for a problem.
     init(_ problem: Problem, of answer: Answer? = nil) {
         self.init(
             problem.code,

@@ -7,15 +7,15 @@ import NIOPosix
 import SwiftProtobuf
 import Testing
 
-/// One entry can change more than may wait on a connection, such as when hundreds of large holds expire.
+/// One log entry can produce a very large change message, such as when hundreds of large holds expire.
 struct LongChangeTests {
-    @Test func `a watcher gets past a message of more than 64 MiB`() async throws {
+    @Test func `a watcher can receive a message larger than 64 MiB`() async throws {
         var router = GRPCRouter()
         router.serverStreaming(ServicePath.watchChanges) { _, call in
             var bytes = ByteBuffer(
                 bytes: ProtoWatchChangesResponse.with { $0.position = 7 }.wireBytes
             )
-            // A field that no version knows, of 65 MiB.
+            // An unknown field of 65 MiB.
             bytes.writeBytes([15 << 3 | 2, 0x80, 0x80, 0xC0, 0x20])
             bytes.writeRepeatingByte(0, count: 65 << 20)
             call.send(bytes)

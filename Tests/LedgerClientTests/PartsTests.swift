@@ -10,7 +10,7 @@ import Testing
         ("127.0.0.1:7000", "127.0.0.1", 7_000), ("node-1.example:1", "node-1.example", 1),
         ("[::1]:65535", "::1", 65_535),
     ])
-    func `an address is read and written`(text: String, host: String, port: Int) {
+    func `a node address is parsed and printed as host and port`(text: String, host: String, port: Int) {
         #expect(NodeAddress(text) == NodeAddress(host: host, port: port))
         #expect(NodeAddress(text)?.description == text)
     }
@@ -18,11 +18,11 @@ import Testing
     @Test(arguments: [
         "", ":", "host", "host:", ":7000", "host:0", "host:65536", "::1:7000", "h:-1",
     ])
-    func `what is no address is refused`(text: String) {
+    func `a malformed node address is rejected`(text: String) {
         #expect(NodeAddress(text) == nil)
     }
 
-    @Test func `pauses double up to a limit, and are random below it`() {
+    @Test func `the backoff is random below a ceiling that doubles up to a limit`() {
         var options = ClientOptions()
         options.backoffBase = .milliseconds(10)
         options.backoffMax = .milliseconds(500)
@@ -54,7 +54,7 @@ import Testing
         (.unreadableAnswer, .final, true),
         (Problem(.reasonRequired), .final, false),
     ])
-    func `a problem says whom to ask next, and whether the command may be written`(
+    func `each problem determines where to retry and whether the outcome is unknown`(
         problem: Problem,
         verdict: RetryDecision,
         isUnknown: Bool
@@ -63,7 +63,7 @@ import Testing
         #expect(problem.leavesOutcomeUnknown == isUnknown)
     }
 
-    @Test func `a slot is used again under another tag`() {
+    @Test func `a reused command slot gets a new tag`() {
         var slots = CommandSlots()
         let first = slots.insert(.init(message: 1, deadline: .distantFuture) { _ in })
         let second = slots.insert(.init(message: 1, deadline: .uptimeNanoseconds(5)) { _ in })

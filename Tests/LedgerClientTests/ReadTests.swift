@@ -33,7 +33,7 @@ import Testing
         (.session(minPosition: Position(9)), .session, 0, 9),
         (.linearizable, .linearizable, 0, 0),
     ])
-    func `a read asks at its level, and says how old its answer is`(
+    func `a read sends its consistency and returns the position and staleness bound`(
         consistency: ReadConsistency,
         level: ProtoConsistency.Level,
         maxStaleness: UInt64,
@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    @Test func `a node that is too old is left for another`() async throws {
+    @Test func `a bounded read fails over from a node that is too stale`() async throws {
         let stale = Problem.stale(age: Milliseconds(900), retryDelay: Milliseconds(1))
         let old = try await FakeNode.start(
             reads: [ServicePath.getStockLevel: { _ in .failure(GRPCStatus(stale)) }]
@@ -77,7 +77,7 @@ import Testing
         }
     }
 
-    @Test func `what is not there is an error`() async throws {
+    @Test func `reading a missing reservation throws NOT_FOUND without a retry`() async throws {
         let missing = Problem(.reservationNotFound(ReservationID(unchecked: "x")))
         let node = try await FakeNode.start(
             reads: [ServicePath.getReservation: { _ in .failure(GRPCStatus(missing)) }]
@@ -93,7 +93,7 @@ import Testing
         }
     }
 
-    @Test func `entities are read whole`() async throws {
+    @Test func `reads return items, locations, reservations and availability with their fields intact`() async throws {
         let item = Item(
             sku: Sample.sku,
             title: "Mug",
@@ -161,7 +161,7 @@ import Testing
         }
     }
 
-    @Test func `a question to one node goes to no other`() async throws {
+    @Test func `a query pinned to one node is retried there and never fails over`() async throws {
         let status = ProtoGetStatusResponse.with {
             $0.nodeID = "n1"
             $0.ready = true

@@ -8,9 +8,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// The session on the event loop, as `estoque bench` uses it.
+/// Tests the session's event-loop interface, which `estoque bench` uses.
 @Suite struct SessionTests {
-    /// Collects what completions say, in their order.
+    /// Collects the completions' results in the order in which they arrive.
     final class Results: Sendable {
         private let state = Mutex<[(Int, CommandResult)]>([])
         var all: [(number: Int, result: CommandResult)] { state.withLock { $0 } }
@@ -19,7 +19,7 @@ import Testing
         }
     }
 
-    /// Links to a node and runs a test with it.
+    /// Connects to a node, runs `body` with the link, and then stops both.
     func withLink(
         to node: FakeNode,
         limits: SessionLimits = SessionLimits(),
@@ -58,21 +58,21 @@ import Testing
         }.get()
     }
 
-    @Test func `what is submitted in one turn of the loop leaves in one message`() async throws {
+    @Test func `commands submitted in one turn of the event loop are sent in one message`() async throws {
         let node = try await FakeNode.start()
         let results = Results()
         try await withLink(to: node) { link in
             try await submit(0..<64, to: link, results)
             try await eventually("all are answered") { results.all.count == 64 }
             #expect(node.sessionMessages == [64])
-            // The node reads backwards; each caller has its own answer nevertheless.
+            // The node answers in reverse order, but each caller still gets its own answer.
             for (number, result) in results.all {
                 #expect(result == .answered(FakeNode.answer(63 - number)))
             }
         }
     }
 
-    @Test func `what is asked while a message is on its way goes in the next one`() async throws {
+    @Test func `commands submitted while a message is in flight are sent together in the next one`() async throws {
         let node = try await FakeNode.start(holdsAnswers: true)
         let results = Results()
         var limits = SessionLimits()
@@ -90,7 +90,7 @@ import Testing
         }
     }
 
-    @Test func `many tasks share few messages`() async throws {
+    @Test func `a session batches the commands of concurrent tasks into fewer messages`() async throws {
         let node = try await FakeNode.start()
         try await withClient(of: [node]) { client in
             _ = try await client.session.submit(Sample.sell)
@@ -107,7 +107,7 @@ import Testing
         }
     }
 
-    @Test func `a message has no more commands than allowed`() async throws {
+    @Test func `a session message never exceeds the limit on commands`() async throws {
         let node = try await FakeNode.start()
         let results = Results()
         var limits = SessionLimits()
@@ -119,7 +119,7 @@ import Testing
         }
     }
 
-    @Test func `more than may be under way is refused without being sent`() async throws {
+    @Test func `commands beyond the session's in-flight limit fail without being sent`() async throws {
         let node = try await FakeNode.start(holdsAnswers: true)
         let results = Results()
         var limits = SessionLimits()
@@ -143,7 +143,7 @@ import Testing
         }
     }
 
-    @Test func `an answer that comes too late meets nobody else's command`() async throws {
+    @Test func `a late answer is never delivered to a different command`() async throws {
         let node = try await FakeNode.start(holdsAnswers: true)
         let results = Results()
         try await withLink(to: node) { link in
@@ -162,7 +162,7 @@ import Testing
         }
     }
 
-    @Test func `a command that could not leave in time never leaves`() async throws {
+    @Test func `a command that times out in the session's queue is never sent`() async throws {
         let node = try await FakeNode.start(holdsAnswers: true)
         let results = Results()
         var limits = SessionLimits()
@@ -184,7 +184,7 @@ import Testing
         }
     }
 
-    @Test func `a stream that ends fails what it carried, and the next command opens another`()
+    @Test func `a session stream that ends fails its commands, and the next command opens a new one`()
         async throws
     {
         let node = try await FakeNode.start { request, number in
@@ -210,7 +210,7 @@ import Testing
         }
     }
 
-    @Test func `completions may submit, and their commands share a message`() async throws {
+    @Test func `commands submitted from completions share one message`() async throws {
         let node = try await FakeNode.start()
         let results = Results()
         try await withLink(to: node) { link in

@@ -7,7 +7,7 @@ import NIOPosix
 import TestSupport
 import Testing
 
-/// An answer that takes a line longer than an attempt may last.
+/// Tests answers that take longer to cross a slow link than the attempt timeout.
 struct SlowLineTests {
     private static var answer: ProtoGetDigestResponse {
         var answer = ProtoGetDigestResponse()
@@ -15,7 +15,7 @@ struct SlowLineTests {
         return answer
     }
 
-    /// Passes questions on at once and answers at 20 kB a second, of which it loses all beyond `bytesMax`.
+    /// A proxy that forwards requests at once and responses at 20 kB/s, dropping everything after `bytesMax`.
     private final class Line: ChannelInboundHandler {
         typealias InboundIn = ByteBuffer
         private let other: any Channel
@@ -68,7 +68,7 @@ struct SlowLineTests {
         }
     }
 
-    /// Gives `body` a client of a node behind such a line, and then of one beside it; says how often each was asked.
+    /// Runs `body` with a client of one node behind a slow link and one direct node; returns each node's read count.
     private func withLine(
         bytesMax: Int = .max,
         change: (inout ClientOptions) -> Void = { _ in },
@@ -97,14 +97,14 @@ struct SlowLineTests {
             == Self.answer
     }
 
-    @Test func `is waited for while it arrives`() async throws {
+    @Test func `the client waits past the attempt timeout while an answer is still arriving`() async throws {
         let asked = try await withLine { client, _ in
             #expect(await isAnswered(client, within: .seconds(30)))
         }
         #expect(asked == [1, 0])
     }
 
-    @Test func `is asked for elsewhere when it stops arriving`() async throws {
+    @Test func `the client retries on another node when an answer stops arriving`() async throws {
         let asked = try await withLine(bytesMax: 30_000) { client, _ in
             #expect(await isAnswered(client, within: .seconds(10)))
         }
@@ -112,7 +112,7 @@ struct SlowLineTests {
     }
 
     @Test(arguments: [false, true])
-    func `outlasts the time of its call only where that is wanted`(isWanted: Bool) async throws {
+    func `an arriving answer outlasts the call's timeout only with waitsForArrivingAnswer`(isWanted: Bool) async throws {
         let asked = try await withLine {
             $0.waitsForArrivingAnswer = isWanted
         } _: { client, _ in
@@ -121,7 +121,7 @@ struct SlowLineTests {
         #expect(asked == [1, 0])
     }
 
-    @Test func `is overtaken by a later one where little of it may be ahead`() async throws {
+    @Test func `a small flow-control window lets a later answer overtake a large one`() async throws {
         _ = try await withLine {
             $0.aheadBytesMax = 8 << 10
         } _: { client, slow in

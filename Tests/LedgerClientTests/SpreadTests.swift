@@ -7,7 +7,7 @@ import Testing
 
 @testable import LedgerClient
 
-/// Many clients spread over the nodes, and each holds one connection.
+/// Clients spread over the nodes, and each keeps only one connection.
 @Suite struct SpreadTests {
     private let nodes = (1...4).map { NodeAddress(host: "10.0.0.\($0)", port: 7_002) }
 
@@ -18,16 +18,16 @@ import Testing
         )
     }
 
-    @Test func `clients with names of their own begin at different nodes`() {
+    @Test func `clients with different names spread evenly over the nodes`() {
         let firsts = firsts(of: nodes)
         for node in nodes {
             let count = firsts.values.count { $0 == node }
             #expect((200...300).contains(count), "\(node)")
         }
-        // However the nodes are named, and whatever others know.
+        // The order in which the nodes are listed doesn't matter.
         #expect(self.firsts(of: nodes.reversed()) == firsts)
         #expect(NodeOrder.nodes(nodes, for: nil) == nodes)
-        // Those of a node that is gone go to all others, and everybody else stays.
+        // A removed node's clients spread over all the others, and no other client moves.
         let left = self.firsts(of: Array(nodes.dropFirst()))
         let moved = firsts.filter { left[$0.key] != $0.value }
         #expect(moved.values.allSatisfy { $0 == nodes[0] })
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    /// Two nodes, of which the first says no while it is told to, and a name whose clients begin there.
+    /// Runs `body` with two nodes, and options that prefer the first, which fails commands while the switch is on.
     private func withTwoNodes(
         _ body: (_ nodes: [FakeNode], _ isAway: Switch, _ options: ClientOptions) async throws ->
             Void
@@ -65,7 +65,7 @@ import Testing
         func turnOff() { state.store(false, ordering: .relaxed) }
     }
 
-    @Test func `a client that went to another node lets go of the first, and comes home`()
+    @Test func `after a failover the client closes its old connection, and later returns to its first node`()
         async throws
     {
         try await withTwoNodes { nodes, isAway, options in
@@ -87,7 +87,7 @@ import Testing
         }
     }
 
-    @Test func `a node that was asked for by name keeps its connection`() async throws {
+    @Test func `the client keeps its connection to a node that a caller requested explicitly`() async throws {
         let named = try await FakeNode.start()
         try await withTwoNodes { nodes, _, options in
             try await withClient(
@@ -96,7 +96,7 @@ import Testing
                 options: options
             ) {
                 client in
-                // It doesn't know the question, but is connected.
+                // The fake node doesn't implement this query, but the call opens a connection.
                 _ = try? await client.leaderStatus(through: named.address, timeout: .seconds(1))
                 _ = try await client.send(Sample.sell)
                 try await eventually("the first is let go of") {

@@ -5,7 +5,7 @@ import LedgerClient
 import NIOCore
 import Testing
 
-/// Commands about stores against nodes that fail.
+/// Tests the store commands against nodes that fail.
 @Suite struct StoreCommandTests {
     private static let receipt = FactsReceipt(
         location: Sample.store,
@@ -31,7 +31,7 @@ import Testing
         completeThrough: LogTime(microseconds: 4)
     )
 
-    /// Can't say first what became of the command, then answers it.
+    /// Starts a node that fails the first attempt with an unknown outcome, and answers the retry.
     private static func startNode(_ outcome: Outcome) async throws -> FakeNode {
         try await FakeNode.start { _, number in
             guard number > 0 else { return .end(GRPCStatus(.unavailable, "gone"), [:]) }
@@ -42,13 +42,13 @@ import Testing
         }
     }
 
-    @Test func `facts are sent again to the byte, with the id that they had`() async throws {
+    @Test func `a retried submission of facts has the same bytes and request id`() async throws {
         let node = try await Self.startNode(.facts(Self.receipt))
         try await withClient(of: [node]) { client in
             let taken = try await client.submitFacts(Self.submission)
             #expect(taken.value.receipt == Self.receipt)
             #expect(taken.isReplay)
-            // A node that says nothing of it gives none.
+            // The credit is 0 if the node doesn't send one.
             #expect(taken.value.credit == 0)
             #expect(node.requests.count == 2)
             #expect(node.requests[0] == node.requests[1])
@@ -68,7 +68,7 @@ import Testing
         }
     }
 
-    @Test func `a replay is asked for again with the id that it had`() async throws {
+    @Test func `a retried replay of a fact keeps its request id`() async throws {
         let node = try await Self.startNode(.facts(Self.receipt))
         try await withClient(of: [node]) { client in
             let mark = FactMark(location: Sample.store, epoch: 2, sequence: 7)
@@ -80,7 +80,7 @@ import Testing
         }
     }
 
-    @Test func `an answer of another command's kind is none`() async throws {
+    @Test func `an answer of the wrong type to a store command is an error`() async throws {
         let node = try await FakeNode.start()
         try await withClient(of: [node]) { client in
             let register = RegisterStore(

@@ -41,7 +41,7 @@ enum Sample {
     }
 }
 
-/// Runs a test with a client of some nodes, and ends all of them.
+/// Runs `body` with a client of the nodes, and then closes the client and stops the nodes.
 func withClient(
     of nodes: [FakeNode],
     knowing known: [NodeAddress]? = nil,
@@ -50,7 +50,7 @@ func withClient(
     _ body: (EstoqueClient) async throws -> Void
 ) async throws {
     var options = options
-    // Tests count who was asked, also on a machine that stalls.
+    // Disables the failure detector by default, so that a stall of the machine can't change the request counts.
     options.failureDetectorDelay = options.failureDetectorDelay ?? .seconds(600)
     let client = EstoqueClient(
         nodes: known ?? nodes.map(\.address),
@@ -69,7 +69,7 @@ func withClient(
     try result.get()
 }
 
-/// How a call through a client goes: a call of its own, or with a session.
+/// How a test sends a command: as a unary call, or through the client's session.
 enum Way: CaseIterable {
     case unary
     case session

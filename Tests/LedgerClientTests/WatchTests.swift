@@ -9,14 +9,14 @@ import Testing
 
 @testable import LedgerClient
 
-/// What a node was asked.
+/// Records the watch requests that a node receives.
 private final class Questions: Sendable {
     private let list = Mutex<[ProtoWatchChangesRequest]>([])
     var all: [ProtoWatchChangesRequest] { list.withLock { $0 } }
     func add(_ question: ProtoWatchChangesRequest) { list.withLock { $0.append(question) } }
 }
 
-/// A node that tells of some rows; then it ends the stream, if it has an end, or says `idle` again and again.
+/// A node that streams some rows, and then ends the stream with `end` or keeps sending `idle` heartbeats.
 private struct WatchedNode: Sendable {
     let server: GRPCServer
     let questions: Questions
@@ -109,7 +109,7 @@ private struct WatchedNode: Sendable {
         try result.get()
     }
 
-    @Test func `goes on at another node behind the last position that was told`() async throws {
+    @Test func `a watch resumes on another node after the last position received`() async throws {
         let broken = try await WatchedNode.start(
             [3, 4, 5],
             end: GRPCStatus(.unavailable, "the node goes down")
@@ -141,8 +141,8 @@ private struct WatchedNode: Sendable {
         #expect(other.questions.all.allSatisfy { !$0.fromNow })
     }
 
-    /// Another node, asked the same, would tell it all again, or leave out what happened in between.
-    @Test func `what has begun isn't begun anew elsewhere`() async throws {
+    /// Repeating the same request on another node would deliver changes twice, or miss some.
+    @Test func `a watch that has received changes isn't retried automatically when it fails`() async throws {
         let goodbye = GRPCStatus(Problem.notReady(retryDelay: Milliseconds(1)))
         let nodes = [
             try await WatchedNode.start([3, 4], end: goodbye),
@@ -165,7 +165,7 @@ private struct WatchedNode: Sendable {
         ProtoReadStamp.with { if let milliseconds { $0.stalenessMs = milliseconds } }
     }
 
-    /// The rows that are told before the last is 5, or it was said a hundred times that nothing has changed.
+    /// Returns the positions received until position 5 arrives, or until 100 heartbeats have.
     private func rows(_ client: EstoqueClient, at node: NodeAddress? = nil) async throws -> [UInt64]
     {
         let told = Mutex((rows: [UInt64](), idle: 0))
@@ -180,7 +180,7 @@ private struct WatchedNode: Sendable {
     }
 
     @Test(arguments: [20, nil] as [UInt64?])
-    func `a node whose state has grown old is left for the next`(age: UInt64?) async throws {
+    func `a watch moves to the next node when its node becomes stale`(age: UInt64?) async throws {
         let nodes = [
             try await WatchedNode.start([3, 4], idle: Self.aged(age)),
             try await WatchedNode.start([3, 4, 5]),
@@ -193,7 +193,7 @@ private struct WatchedNode: Sendable {
     }
 
     @Test(arguments: ["fresh", "named", "alone", "only just begun with"])
-    func `one is stayed with that is`(_ what: String) async throws {
+    func `a watch stays on a node that is fresh, pinned, the only one or just connected`(_ what: String) async throws {
         var nodes = [
             try await WatchedNode.start([3, 4], idle: Self.aged(what == "fresh" ? 19 : 900_000))
         ]
@@ -207,8 +207,8 @@ private struct WatchedNode: Sendable {
         #expect(nodes.flatMap(\.questions.all).count == 1)
     }
 
-    /// An agent's stream ends well when its client has moved, and the next must not begin where that was.
-    @Test func `the end of a stream doesn't bring the client back to its node`() async throws {
+    /// An agent's stream ends normally when its client changes nodes, and the next stream must use the new node.
+    @Test func `the end of a stream doesn't make its node the preferred one again`() async throws {
         let nodes = [
             try await WatchedNode.start([3]), try await WatchedNode.start([3]),
         ]
@@ -222,7 +222,7 @@ private struct WatchedNode: Sendable {
         #expect(nodes.map(\.questions.all.count) == [1, 1])
     }
 
-    @Test func `without a position it begins now, and ends when its task is cancelled`()
+    @Test func `a watch without a position starts from now, and ends when its task is cancelled`()
         async throws
     {
         let node = try await WatchedNode.start([9])

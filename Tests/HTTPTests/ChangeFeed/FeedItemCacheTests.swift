@@ -6,7 +6,7 @@ import Testing
 @testable import ChangeFeed
 @testable import NodeHTTP
 
-/// What the feed keeps of items, and what it tells when that isn't enough.
+/// Tests the feed's item cache, and the events that are sent when the cache is too small.
 @Suite struct `the items of the feed` {
     private func shop(_ skus: [String], shops: Int) -> FakeNode {
         let node = FakeNode()
@@ -15,7 +15,7 @@ import Testing
         return node
     }
 
-    @Test func `follow an agent's allotment, and are read again if the bucket has other units`() {
+    @Test func `the item cache tracks an allotment, unless a movement's effect on it is ambiguous`() {
         let agent = StoreAgent(
             location: "x",
             epoch: 1,
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `are told each movement at its own position`() {
+    @Test func `the item cache applies only the movements after an item's cached position`() {
         var items = FeedItemCache(countMax: 10, bytesMax: 10_000)
         var view = ItemView(
             item: Item(
@@ -62,7 +62,7 @@ import Testing
         var after = StockLevel()
         after.onHand = 8
         let moved = Movement(key: LevelKey(rawValue: 1), after: after)
-        // What the item was read with is not told again.
+        // A movement that the cached item already includes isn't applied again.
         let wasThere = items.apply(moved, movesHold: false, of: "a", at: "x", Position(10))
         #expect(wasThere)
         #expect(items["a"]?.view == view)
@@ -70,13 +70,13 @@ import Testing
         #expect(isTold)
         view.set(LocatedLevel(place: view.levels[0].place, level: after))
         #expect(items["a"]?.view == view)
-        // Whatever isn't known is read anew.
+        // An unknown location or item must be read from the node.
         let knowsPlace = items.apply(moved, movesHold: false, of: "a", at: "y", Position(12))
         let knowsItem = items.apply(moved, movesHold: false, of: "b", at: "x", Position(12))
         #expect(!knowsPlace && !knowsItem)
     }
 
-    @Test func `that nobody needs are forgotten`() {
+    @Test func `the item cache evicts items that aren't used`() {
         var items = FeedItemCache(countMax: 4, bytesMax: 10_000)
         let none = FeedItemCache.Entry(view: nil, asOf: Position(1))
         items.set(none, for: "needed")
@@ -93,14 +93,14 @@ import Testing
         #expect(!items.contains("asked-about") && !items.contains("0"))
     }
 
-    /// An item at one shop takes some 400 bytes, and one at 200 shops 16,500.
+    /// An item takes about 400 bytes with one store, and about 16,500 with 200 stores.
     @Test(arguments: [(1, 50...100), (200, 5...12)])
-    func `are bounded by their count and by their bytes`(shops: Int, kept: ClosedRange<Int>) {
+    func `the item cache is bounded by both its count and its bytes`(shops: Int, kept: ClosedRange<Int>) {
         let view = shop(["a"], shops: shops).with { $0.items["a"] }
         let skus = (0..<1_000).map { SKU(unchecked: "item-\($0)") }
         var items = FeedItemCache(countMax: 100, bytesMax: 165_000)
         for sku in skus {
-            // Reading one anew takes no more room.
+            // Replacing a cached item doesn't use more memory.
             for _ in 0..<3 { items.set(.init(view: view, asOf: Position(1)), for: sku) }
             items.evictIfFull()
         }
@@ -109,7 +109,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `may be fewer than those of one row`(servesView: Bool) async throws {
+    func `the feed converts a row that has more items than the cache's limit`(servesView: Bool) async throws {
         let skus = (0..<150).map { "item-\($0)" }
         let node = shop(skus, shops: 3)
         node.with { $0.servesView = servesView }

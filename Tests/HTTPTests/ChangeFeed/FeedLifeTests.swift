@@ -15,7 +15,7 @@ import Testing
         return node
     }
 
-    @Test func `a cursor behind what is kept is gone, and told where to begin`() async throws {
+    @Test func `a cursor that is too old gets 410 with instructions for starting over`() async throws {
         let node = shop()
         for units in 0..<40 { node.apply(.stock("a", "x", onHand: Int64(units))) }
         let limits = changed { $0.feed.recordsMax = 8 }
@@ -31,7 +31,7 @@ import Testing
             }
             let metrics = try await server.get("/metrics").body
             #expect(metrics.contains("\nestoque_feed_cursors_refused_total 2\n"))
-            // Without a cursor these are told nothing of the present state.
+            // These filters get no initial snapshot, so the client must read /v1/items.
             for query in ["after=73", "location=x&after=73", "sku=a&mode=log&after=73"] {
                 let body = try await server.get("/v1/changes:poll?\(query)").body
                 #expect(body.contains("\"snapshot\":\"/v1/items\""))
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `what happened shortly before the start can be caught up with`() async throws {
+    @Test func `the feed serves cursors from shortly before it started`() async throws {
         let node = shop()
         for units in 0..<10 { node.apply(.stock("a", "x", onHand: Int64(units))) }
         let limits = changed { $0.feed.refillPositions = 5 }
@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func `a cursor ahead of the node waits for it`() async throws {
+    @Test func `a stream whose cursor is ahead of the node waits for the node to catch up`() async throws {
         let node = shop()
         let limits = changed { $0.feed.bookmarkInterval = .milliseconds(20) }
         try await withServer(node, limits: limits) { server in
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `but not for ever`() async throws {
+    @Test func `a stream whose cursor stays ahead of the node is reset after a timeout`() async throws {
         let limits = changed {
             $0.feed.bookmarkInterval = .milliseconds(20)
             $0.feed.aheadMax = .milliseconds(50)
@@ -89,7 +89,7 @@ import Testing
         }
     }
 
-    @Test func `over the limit there is a quick 503`() async throws {
+    @Test func `watchers beyond the limit get 503 at once`() async throws {
         let limits = changed { $0.feed.watchersMax = 2 }
         try await withServer(shop(), limits: limits) { server in
             try await server.connect { first in
@@ -102,7 +102,7 @@ import Testing
                         #expect(response.headers["retry-after"] == "1")
                         #expect(response.body.contains("urn:estoque:problem:overloaded"))
                     }
-                    // The connection of one that was turned away is good for other questions.
+                    // A rejected watcher's connection can still make other requests.
                     try await server.connect { other in
                         _ = try await other.request("/v1/changes")
                         #expect(try await other.request("/v1/items/a").status == 200)
@@ -117,7 +117,7 @@ import Testing
         }
     }
 
-    @Test func `ends at its age with a cursor to go on from`() async throws {
+    @Test func `a stream ends at its maximum lifetime with a cursor to resume from`() async throws {
         let node = shop()
         let limits = changed {
             $0.feed.streamLifetimeMax = .milliseconds(60)
@@ -137,7 +137,7 @@ import Testing
         }
     }
 
-    @Test func `ends in order when the node shuts down, and a poll is answered`() async throws {
+    @Test func `a shutdown ends streams gracefully and answers waiting polls`() async throws {
         try await withServer(shop()) { server in
             try await server.connect { connection in
                 try await connection.send("GET /v1/changes?sku=a HTTP/1.1\r\nHost: t\r\n\r\n")
@@ -158,14 +158,14 @@ import Testing
         }
     }
 
-    @Test func `whoever lags behind a feed that begins anew is reset`() async throws {
+    @Test func `watchers are reset when the feed falls too far behind and skips ahead`() async throws {
         let node = shop()
         let limits = changed { $0.feed.lagMax = 10 }
         try await withServer(node, limits: limits) { server in
             try await server.connect { connection in
                 _ = try await connection.follow("?sku=a")
                 _ = try await connection.changes(1)
-                // A state from elsewhere: far ahead, and nobody says what changed.
+                // Simulates a snapshot install, which moves the position far ahead without any changes.
                 node.with { $0.stamp.position = Position(1_000) }
                 let reset = try await connection.changes(1)[0]
                 #expect(reset.event == "reset" && reset.data.contains("COMPACTED"))
@@ -180,7 +180,7 @@ import Testing
         }
     }
 
-    @Test func `a client that goes away is forgotten`() async throws {
+    @Test func `a watcher is removed when its client disconnects`() async throws {
         try await withServer(shop()) { server in
             for _ in 0..<3 {
                 try await server.connect { connection in

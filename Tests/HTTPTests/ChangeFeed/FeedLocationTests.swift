@@ -7,11 +7,11 @@ import NodeHTTP
 import TestSupport
 import Testing
 
-/// What follows when a location changes, at which there are many items.
+/// Tests the events for a change to a location that stocks many items.
 @Suite struct `the change of a location` {
     private static let skus = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"]
 
-    /// Ten items at one place, of which the last is at another one too.
+    /// Returns a node with ten items at one location, the last of which is also at a second location.
     private func shop() -> FakeNode {
         let node = FakeNode()
         for sku in Self.skus { node.put(sku, levels: [level("x", onHand: 9)]) }
@@ -23,9 +23,9 @@ import Testing
         return node
     }
 
-    /// Of those that it looked at before it knew all of them it would look at some for ever.
+    /// A feed that needed all of the items in its cache at once would fetch them again forever.
     @Test(arguments: [true, false])
-    func `is told with all its items, though they are more than the feed keeps`(
+    func `a location's change produces events for all its items, even more than the cache holds`(
         servesView: Bool
     ) async throws {
         let node = shop()
@@ -54,13 +54,13 @@ import Testing
         }
     }
 
-    /// Too many to be told of: by what each names, whether it goes on.
+    /// Each argument is a filter, and whether its stream continues.
     @Test(arguments: [
         ("", false), ("location=x", false), ("location=y&location=x", false),
         ("location=y", true), ("sku=j&location=y", true), ("sku=j", true),
         ("sku=a&location=x", true), ("sku=none", true),
     ])
-    func `with too many items resets only whoever watches it or everything`(
+    func `a change to a location with too many items resets only watchers of that location or of everything`(
         query: String,
         goesOn: Bool
     ) async throws {
@@ -97,7 +97,7 @@ import Testing
                 case "sku=none": #expect(told.allSatisfy { $0.data.contains("UNKNOWN_ITEM") })
                 default: #expect(told == [])
                 }
-                // The stream stands, and its chain too.
+                // The stream is still open, and its chain of `prev` is unbroken.
                 node.apply(.stock("j", "y", onHand: 7))
                 if query.contains("j") || query == "location=y" {
                     let next = try await connection.changes(1)[0]
@@ -110,7 +110,7 @@ import Testing
         }
     }
 
-    @Test func `of which too much is named resets everybody`() async throws {
+    @Test func `a large location's change resets every watcher if too many SKUs are watched`() async throws {
         let node = shop()
         let limits = changed { $0.feed.itemsPerLocationMax = 1 }
         try await withServer(node, limits: limits) { server in
@@ -122,7 +122,7 @@ import Testing
         }
     }
 
-    @Test func `leaves cursors behind it that nothing is missing after`() async throws {
+    @Test func `after a large location's change, older cursors work only for filters that missed nothing`() async throws {
         let node = shop()
         let limits = changed { $0.feed.itemsPerLocationMax = 3 }
         try await withServer(node, limits: limits) { server in
@@ -131,7 +131,7 @@ import Testing
                 node.apply(.location("x", sellsOnline: false))
                 #expect(try await connection.changes(1)[0].id == "43")
                 let overall: [(String, Int)] = [
-                    // Somebody watched it.
+                    // SKU a was being watched, so its events exist.
                     ("sku=a", 1), ("sku=a&location=x", 2), ("location=y", 0),
                     ("sku=b&location=y", 0),
                 ]
@@ -151,7 +151,7 @@ import Testing
         }
     }
 
-    @Test func `answers a poll that waits for too much with 410`() async throws {
+    @Test func `a waiting poll for everything gets 410 when a large location changes`() async throws {
         let node = shop()
         let limits = changed { $0.feed.itemsPerLocationMax = 3 }
         try await withServer(node, limits: limits) { server in

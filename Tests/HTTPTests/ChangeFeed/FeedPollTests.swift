@@ -13,7 +13,7 @@ import Testing
         return node
     }
 
-    @Test func `begins with the state, then waits for what changes`() async throws {
+    @Test func `a poll without a cursor returns the current state, and the next poll waits for a change`() async throws {
         let node = shop()
         try await withServer(node) { server in
             let first = try await server.get("/v1/changes:poll?sku=a")
@@ -40,13 +40,13 @@ import Testing
                 #expect(answer.body.contains("\"available\":1,"))
                 #expect(answer.body.hasSuffix("\"position\":43,\"prev\":42}}],\"next\":43}\n"))
                 #expect(answer.headers["estoque-position"] == "43")
-                // The connection goes on.
+                // The connection stays usable after the poll.
                 #expect(try await connection.request("/v1/items/a").status == 200)
             }
         }
     }
 
-    @Test func `is answered empty when its wait is over`() async throws {
+    @Test func `a poll returns no events when its wait expires`() async throws {
         let node = shop()
         try await withServer(node) { server in
             let late = try await server.get("/v1/changes:poll?sku=a&after=42&wait=30ms")
@@ -56,7 +56,7 @@ import Testing
         }
     }
 
-    @Test func `a long answer ends behind a whole position`() async throws {
+    @Test func `a truncated poll reply ends with a complete position`() async throws {
         let node = shop()
         for units in 0..<3 {
             node.apply(
@@ -91,7 +91,7 @@ import Testing
         ("/v1/changes?sku=1&sku=2&location=3&location=4", "pairs"),
         ("/v1/changes?sku=1&sku=2&sku=3&sku=4", "sku at most 3 are allowed"),
     ])
-    func `what is wrong with a question is named`(target: String, detail: String) async throws {
+    func `an invalid feed parameter gets 400 with an explanation`(target: String, detail: String) async throws {
         let limits = changed { $0.feed.keysMax = 3 }
         try await withServer(shop(), limits: limits) { server in
             try await server.feedReaches(42)
@@ -101,7 +101,7 @@ import Testing
         }
     }
 
-    @Test func `other methods are refused`() async throws {
+    @Test func `the feed rejects POST and DELETE with 405`() async throws {
         try await withServer(shop()) { server in
             for method in ["POST", "DELETE"] {
                 let response = try await server.get("/v1/changes", method: method)
@@ -114,6 +114,6 @@ import Testing
 }
 
 extension String {
-    /// How often a text stands in this one.
+    /// Returns the number of occurrences of `text`.
     fileprivate func components(_ text: String) -> Int { ranges(of: text).count }
 }

@@ -44,7 +44,7 @@ import Testing
         return ring.search(filter, after: Position(cursor), mode, countMax: countMax)
     }
 
-    @Test func `keeps a number of records and knows what it has lost`() {
+    @Test func `the ring keeps a fixed number of records and rejects cursors outside their range`() {
         let ring = FeedRing(recordsMax: 3)
         for position in 1...5 as ClosedRange<UInt64> {
             ring.append([record("a", position)], through: Position(position))
@@ -64,7 +64,7 @@ import Testing
         #expect(ring.updates(from: 3).items.map(\.number) == [3, 4, 5])
     }
 
-    @Test func `an item's last record is told from those that it makes needless`() {
+    @Test func `the ring marks only the newest record of each key as the last`() {
         let ring = FeedRing(recordsMax: 10)
         ring.append(
             [record("a", 1), record("b", 1), record("a", 2), record("a", 3, at: "y")],
@@ -75,7 +75,7 @@ import Testing
         #expect(items.map(\.atLocationIsLast) == [false, true, true, true])
     }
 
-    @Test func `what began anew has lost everything before`() {
+    @Test func `clearing the ring makes all earlier cursors too old`() {
         let ring = FeedRing(recordsMax: 10)
         ring.append([record("a", 1)], through: Position(1))
         ring.clear(at: Position(50))
@@ -92,7 +92,7 @@ import Testing
         return progress.floor == Position(floor)
     }
 
-    @Test func `a gap is one for those whom it concerns, and before it only`() {
+    @Test func `a gap invalidates only earlier cursors whose filters it affects`() {
         let ring = FeedRing(recordsMax: 10)
         ring.append([record("a", 1)], through: Position(1))
         let gap = FeedGap(location: "x", reportedSKUs: ["a"], position: Position(2))
@@ -105,12 +105,12 @@ import Testing
         #expect(positions(search(ring, at: ["y"], after: 1)) == [3])
         #expect(positions(search(ring, after: 2)) == [3])
         #expect(ring.progress.floor == Position(0))
-        // Of those who read the ring, each is told of it once.
+        // A hub that reads the ring sees each gap only once.
         #expect(ring.updates(from: 2).gaps.map(\.position) == [Position(2)])
         #expect(ring.updates(from: 3).gaps.isEmpty)
     }
 
-    @Test func `the oldest of too many gaps is forgotten with all before it`() {
+    @Test func `with too many gaps, the ring drops the oldest gap and all records before it`() {
         let ring = FeedRing(recordsMax: 100, gapsMax: 2)
         for position in 1...4 as ClosedRange<UInt64> {
             let gap = FeedGap(location: "x", reportedSKUs: [], position: Position(position))
@@ -126,7 +126,7 @@ import Testing
         #expect(positions(search(ring, after: 9)) == [])
     }
 
-    @Test func `a gap goes with the last record before it`() {
+    @Test func `a gap is dropped when the records at its position are`() {
         let ring = FeedRing(recordsMax: 2)
         let gap = FeedGap(location: "x", reportedSKUs: [], position: Position(1))
         ring.append([record("a", 1)], gaps: [gap], through: Position(1))
@@ -138,8 +138,8 @@ import Testing
         #expect(ring.updates(from: 2).gaps.isEmpty)
     }
 
-    /// The search along keys, and in parts, finds what looking through all records finds.
-    @Test(arguments: 0..<40) func `a search finds what a naive one finds`(seed: UInt64) {
+    /// Compares the indexed, chunked search with a scan of all records.
+    @Test(arguments: 0..<40) func `the ring's indexed search finds the same events as a full scan`(seed: UInt64) {
         var random = SplitMix(seed: seed)
         let ring = FeedRing(recordsMax: Int.random(in: 5...60, using: &random))
         let skus: [SKU] = ["a", "b", "c", "d"]

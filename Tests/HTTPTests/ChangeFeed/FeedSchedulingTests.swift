@@ -11,12 +11,12 @@ import Testing
 @testable import ChangeFeed
 @testable import NodeHTTP
 
-/// Source and hub on one loop, where the order of their turns is certain.
+/// Runs the source and the hub on one event loop, so that the order of their steps is deterministic.
 @Suite(.timeLimit(.minutes(5))) struct `long work of the feed` {
-    /// An event, and whether the loop had looked at its sockets since the first one.
+    /// An event, and whether the loop had polled its sockets since the first event.
     private typealias Sent = (event: StreamEvent, isAfterPoll: Bool)
 
-    /// The connection of all watchers.
+    /// A fake connection that records the events of all watchers.
     private final class Recorder: FeedClient {
         let canTakeMore = true
         let queue: RunQueue
@@ -42,7 +42,7 @@ import Testing
 
     private static let skus = (0..<40).map { SKU(unchecked: "item-\($0)") }
 
-    /// What watchers are sent of changes to 40 items at 100 shops that come in one batch.
+    /// Returns the events that watchers receive for one batch of changes to 40 items at 100 stores.
     private func sent(
         to queries: [String],
         count: Int,
@@ -84,7 +84,7 @@ import Testing
         }.get()
     }
 
-    @Test func `tells of more prices at once than it keeps, and lets its loop read`() async throws {
+    @Test func `the feed delivers a batch larger than its ring, yielding to socket reads in between`() async throws {
         let sent = try await sent(to: ["location=s150"], count: Self.skus.count) { node in
             for sku in Self.skus { node.apply(.price(sku, 500)) }
         }
@@ -93,7 +93,7 @@ import Testing
         #expect(sent.last?.isAfterPoll == true)
     }
 
-    @Test func `doesn't part what is of one position`() async throws {
+    @Test func `the feed publishes all changes of one position together`() async throws {
         let skus = Self.skus
         let sent = try await sent(to: ["location=s150"], count: 5) { node in
             node.apply(
@@ -107,7 +107,7 @@ import Testing
         #expect(sent.map(\.event.id) == [nil, nil, nil, "43", "44"])
     }
 
-    @Test func `lets its loop read between many watchers`() async throws {
+    @Test func `a hub yields to socket reads while it serves many watchers`() async throws {
         let queries = [String](repeating: "sku=item-0", count: 8)
         let sent = try await sent(to: queries, count: queries.count) { node in
             node.apply(.stock("item-0", "s100", onHand: 1))

@@ -6,7 +6,7 @@ import NodeHTTP
 import NodeInterface
 import Testing
 
-/// A shop with three items in two places.
+/// Returns a node with three items at two locations.
 private func shop() -> FakeNode {
     let node = FakeNode()
     node.put("a", levels: [level("x", onHand: 9), level("y", onHand: 3)])
@@ -17,7 +17,7 @@ private func shop() -> FakeNode {
 }
 
 @Suite struct `the stream of changes` {
-    @Test func `begins with the state of each item asked for, then tells what changes`()
+    @Test func `a stream starts with each requested item's state, and then sends changes`()
         async throws
     {
         let node = shop()
@@ -38,7 +38,7 @@ private func shop() -> FakeNode {
                 )
                 #expect(first[1].data.contains("UNKNOWN_ITEM"))
                 #expect(first[2].data.contains("\"available\":100,\"availableCapped\":true"))
-                // Only who has all of a position may come back with it.
+                // Only the last event of a position has an id to resume from.
                 #expect(first.map(\.id) == [nil, nil, "42"])
                 #expect(first.map(\.prev) == [0, 42, 42])
 
@@ -51,7 +51,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `comes in chunks over http 1.1`() async throws {
+    @Test func `a stream uses chunked encoding over HTTP 1.1`() async throws {
         try await withServer(shop()) { server in
             try await server.connect { connection in
                 try await connection.send("GET /v1/changes?sku=a HTTP/1.1\r\nHost: t\r\n\r\n")
@@ -65,7 +65,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `goes on behind a cursor with the last change of each key`() async throws {
+    @Test func `a stream resumes from a cursor with the latest change of each key`() async throws {
         let node = shop()
         for units in 1...3 { node.apply(.stock("a", "x", onHand: Int64(units))) }
         node.apply(.stock("b", "x", onHand: 1))
@@ -81,7 +81,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `tells each change in order when it is asked for the log`() async throws {
+    @Test func `a stream in log mode sends every change in order`() async throws {
         let node = shop()
         for units in 1...3 { node.apply(.stock("a", "x", onHand: Int64(units))) }
         try await withServer(node) { server in
@@ -97,7 +97,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `the header of a browser that comes back wins over the url`() async throws {
+    @Test func `the Last-Event-ID header overrides the cursor in the URL`() async throws {
         let node = shop()
         node.apply(.stock("a", "x", onHand: 1))
         node.apply(.stock("a", "x", onHand: 2))
@@ -112,7 +112,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `an id comes with the last event of a position only`() async throws {
+    @Test func `only the last event of a position has an id`() async throws {
         let node = shop()
         let position = node.apply(
             .stock("a", "x", onHand: 1),
@@ -133,7 +133,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `at a location it tells of that location`() async throws {
+    @Test func `a stream filtered by location sends only that location's stock`() async throws {
         let node = shop()
         try await withServer(node) { server in
             try await server.connect { connection in
@@ -186,7 +186,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `an item's price changes its availability too`() async throws {
+    @Test func `a price change also sends item and availability events`() async throws {
         let node = shop()
         try await withServer(node) { server in
             try await server.connect { connection in
@@ -200,7 +200,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `bookmarks tell how far it is and how old at most`() async throws {
+    @Test func `bookmarks report the stream's position and staleness bound`() async throws {
         let node = shop()
         let limits = changed { $0.feed.bookmarkInterval = .milliseconds(20) }
         try await withServer(node, limits: limits) { server in
@@ -218,7 +218,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `bookmarks come among changes that never pause, behind all that they include`()
+    @Test func `bookmarks are sent during continuous changes, after the events that they cover`()
         async throws
     {
         let node = shop()
@@ -245,7 +245,7 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `a claim about the age is not renewed while nothing can be read`() async throws {
+    @Test func `the staleness bound in bookmarks grows while the journal can't be read`() async throws {
         let node = shop()
         let limits = changed {
             $0.feed.bookmarkInterval = .milliseconds(20)

@@ -11,7 +11,7 @@ import Testing
 @testable import ChangeFeed
 @testable import NodeHTTP
 
-/// A connection that takes bytes only when it is told to.
+/// A fake connection whose writability the test controls.
 private final class FakeClient: FeedClient {
     var canTakeMore = true
     var text = ""
@@ -33,7 +33,7 @@ private final class FakeClient: FeedClient {
     }
 }
 
-/// A hub with a ring of its own, all on one loop.
+/// A hub with its own ring, on one event loop.
 private struct HubFixture {
     let ring = FeedRing(recordsMax: 10_000)
     let metrics = FeedMetrics()
@@ -56,7 +56,7 @@ private struct HubFixture {
         )
     }
 
-    /// At the next position, unless it is `together` with the last change.
+    /// Appends a stock change at the next position, or with `together` at the same position as the last change.
     mutating func change(_ sku: String, together: Bool = false) {
         if !together { position += 1 }
         let item = Item(
@@ -90,13 +90,13 @@ private struct HubFixture {
 }
 
 @Suite struct `slow watchers` {
-    /// Runs a test on a loop, where hubs live.
+    /// Runs a test on an event loop, which hubs require.
     private func onLoop(_ body: @escaping @Sendable (any EventLoop) throws -> Void) async throws {
         let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
         try await eventLoop.submit { try body(eventLoop) }.get()
     }
 
-    @Test func `get of each key the last change, and no gap`() async throws {
+    @Test func `a slow watcher gets the latest change of each key, with an unbroken prev chain`() async throws {
         try await onLoop { eventLoop in
             var limits = FeedLimits()
             limits.pendingMax = 10
@@ -114,7 +114,7 @@ private struct HubFixture {
             #expect(slow.events.isEmpty)
             slow.canTakeMore = true
             fixture.hub.flush(watcher)
-            // Between two times of making room, some wait although they are needless.
+            // The queue is conflated only when it grows long, so it may still hold some superseded events.
             let events = slow.events
             #expect(events.suffix(3).map(\.position) == [98, 99, 100])
             #expect(events.last?.id == "100")
@@ -126,7 +126,7 @@ private struct HubFixture {
         }
     }
 
-    @Test func `are reset by a restart of the feed only if they joined before it`() async throws {
+    @Test func `a restart of the feed resets only the watchers that joined before it`() async throws {
         try await onLoop { eventLoop in
             var fixture = HubFixture(FeedLimits(), on: eventLoop)
             let (early, late) = (FakeClient(), FakeClient())
@@ -143,7 +143,7 @@ private struct HubFixture {
         }
     }
 
-    @Test func `get nothing twice when a write makes room at once`() async throws {
+    @Test func `a flush that is re-entered during a write sends no event twice`() async throws {
         try await onLoop { eventLoop in
             var limits = FeedLimits()
             limits.writeBytes = 200
@@ -156,7 +156,7 @@ private struct HubFixture {
                 fixture.hub.run()
             }
             client.canTakeMore = true
-            // The channel says so in the middle of the write.
+            // Simulates a channel that reports writability in the middle of a write.
             let hub = fixture.hub
             client.onSend = { hub.flush(watcher) }
             hub.flush(watcher)
@@ -166,7 +166,7 @@ private struct HubFixture {
         }
     }
 
-    /// Waits for a hub's rests: gives all that a client was sent, up to a position or a reset.
+    /// Waits until a client has received a position or a reset, and returns all of its events.
     private func sent(
         through position: Int,
         _ begin: @escaping @Sendable (inout HubFixture, FakeClient) throws -> Watcher
@@ -180,7 +180,7 @@ private struct HubFixture {
             let watcher = try begin(&fixture, client)
             client.canTakeMore = true
             fixture.hub.flush(watcher)
-            // It goes on while the watcher catches up.
+            // Another change arrives while the watcher is catching up.
             fixture.change("last")
             fixture.hub.run()
             return NIOLoopBound(
@@ -199,9 +199,9 @@ private struct HubFixture {
         }.get()
     }
 
-    /// Seeded: positions with up to twelve changes, of which the watcher misses the first ones by being away or by being slow.
+    /// Uses random positions with up to twelve changes, which the watcher misses by connecting late or being slow.
     @Test(arguments: 0..<12, ["", "&location=x", "&sku=s1&sku=last"])
-    func `catch up on more than may wait for them`(seed: UInt64, filter: String) async throws {
+    func `a watcher catches up on more events than its queue can hold`(seed: UInt64, filter: String) async throws {
         var random = SplitMix(seed: seed)
         let counts = (0..<40).map { _ in Int.random(in: 0...3, using: &random) == 0 ? 12 : 1 }
         let away = Int.random(in: 0..<counts.count, using: &random)
@@ -227,7 +227,7 @@ private struct HubFixture {
         #expect(events.compactMap(\.id) == (1...41).map(String.init))
     }
 
-    @Test func `are reset when what they lack is no longer kept`() async throws {
+    @Test func `a slow watcher is reset when the changes it needs have left the ring`() async throws {
         let events = try await sent(through: 10_011) { fixture, client in
             let watcher = try fixture.follow("after=0&mode=log", client)
             client.canTakeMore = false
@@ -241,7 +241,7 @@ private struct HubFixture {
         #expect(events.last?.data.contains("COMPACTED") == true)
     }
 
-    @Test func `that take nothing for long are reset, and others are not`() async throws {
+    @Test func `a stalled watcher is reset without affecting other watchers`() async throws {
         let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
         let bound = try await eventLoop.submit {
             var limits = FeedLimits()
@@ -276,7 +276,7 @@ private struct HubFixture {
         }.get()
     }
 
-    @Test func `get no bookmark while they are behind`() async throws {
+    @Test func `a watcher that is behind gets no bookmark`() async throws {
         try await onLoop { eventLoop in
             var limits = FeedLimits()
             limits.pendingMax = 8
@@ -290,7 +290,7 @@ private struct HubFixture {
         }
     }
 
-    @Test func `a hub that is slow itself leaves out what is needless`() async throws {
+    @Test func `a lagging hub skips superseded events, except for watchers in log mode`() async throws {
         try await onLoop { eventLoop in
             var fixture = HubFixture(FeedLimits(), on: eventLoop)
             let (latest, log) = (FakeClient(), FakeClient())
@@ -304,7 +304,7 @@ private struct HubFixture {
         }
     }
 
-    @Test func `a hub that the ring has overtaken resets its watchers`() async throws {
+    @Test func `a hub that has missed records of the ring resets its watchers`() async throws {
         try await onLoop { eventLoop in
             let fixture = HubFixture(FeedLimits(), on: eventLoop)
             let client = FakeClient()
@@ -316,7 +316,7 @@ private struct HubFixture {
         }
     }
 
-    @Test func `a change costs only the watchers that it concerns`() async throws {
+    @Test func `a change goes only to matching watchers, and is encoded once`() async throws {
         try await onLoop { eventLoop in
             var fixture = HubFixture(FeedLimits(), on: eventLoop)
             let clients = (0..<10).map { _ in FakeClient() }
@@ -326,7 +326,7 @@ private struct HubFixture {
             fixture.change("s4")
             fixture.hub.run()
             #expect(clients.map(\.events.count) == [0, 0, 0, 0, 1, 0, 0, 0, 0, 0])
-            // All that are told of it share its bytes.
+            // All watchers share the event's bytes.
             let updates = fixture.ring.updates(from: 1).items
             let once = updates[0].record.encoded(.overall).bytes
             let again = updates[0].record.encoded(.overall).bytes

@@ -9,7 +9,7 @@ import Testing
 @testable import Node
 @testable import NodeHTTP
 
-/// Whom a request comes from, through whatever proxies.
+/// Tests how a request's client address is determined, with and without proxies.
 @Suite struct ClientAddressTests {
     @Test(
         arguments: [
@@ -20,7 +20,7 @@ import Testing
             ("::192.0.2.1", "0:0:0:0::/64"),
         ]
     )
-    func `a client is an IPv4 address, or the network of an IPv6 one`(
+    func `a client is identified by its IPv4 address or its IPv6 network`(
         text: String,
         client: String
     )
@@ -34,7 +34,7 @@ import Testing
         "", " ", "unknown", "_hidden", "192.0.2", "192.0.2.256", "192.0.2.1.1", "192.0.2.1 ", "1:2",
         "::1::", "12345::", "localhost", "192.0.2.1/32", "[::1]", "fe80::1%lo", "127.0.0.1%lo",
     ])
-    func `what is no address isn't one`(text: String) { #expect(IPAddress(text) == nil) }
+    func `malformed IP addresses are rejected`(text: String) { #expect(IPAddress(text) == nil) }
 
     @Test(
         arguments: [
@@ -48,7 +48,7 @@ import Testing
             ("::1,10.0.0.0/30", "::1", true), ("::1,10.0.0.0/30", "10.0.0.4", false),
         ]
     )
-    func `a trusted network has its addresses and no others`(
+    func `a list of trusted proxies contains exactly the addresses of its networks`(
         list: String,
         address: String,
         isTrusted: Bool
@@ -69,29 +69,29 @@ import Testing
             ("::1,", ""), ("::1,proxy", "proxy"), ("::1, ::2", " ::2"),
         ]
     )
-    func `a list that can't be read names the part`(list: String, part: String) {
+    func `the error for a malformed proxy list names the invalid part`(list: String, part: String) {
         let error = #expect(throws: TrustedProxies.Unreadable.self) { try TrustedProxies(list) }
         #expect(error?.part == part)
     }
 
     @Test(
         arguments: [
-            // What the proxy heard, behind what the client claims.
+            // The proxy appends the address that it saw, after any that the client claims.
             (["203.0.113.9"], "203.0.113.9"), (["1.1.1.1, 203.0.113.9"], "203.0.113.9"),
             (["1.1.1.1", "203.0.113.9"], "203.0.113.9"), (["x, , 203.0.113.9"], "203.0.113.9"),
-            // Through another trusted one.
+            // The request passed through a second trusted proxy.
             (["1.1.1.1, 203.0.113.9, 10.0.0.2"], "203.0.113.9"),
             (["10.0.0.3, 10.0.0.2"], "10.0.0.3"),
-            // What can't be read hides everything before it.
+            // An invalid entry hides every entry to its left.
             ([], "10.0.0.1"), ([""], "10.0.0.1"), (["unknown"], "10.0.0.1"),
             (["203.0.113.9, unknown, 10.0.0.2"], "10.0.0.2"), (["203.0.113.9, ,"], "203.0.113.9"),
-            // With a port, as some write it.
+            // Some proxies include a port.
             (["203.0.113.9:4711"], "203.0.113.9"), (["[2001:db8::1]:4711"], "2001:db8:0:0::/64"),
             (["[2001:db8::1]"], "2001:db8:0:0::/64"), (["2001:db8::1"], "2001:db8:0:0::/64"),
             (["::ffff:203.0.113.9"], "203.0.113.9"),
         ] as [([String], String)]
     )
-    func `the client is the first from the right that isn't a trusted proxy`(
+    func `the client is the rightmost X-Forwarded-For address that isn't a trusted proxy`(
         fields: [String],
         client: String
     ) throws {
@@ -101,8 +101,8 @@ import Testing
         #expect(proxies.client(behind: proxy, headers).client == client)
     }
 
-    /// Lists of every length, cut into fields anywhere, with garbage that nobody would write.
-    @Test func `whatever stands in the header, nothing behind the client or garbage counts`() throws
+    /// Uses random lists with invalid entries, split into several headers at random points.
+    @Test func `forwarded addresses to the left of the client or of an invalid entry are ignored`() throws
     {
         var random = SplitMix(seed: 7)
         let proxies = try TrustedProxies("10.0.0.0/8")
@@ -111,7 +111,7 @@ import Testing
             var expected = "10.0.0.1"
             var isOver = false
             var fields: [String] = []
-            // From the right, as it is read.
+            // Builds the list from the right, the direction in which it is read.
             for number in 0..<Int.random(in: 0...6, using: &random) {
                 let kind = Int.random(in: 0...3, using: &random)
                 let text =
@@ -134,7 +134,7 @@ import Testing
         }
     }
 
-    @Test func `each client behind a trusted proxy has limits of its own`() async throws {
+    @Test func `each client behind a trusted proxy has its own limit on queries`() async throws {
         let node = FakeNode()
         node.with {
             $0.books.items[nil] = ItemPage(items: [], nextPageToken: nil)

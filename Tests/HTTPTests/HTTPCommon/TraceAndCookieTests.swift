@@ -2,13 +2,13 @@ import Ledger
 import LedgerAPI
 import Testing
 
-/// The headers that a reply takes over from its request.
+/// Tests the response headers that depend on the request's headers.
 @Suite struct TraceAndCookieTests {
     private static let parent = "00-0123456789abcdef0123456789abcdef-00000000000000a1-01"
     private static let traced = ["X-Request-Id: till-7", "Traceparent: \(parent)"]
 
     @Test(arguments: ["/v1/availability?sku=a", "/livez", "/nowhere", "/v1/movements", "/docs"])
-    func `a node returns the trace ids to the request that sent them`(path: String) async throws {
+    func `a node echoes valid trace ids in its response`(path: String) async throws {
         let staff = Staff()
         try await withServer(FakeNode(), authorizer: staff.authorizer) { server in
             let reader = staff.headers(.reader)
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test func `a store's agent returns the trace ids`() async throws {
+    @Test func `a store's agent echoes the trace ids in its response`() async throws {
         try await withTill { server in
             let reply = try await server.get("/v1/status", headers: Self.traced)
             #expect(reply.headers["x-request-id"] == "till-7")
@@ -35,7 +35,7 @@ import Testing
         ("Origin: https://test", true), ("X-Forwarded-Proto: https", true),
         ("Origin: http://test", false), ("X-Forwarded-Proto: http", false),
     ])
-    func `the session cookie is secure behind a proxy that ends TLS`(
+    func `the session cookie is marked Secure behind a proxy that terminates TLS`(
         header: String,
         isSecure: Bool
     ) async throws {

@@ -6,12 +6,12 @@ import ServiceLifecycle
 import Testing
 import TillHTTP
 
-/// A node that halts cancels its servers, while visitors go on coming.
+/// A node that halts cancels its servers while clients are still connecting.
 @Suite(.timeLimit(.minutes(3))) struct `a server that is cancelled` {
     private let loop = MultiThreadedEventLoopGroup.singleton.next()
 
     @Test(arguments: [false, true])
-    func `closes a connection that it has accepted and not begun to serve`(
+    func `a cancelled server closes connections that it has accepted but not yet served`(
         isTill: Bool
     )
         async throws

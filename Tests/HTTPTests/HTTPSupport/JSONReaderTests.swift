@@ -19,7 +19,7 @@ struct JSONReaderTests {
         ("\"\u{FEFF}\"", .text("\u{FEFF}")),
         ("[true , null,]", .list([.bool(true), .null])), (#"1, "a": 2,"#, .integer(1)),
     ])
-    func `values are read as meant`(text: String, value: BodyValue) throws {
+    func `the JSON reader parses numbers, escapes and lists correctly`(text: String, value: BodyValue) throws {
         #expect(try read(#"{"a": \#(text)}"#.utf8) == .object(["a": value]))
     }
 
@@ -30,7 +30,7 @@ struct JSONReaderTests {
         ],
         ["", "\u{FEFF}", "\r\n"]
     )
-    func `each form of Unicode is read`(encoding: String.Encoding, start: String) throws {
+    func `the JSON reader accepts UTF-8, UTF-16 and UTF-32`(encoding: String.Encoding, start: String) throws {
         let bytes = try #require((start + #"{"chá":"🍵"}"#).data(using: encoding))
         #expect(try read(bytes) == .object(["chá": .text("🍵")]))
     }
@@ -44,12 +44,12 @@ struct JSONReaderTests {
         (#"{"a":"pão"}"#, "has a text that is not UTF-8 at byte 7"),
         (#"{"a":"# + String(repeating: "[", count: 16), "is nested too deeply at byte 21"),
     ])
-    func `a failure names its cause and place`(latin1: String, cause: String) throws {
+    func `a JSON error gives its cause and byte offset`(latin1: String, cause: String) throws {
         let bytes = try #require(latin1.data(using: .isoLatin1))
         #expect(#expect(throws: JSONReader.Failure.self) { try read(bytes) }?.description == cause)
     }
 
-    @Test func `damaged bodies are taken, refused and read as Foundation does`() {
+    @Test func `the JSON reader agrees with Foundation on corrupted bodies`() {
         let sound = Array(
             #"{"id": "p\u00e3o \ud83c\udf5e é\"\\", "lines":[{"n":-12,"p":1.5e1},[0,[]],{}],"x":true,"y":false,"z":null}"#
                 .utf8
@@ -68,7 +68,7 @@ struct JSONReaderTests {
             let ours = try? read(bytes)
             let theirs = try? JSONDecoder().decode(Decoded.self, from: Data(bytes)).value
             if ours != nil { taken += 1 }
-            // It doesn't tell a wrong number from one that is too great.
+            // Foundation can't distinguish a malformed number from one that is too large.
             guard ours != nil || theirs?.hasFraction != true else { continue }
             #expect(ours == theirs, "\(String(decoding: bytes, as: UTF8.self))")
         }
@@ -76,7 +76,7 @@ struct JSONReaderTests {
     }
 }
 
-/// What Foundation makes of a value, kind after kind.
+/// Decodes any JSON value with Foundation, by trying one type after another.
 private struct Decoded: Decodable {
     let value: BodyValue
 

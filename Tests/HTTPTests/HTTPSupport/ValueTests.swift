@@ -19,7 +19,7 @@ import Testing
         (1_709_251_200, "Fri, 01 Mar 2024 00:00:00 GMT"),
         (4_102_444_799, "Thu, 31 Dec 2099 23:59:59 GMT"),
     ])
-    func `dates are as the standard writes them`(seconds: Int64, text: String) {
+    func `dates are formatted in the standard HTTP format`(seconds: Int64, text: String) {
         #expect(HTTPDate.text(secondsSince1970: seconds) == text)
     }
 
@@ -27,11 +27,11 @@ import Testing
         (Int64(0), UInt64(0)), (1, 1), (1_000_000, 1), (1_000_001, 2), (-5, 0),
         (.max, 9_223_372_036_855),
     ])
-    func `milliseconds are rounded up`(nanoseconds: Int64, milliseconds: UInt64) {
+    func `durations are rounded up to whole milliseconds`(nanoseconds: Int64, milliseconds: UInt64) {
         #expect(TimeAmount.nanoseconds(nanoseconds).millisecondsRoundedUp == milliseconds)
     }
 
-    @Test func `an age grows until it is told`() {
+    @Test func `the staleness headers include the time that passed before the reply was written`() {
         let stamp = ReadStamp(
             position: Position(1),
             staleness: .milliseconds(5),
@@ -45,11 +45,11 @@ import Testing
         let text = String(buffer: head)
         #expect(text.contains("estoque-staleness-ms: 2006\r\n"))
         #expect(text.contains("age: 2\r\n"))
-        // A clock that seems to go back makes nothing younger.
+        // A clock that appears to go backwards doesn't reduce the staleness.
         #expect(freshness.staleness(at: then - .seconds(1)) == .milliseconds(5))
     }
 
-    @Test func `tags differ for bodies that differ in one bit anywhere`() {
+    @Test func `entity tags differ for bodies that differ in any one bit`() {
         let base = [UInt8](repeating: 0x20, count: 37)
         var tags: Set<UInt64> = [EntityTag(of: ByteBuffer(bytes: base)).digest]
         for index in base.indices {
@@ -70,7 +70,7 @@ import Testing
         ("\"a\" ,  W/TAG\t", true),
         ("\"a\"", false), ("", false), ("w/TAG", false),
     ])
-    func `a tag is found in a list`(field: String, matches: Bool) {
+    func `an entity tag is matched in an If-None-Match list`(field: String, matches: Bool) {
         let tag = EntityTag(of: ByteBuffer(string: "x"))
         let parts = field.split(separator: "TAG", omittingEmptySubsequences: false)
         #expect((tag.match(ifNoneMatch: parts.joined(separator: tag.text)) != nil) == matches)
@@ -80,12 +80,12 @@ import Testing
         (0.0, "0"), (7, "7"), (-3, "-3"), (1.5, "1.5"), (0.000_1, "0.0001"), (.nan, "NaN"),
         (.infinity, "+Inf"), (-.infinity, "-Inf"), (1e300, "1e+300"),
     ])
-    func `numbers are as Prometheus reads them`(value: Double, text: String) {
+    func `numbers are formatted as Prometheus expects`(value: Double, text: String) {
         #expect(PrometheusText.number(value) == text)
     }
 
     @Test(arguments: Reason.all)
-    func `each reason has its own type and an error's status`(reason: Reason) {
+    func `each reason has a unique problem type and an HTTP error status`(reason: Reason) {
         #expect(reason.type.hasPrefix("urn:estoque:problem:"))
         #expect(reason.type.utf8.allSatisfy { $0 != 0x5F && !(0x41...0x5A).contains($0) })
         #expect(Reason.all.filter { $0.type == reason.type } == [reason])

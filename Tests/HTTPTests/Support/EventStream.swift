@@ -1,14 +1,14 @@
 import NIOCore
 import TestSupport
 
-/// One event of a stream, taken apart.
+/// One parsed server-sent event.
 struct StreamEvent: Equatable, Sendable {
     var event = ""
-    /// Nil without one; empty when the client is to forget its own.
+    /// The event's id: nil if it has none, and empty if the client must forget its last id.
     var id: String?
     var data = ""
 
-    /// Reads the lines of an event; nil for one that has no data, as `retry:` alone.
+    /// Parses an event's lines, or returns nil if it has no data, like a lone `retry:`.
     init?(_ block: String) {
         for line in block.split(separator: "\n") {
             let parts = line.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
@@ -23,7 +23,7 @@ struct StreamEvent: Equatable, Sendable {
         if data.isEmpty { return nil }
     }
 
-    /// A number in the data, by its name.
+    /// Returns the integer member of the event's data with this name.
     func number(_ name: String) -> Int? {
         guard let start = data.range(of: "\"\(name)\":")?.upperBound else { return nil }
         return Int(data[start...].prefix { $0.isNumber || $0 == "-" })
@@ -34,12 +34,12 @@ struct StreamEvent: Equatable, Sendable {
 }
 
 extension String {
-    /// Where a text stands in this one.
+    /// Returns the range of the first occurrence of `text`.
     func range(of text: String) -> Range<String.Index>? { firstRange(of: text) }
 }
 
 extension TestConnection {
-    /// Asks for a stream over HTTP/1.0, which comes without chunks; returns the head.
+    /// Opens a change stream over HTTP/1.0, which avoids chunked encoding, and returns the response head.
     mutating func follow(_ query: String, headers: [String] = []) async throws -> String {
         let lines = ["GET /v1/changes\(query) HTTP/1.0", "Host: test"] + headers
         try await send(lines.joined(separator: "\r\n") + "\r\n\r\n")
@@ -49,7 +49,7 @@ extension TestConnection {
         return head
     }
 
-    /// The next event of any kind; nil at the end of the stream.
+    /// Returns the next event of any kind, or nil at the end of the stream.
     mutating func nextEvent() async throws -> StreamEvent? {
         while let block = try await text(until: "\n\n") {
             if let event = StreamEvent(block) { return event }
@@ -57,7 +57,7 @@ extension TestConnection {
         return nil
     }
 
-    /// The next events that aren't bookmarks.
+    /// Returns the next `count` events, skipping bookmarks.
     mutating func changes(_ count: Int) async throws -> [StreamEvent] {
         var events: [StreamEvent] = []
         while events.count < count {
@@ -69,7 +69,7 @@ extension TestConnection {
         return events
     }
 
-    /// The next bookmark that fulfils a condition.
+    /// Returns the next bookmark that satisfies the condition.
     mutating func bookmark(
         _ condition: (StreamEvent) -> Bool = { _ in true }
     ) async throws
@@ -83,7 +83,7 @@ extension TestConnection {
 }
 
 extension TestServer {
-    /// Waits until the feed has told everything up to a position.
+    /// Waits until the feed's position metric reaches `position`.
     func feedReaches(_ position: Int) async throws {
         try await eventually("the feed reaches \(position)") {
             try await get("/metrics").body.contains("\nestoque_feed_position \(position)\n")

@@ -7,7 +7,7 @@ import NodeInterface
 @testable import NodeHTTP
 
 extension FakeNode {
-    /// A node that has one of each.
+    /// Returns a node with one reservation, one transfer, one sale and one offer.
     static func documented() -> FakeNode {
         let node = FakeNode()
         var held = ReservationLine(sku: "tea", location: "s1", requested: 5)
@@ -49,7 +49,7 @@ extension FakeNode {
         return node
     }
 
-    /// The same with everything else that answers can show.
+    /// Returns a `documented()` node that also has data for every other read route.
     static func stocked() -> FakeNode {
         let node = documented()
         let color = Attribute(name: "color", value: "black")
@@ -77,7 +77,7 @@ extension FakeNode {
         return node
     }
 
-    /// What to ask it for, by route, where the example of the description won't do.
+    /// The request targets for a `stocked()` node, for routes whose documented example doesn't match its data.
     static let targets: [Route: [String]] = [
         .availability: [
             "/v1/availability?sku=tea&sku=none", "/v1/availability?sku=tea&location=s1",
@@ -94,7 +94,7 @@ extension FakeNode {
         .conflicts: ["/v1/conflicts", "/v1/conflicts?location=s1"],
     ]
 
-    /// A row of each kind of document, one of a batch, and one of stock.
+    /// Returns journal rows that cover stock, each kind of document, a batch, a fact and a hold that it released.
     private static func journal(_ books: FakeQueries) -> [HistoryEntry] {
         let movement = NamedMovement(
             sku: "tea",

@@ -7,17 +7,17 @@ import NodeInterface
 @testable import LedgerQueries
 
 extension FakeNode {
-    /// What a row of the journal changes.
+    /// A change that a test applies to the fake node, as one journal row.
     enum Change: Sendable {
-        /// So many units are on hand there now.
+        /// Sets an item's units on hand at a location.
         case stock(SKU, LocationID, onHand: Int64)
-        /// The same for several items, in one row.
+        /// Sets the units on hand of several items, in one row.
         case delivery([SKU], LocationID, onHand: Int64)
         case price(SKU, Int64)
         case location(LocationID, sellsOnline: Bool)
     }
 
-    /// Applies changes as one entry, and tells those who follow; returns its position.
+    /// Applies the changes as one log entry, wakes the feed, and returns the entry's position.
     @discardableResult
     func apply(_ changes: Change...) -> Position {
         let position = with { state in
@@ -33,7 +33,7 @@ extension FakeNode {
         return position
     }
 
-    /// Something was applied that the journal has no row of.
+    /// Advances the position without a journal row, as an entry that changes nothing would.
     func skipPosition() {
         with { $0.stamp.position = Position($0.stamp.position.rawValue + 1) }
     }

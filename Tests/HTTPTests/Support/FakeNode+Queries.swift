@@ -13,14 +13,14 @@ struct FakeQueries: Sendable {
     var transfer: Transfer?
     var sale: Sale?
     var offer: Offer?
-    /// The pages, by the token that leads to each; any other token is a bad one.
+    /// The pages to return, by page token; any other token is rejected as malformed.
     var history: [String?: HistoryPage] = [:]
     var items: [String?: ItemPage] = [:]
     var locations: [String?: LedgerTablePage] = [:]
-    /// What is known of stores: one page each.
+    /// The single page that each store table returns.
     var stores: [StoreTable: StoreList] = [:]
     var storeSummary: Result<StoreSummary, QueryFailure> = .success(StoreSummary())
-    /// Keeps answers until `releaseHeld`.
+    /// Whether query results are held back until `releaseHeld`.
     var isHeld = false
     var levels: Result<[LevelView], QueryFailure> = .success([])
     var histories: [HistoryQuery] = []
@@ -40,7 +40,7 @@ struct FakeFeed: Sendable {
 
     var entries: [HistoryEntry] = []
     var waiters: [Waiter] = []
-    /// The rows can't be read now.
+    /// Whether reads of the journal fail.
     var isBroken = false
 }
 
@@ -159,7 +159,7 @@ extension FakeNode: LedgerQueryService {
         report: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun { preconditionFailure("no test asks it") }
 
-    /// Wakes those for whom there is something, and those whose time is over.
+    /// Completes the long polls that have new rows or have timed out.
     func wakeFollowers(now: NIODeadline) {
         let woken = with { state in
             let last = UInt64(state.books.feed.entries.count)
@@ -179,7 +179,7 @@ extension FakeNode: LedgerQueryService {
         let bad = QueryFailure.malformed(field: "page_token", reason: "is of another question")
         let outcome: Result<Value, QueryFailure> = answer ?? .failure(bad)
         let result = outcome.map { Stamped(value: $0, stamp: stamp) }
-        // The real ones complete on a thread that the connection knows nothing of.
+        // Completes asynchronously, as the real queries do on their own threads.
         let isHeld = with { state in
             if state.books.isHeld { state.held.append { completion(result) } }
             return state.books.isHeld

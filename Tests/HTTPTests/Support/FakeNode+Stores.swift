@@ -7,7 +7,7 @@ import NodeInterface
 @testable import LedgerQueries
 
 extension FakeNode {
-    /// A fact of which everything is said.
+    /// A fact's journal record with every fate flag set.
     static let trace = FactTrace(
         mark: FactMark(location: "s1", epoch: 2, sequence: 9),
         hash: .start,
@@ -16,7 +16,7 @@ extension FakeNode {
         fate: .all
     )
 
-    /// A store that told all until a minute and a half ago, and sells on.
+    /// An active store whose facts are known up to 90 seconds ago.
     static var agent: StoreAgent {
         var agent = StoreAgent(
             location: "s1",
@@ -33,7 +33,7 @@ extension FakeNode {
         return agent
     }
 
-    /// One that never told all, and whose chain has forked.
+    /// A store that is frozen by a fork, and has never reported being up to date.
     static var frozen: StoreAgent {
         var agent = StoreAgent(
             location: "s2",
@@ -46,7 +46,7 @@ extension FakeNode {
         return agent
     }
 
-    /// One conflict with everything that a conflict may have, and one with nothing.
+    /// One conflict with every optional field set, and one with none.
     static var conflicts: [ConflictRow] {
         var oversold = Conflict(
             kind: .unmatched,
@@ -76,7 +76,7 @@ extension FakeNode {
         ]
     }
 
-    /// What the lists of stores give.
+    /// The pages that the store and conflict lists return.
     static var stores: [StoreTable: StoreList] {
         let now = LogTime(microseconds: 1_764_093_690_000_000)
         let reports = [
@@ -97,7 +97,7 @@ extension FakeNode {
     }
 }
 
-/// What the fake node's books say of stores.
+/// The fake node's queries about stores.
 extension FakeNode {
     func list(
         _ table: StoreTable,
@@ -112,7 +112,7 @@ extension FakeNode {
         finish(with { $0.books.stores[table] }.map { .success($0) }, completion)
     }
 
-    /// All in one page.
+    /// Lists a location's stock levels in a single page.
     private func listLevels(
         at location: LocationID,
         _ completion: @escaping @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void

@@ -8,13 +8,13 @@ import Synchronization
 
 import struct Raft.NodeID
 
-/// A node that answers as it is told, and remembers what it was asked.
+/// A `LedgerNode` that returns what the test has set up, and records the requests that it receives.
 final class FakeNode: LedgerNode {
-    /// How `items` and `location` answer.
+    /// How `items` and `find` respond.
     enum Behaviour: Sendable {
         case answers
         case fails(ReadFailure)
-        /// Keeps the completion until `releaseHeld`.
+        /// Holds the completion back until `releaseHeld`.
         case holds
     }
 
@@ -22,7 +22,7 @@ final class FakeNode: LedgerNode {
         var items: [SKU: ItemView] = [:]
         var locations: Set<LocationID> = []
         var locationVersion: UInt64 = 1
-        /// Those that it knows without being asked for them.
+        /// The locations for which `knowsLocation` returns true.
         var knownLocations: Set<LocationID> = []
         var stamp = ReadStamp(
             position: Position(42),
@@ -31,7 +31,7 @@ final class FakeNode: LedgerNode {
             role: .follower
         )
         var servesView = true
-        /// From when on it calls all items unchanged; nil: it can't tell.
+        /// The position since which all items count as unchanged; if nil, the node can't confirm that any are.
         var unchangedSince: Position?
         var viewReads = 0
         var behaviour = Behaviour.answers
@@ -41,15 +41,15 @@ final class FakeNode: LedgerNode {
         var clocks = ClockStatus()
         var samples: [NodeMetrics.Sample] = []
         var asked: [Consistency] = []
-        /// Consistencies that reached `find`.
+        /// The consistency of each call to `find`.
         var lookups: [Consistency] = []
         var deadlines: [NIODeadline] = []
         var held: [@Sendable () -> Void] = []
-        /// What a submitted request is answered with.
+        /// The result of every submitted request.
         var submitResult = SubmitResult.noLeader
         var submitted: [Ledger.Request] = []
         var members: [MemberStatus] = []
-        /// What the other nodes say when they are asked how they are, and who was asked.
+        /// The statuses that the other nodes report; `statusAsked` records each query for one.
         var others: [NodeID: NodeStatus] = [:]
         var statusAsked: [NodeID] = []
         var books = FakeQueries()
@@ -60,10 +60,10 @@ final class FakeNode: LedgerNode {
 
     func with<T: Sendable>(_ body: (inout State) -> T) -> T { state.withLock { body(&$0) } }
 
-    /// Consistencies that reached `items`.
+    /// The consistency of each call to `items`.
     var asked: [Consistency] { with { $0.asked } }
 
-    /// Lets go of all completions that are held.
+    /// Runs all completions that are being held back.
     func releaseHeld() {
         let held = with { state in
             let held = state.held
@@ -262,7 +262,7 @@ extension FakeNode {
     }
 }
 
-/// A level for tests, by the buckets that matter there.
+/// Returns a stock level at a location with the given quantities.
 func level(
     _ location: String,
     onHand: Int64,
@@ -281,7 +281,7 @@ func level(
     return LocatedLevel(place: place, level: level)
 }
 
-/// A store for tests.
+/// Returns an active store location with this id.
 func place(_ id: String, online: Bool = true) -> Location {
     Location(
         id: LocationID(unchecked: id),

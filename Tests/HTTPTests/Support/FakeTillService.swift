@@ -29,7 +29,7 @@ final class FakeTillService: TillService {
     let settings: AgentSettings
     private let state: Mutex<State>
 
-    /// With ten of the tea on the shelf, of which three are its own to sell; or with nothing copied yet.
+    /// Creates an agent with ten units of tea, three of them allotted; without `isReady`, it has no data yet.
     init(
         policy: AgentSettings.CutOffPolicy = .block,
         isReady: Bool = true
@@ -88,7 +88,7 @@ final class FakeTillService: TillService {
 
     var location: LocationID { Self.store }
 
-    /// From now on nothing is answered.
+    /// Makes every later call fail with `AgentStopped`.
     func close() { state.withLock { $0.isClosed = true } }
 
     func submit(
@@ -176,7 +176,7 @@ final class FakeTillService: TillService {
     }
 }
 
-/// Runs a till's server on a port of its own while `body` runs, then shuts it down gracefully.
+/// Runs a till server on a free port while `body` runs, then shuts it down gracefully.
 func withTill(
     _ agent: FakeTillService = FakeTillService(),
     limits: TillLimits = TillLimits(),

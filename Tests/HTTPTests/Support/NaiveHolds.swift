@@ -4,7 +4,7 @@ import NIOCore
 @testable import Carts
 @testable import Node
 
-/// The account of visitors' holds as a plain list, all of which is gone through for each question.
+/// A simple reference model of `VisitorHolds`, which scans a plain list for every operation.
 struct NaiveHolds {
     struct Hold {
         var request: VisitorHolds.HoldRequest
@@ -24,7 +24,7 @@ struct NaiveHolds {
 
     private func place(_ id: ReservationID?) -> Int? { holds.firstIndex { $0.request.id == id } }
 
-    /// A hold ends with its second.
+    /// Rounds a hold's expiry up to the next whole second.
     private func end(_ time: NIODeadline) -> UInt64 { time.uptimeNanoseconds / 1_000_000_000 + 1 }
 
     mutating func count(at now: NIODeadline) -> Int {

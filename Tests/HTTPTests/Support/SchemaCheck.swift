@@ -3,14 +3,16 @@ import JSON
 
 @testable import NodeHTTP
 
-/// Holds values against the schemas of the description: the part of JSON Schema that it uses, and
-/// nothing but that part, so that a keyword which isn't checked can't be written by mistake.
+/// Validates JSON values against the OpenAPI schemas.
+///
+/// It supports only the JSON Schema keywords that the API uses, and reports any other keyword, so that none goes
+/// unchecked by mistake.
 struct SchemaCheck {
-    /// Members that were seen, as `Schema.member`.
+    /// The properties seen in the validated values, as `Schema.member`.
     private(set) var seen: Set<String> = []
     private(set) var faults: [String] = []
 
-    /// Checks a value, as Foundation reads it, by the schema of that name.
+    /// Validates a value that Foundation has parsed against the named schema.
     mutating func check(_ value: Any, by name: String) {
         guard let schema = OpenAPI.schemas[name] else {
             faults.append("there is no schema \(name)")

@@ -5,11 +5,11 @@ import Logging
 
 @testable import Node
 
-/// Somebody of each role, known by a token; the shop is at `s1`.
+/// One test user with a token for each role; the store user's location is `s1`.
 struct Staff {
     let tokens = Dictionary(uniqueKeysWithValues: AccessRole.allCases.map { ($0, BearerToken()) })
 
-    /// Lets them in, by the name of `the-` and their role.
+    /// An authorizer that knows each user by the name `the-ROLE`.
     var authorizer: Authorizer {
         let book = GrantTable()
         book.take(
@@ -31,7 +31,7 @@ struct Staff {
         }
     }
 
-    /// The headers of a write by somebody of a role, or by nobody who is known.
+    /// Returns the headers of a write by the user with this role, or by an anonymous caller if it is nil.
     func headers(_ role: AccessRole?, key: String = "k-1") -> [String] {
         ["Content-Type: application/json", "Idempotency-Key: \(key)"]
             + (role.flatMap { tokens[$0] }.map { ["Authorization: Bearer \($0.text)"] } ?? [])

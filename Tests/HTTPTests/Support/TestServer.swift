@@ -12,7 +12,7 @@ import Glibc
 import Darwin
 #endif
 
-/// Runs a server over `node` on a port of its own while `body` runs, then shuts it down gracefully.
+/// Runs an HTTP server for `node` on a free port while `body` runs, then shuts it down gracefully.
 func withServer(
     _ node: FakeNode,
     limits: HTTPLimits = HTTPLimits(),
@@ -35,7 +35,7 @@ func withServer(
     }
 }
 
-/// Runs the server that `make` gives while `body` runs, then shuts it down gracefully.
+/// Runs the server that `make` creates while `body` runs, then shuts it down gracefully.
 func running(
     host: String = "test",
     _ body: (TestServer) async throws -> Void,
@@ -68,17 +68,17 @@ func running(
     }
 }
 
-/// The usual limits but for a change.
+/// Returns the default limits with one change applied.
 func changed(_ change: (inout HTTPLimits) -> Void) -> HTTPLimits {
     var limits = HTTPLimits()
     change(&limits)
     return limits
 }
 
-/// A server that runs, and ways to talk to it.
+/// A running test server, with methods for sending it requests.
 struct TestServer: Sendable {
     let address: SocketAddress
-    /// As requests call the server.
+    /// The `Host` header that requests send.
     var host = "test"
     let shutDown: @Sendable () async -> Void
 
@@ -107,7 +107,7 @@ struct TestServer: Sendable {
         }
     }
 
-    /// One request on a connection of its own.
+    /// Sends one request on a new connection.
     func get(
         _ target: String,
         method: String = "GET",
@@ -122,7 +122,7 @@ struct TestServer: Sendable {
     }
 }
 
-/// One connection, read and written byte by byte.
+/// A raw client connection, which gives tests control over the exact bytes.
 struct TestConnection {
     var iterator: NIOAsyncChannelInboundStream<ByteBuffer>.AsyncIterator
     let outbound: NIOAsyncChannelOutboundWriter<ByteBuffer>
@@ -155,7 +155,7 @@ struct TestConnection {
         return try await response(isHead: method == "HEAD")
     }
 
-    /// The next answer on the connection.
+    /// Reads the next response on the connection.
     mutating func response(isHead: Bool = false) async throws -> TestResponse {
         while true {
             if let response = TestResponse(consuming: &received, isHead: isHead) { return response }
@@ -167,7 +167,7 @@ struct TestConnection {
         }
     }
 
-    /// What comes next, up to a separator, without it; nil at the end.
+    /// Reads up to a separator and returns the text before it, or nil if the connection ends first.
     mutating func text(until separator: String) async throws -> String? {
         while true {
             if let end = received.readableBytesView.firstRange(of: separator.utf8) {
@@ -181,25 +181,25 @@ struct TestConnection {
         }
     }
 
-    /// Reads to the end; true when nothing came any more.
+    /// Reads until the server closes the connection, and returns true if no unread bytes arrived.
     mutating func isClosedByServer() async throws -> Bool {
         do {
             while var more = try await iterator.next(isolation: #isolation) {
                 received.writeBuffer(&more)
             }
         } catch let error as IOError where error.errnoCode == ECONNRESET {
-            // Bytes of ours that crossed the end on their way: closed all the same.
+            // A reset means that the client's bytes arrived after the server had closed, which also counts as closed.
         }
         return received.readableBytes == 0
     }
 }
 
-/// An answer, taken apart.
+/// A parsed HTTP response.
 struct TestResponse: Sendable {
     var status: Int
-    /// By lower-case name; a name that comes twice would trap, as it never should.
+    /// The headers by lower-case name; parsing traps on a duplicate, which the server must never send.
     var headers: [String: String]
-    /// As text, as far as it is.
+    /// The body decoded as UTF-8.
     var body: String { String(buffer: bytes) }
     var bytes: ByteBuffer
 
@@ -227,7 +227,7 @@ struct TestResponse: Sendable {
     }
 }
 
-/// Something that a test needs didn't happen.
+/// The error thrown when something that a test depends on doesn't happen.
 struct TestFailure: Error {
     let what: String
     init(_ what: String) { self.what = what }

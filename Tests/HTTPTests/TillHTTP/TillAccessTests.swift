@@ -9,12 +9,12 @@ import TillHTTP
 
 @testable import NodeHTTP
 
-/// Who may do what at a store whose agent doesn't let everybody do everything.
+/// Tests access control at a store's agent.
 @Suite struct TillAccessTests {
     private static let shops: Set<AccessRole> = [.admin, .store]
     private static let books: Set<AccessRole> = [.admin, .operator, .store]
 
-    /// Every route but those that are for everybody, with who may ask.
+    /// Every protected route, with the roles that may use it.
     static let routes: [(method: String, path: String, roles: Set<AccessRole>)] =
         [
             "sales", "receipts", "returns", "counts", "damage", "write-offs", "adjustments",
@@ -31,7 +31,7 @@ import TillHTTP
 
     private static func bearer(_ name: String) -> String { "Authorization: Bearer \(token(name))" }
 
-    /// Somebody of each role, known by a token.
+    /// Returns a grant table with one token holder for each role.
     private static func book() -> GrantTable {
         let book = GrantTable()
         book.take(all: AccessRole.allCases.map { grant("\($0)", $0) })
@@ -57,7 +57,7 @@ import TillHTTP
         }
     }
 
-    @Test func `each route is for those roles alone`() async throws {
+    @Test func `each till route admits exactly the expected roles`() async throws {
         try await withTill(authorizer: Self.authorizer(Self.book())) { server in
             for route in Self.routes {
                 let nobody = try await server.get(route.path, method: route.method)
@@ -81,7 +81,7 @@ import TillHTTP
         }
     }
 
-    @Test func `a till with a token sells, and one whose token is taken away doesn't`()
+    @Test func `a till can sell with its token until the token is revoked`()
         async throws
     {
         let agent = FakeTillService()
@@ -105,7 +105,7 @@ import TillHTTP
         }
     }
 
-    @Test func `a page signs in once, also without TLS, and out again`() async throws {
+    @Test func `the till page can sign in with a cookie, even without TLS, and sign out`() async throws {
         try await withTill(authorizer: Self.authorizer(Self.book())) { server in
             func signIn(_ token: String, _ more: String...) async throws -> TestResponse {
                 try await server.get(
@@ -128,7 +128,7 @@ import TillHTTP
         }
     }
 
-    @Test func `before the cluster has said who may sell, only this machine's token is known`()
+    @Test func `until the agent has the cluster's grants, only the local token is accepted`()
         async throws
     {
         let book = GrantTable()
@@ -147,7 +147,7 @@ import TillHTTP
         }
     }
 
-    @Test func `who follows the status is told nothing more once that is taken away`()
+    @Test func `a status stream ends when its caller's access is revoked`()
         async throws
     {
         var limits = TillLimits()

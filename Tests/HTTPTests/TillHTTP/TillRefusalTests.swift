@@ -5,9 +5,9 @@ import TillHTTP
 
 @testable import NodeHTTP
 
-/// Every way in which a till's request can be wrong.
+/// Tests the errors for a till's invalid requests.
 @Suite struct TillRefusalTests {
-    /// A request that never gets to the agent, and what it is told.
+    /// An invalid request that must change nothing, and the expected error.
     struct Malformed: Sendable, CustomTestStringConvertible {
         var body: String
         var status = 400
@@ -139,7 +139,7 @@ import TillHTTP
     ]
 
     @Test(arguments: malformed)
-    func `a request that is wrong is told what is wrong, and does nothing`(
+    func `an invalid till write gets a specific error and records no fact`(
         _ wrong: Malformed
     ) async throws {
         let agent = FakeTillService()
@@ -161,7 +161,7 @@ import TillHTTP
         "/v1/items?q=a&q=b", "/v1/items?limit=0", "/v1/items?limit=201", "/v1/items?x=1",
         "/v1/items?q=%zz", "/v1/status?x=1", "/v1/pickups?q=a", "/v1/pickups?after=a%20b",
     ])
-    func `a question that is wrong is told so`(path: String) async throws {
+    func `an invalid query parameter at the till gets 400`(path: String) async throws {
         try await withTill { server in
             let answer = try await server.get(path)
             #expect(answer.status == 400)
@@ -169,7 +169,7 @@ import TillHTTP
         }
     }
 
-    @Test func `under another name than its own it isn't there`() async throws {
+    @Test func `a local till server rejects a Host header that isn't a local name`() async throws {
         try await withTill { server in
             var elsewhere = server
             elsewhere.host = "shop.example.org"
@@ -184,7 +184,7 @@ import TillHTTP
         }
     }
 
-    @Test func `more followers than may be are turned away`() async throws {
+    @Test func `status streams beyond the limit get 503`() async throws {
         var limits = TillLimits()
         limits.followersMax = 1
         limits.followEvery = .milliseconds(1)

@@ -6,7 +6,7 @@ import TillHTTP
 @testable import NodeHTTP
 @testable import WebAssets
 
-/// What tills are told over HTTP by an agent that is cut off.
+/// Tests the till's HTTP API on an agent that is offline.
 @Suite struct TillTests {
     static let sale = "{\"lines\":[{\"sku\":\"TEA-250\",\"quantity\":2}]}"
 
@@ -23,7 +23,7 @@ import TillHTTP
         try await server.get(path, method: "POST", headers: Self.headers(key), body: body)
     }
 
-    @Test func `a sale has a receipt, and is made once however often it is asked for`() async throws
+    @Test func `a till sale returns a receipt, and a retry with the same key doesn't sell again`() async throws
     {
         let agent = FakeTillService()
         try await withTill(agent) { server in
@@ -47,7 +47,7 @@ import TillHTTP
         }
     }
 
-    @Test func `a till that waits to be told to go on is told so`() async throws {
+    @Test func `a till that sends Expect 100-continue gets the interim response`() async throws {
         try await withTill { server in
             try await server.connect { connection in
                 let headers =
@@ -66,7 +66,7 @@ import TillHTTP
         }
     }
 
-    @Test func `what is beyond its rights says what is left, and since when it is cut off`()
+    @Test func `an offline sale beyond the allotment is refused with the units left and the outage's start`()
         async throws
     {
         try await withTill { server in
@@ -80,7 +80,7 @@ import TillHTTP
         }
     }
 
-    @Test func `a shop that overdraws sells all the same, and says so`() async throws {
+    @Test func `with the overdraw policy, a sale beyond the allotment succeeds and reports the excess`() async throws {
         try await withTill(FakeTillService(policy: .overdraw)) { server in
             let body = "{\"lines\":[{\"sku\":\"TEA-250\",\"quantity\":4}]}"
             let sold = try await post(server, "/v1/sales", body)
@@ -89,7 +89,7 @@ import TillHTTP
         }
     }
 
-    @Test func `goods come, come back, are counted, damaged, written off and corrected`()
+    @Test func `the till API records receipts, returns, damage, write-offs, adjustments and counts`()
         async throws
     {
         let agent = FakeTillService()
@@ -127,7 +127,7 @@ import TillHTTP
         }
     }
 
-    @Test func `a price of its own holds at once, and goes again`() async throws {
+    @Test func `a store's own price applies at once, and can be removed again`() async throws {
         let agent = FakeTillService()
         try await withTill(agent) { server in
             let price = "{\"amount\":299,\"currency\":\"EUR\"}"
@@ -141,7 +141,7 @@ import TillHTTP
         }
     }
 
-    @Test func `items are found by words, and one by its SKU`() async throws {
+    @Test func `the till API searches and lists items, and returns 404 for an unknown SKU`() async throws {
         try await withTill { server in
             let found = try await server.get("/v1/items?q=green")
             #expect(
@@ -158,7 +158,7 @@ import TillHTTP
         }
     }
 
-    @Test func `the status says what waits, and so do the metrics`() async throws {
+    @Test func `the agent's status and metrics show the unsent facts and the remaining allotment`() async throws {
         try await withTill { server in
             _ = try await post(server, "/v1/sales", Self.sale)
             let status = try await server.get("/v1/status").body
@@ -177,7 +177,7 @@ import TillHTTP
         }
     }
 
-    @Test func `whoever follows the status hears of a sale, until the server stops`() async throws {
+    @Test func `a status stream reports a sale, and ends when the server stops`() async throws {
         var limits = TillLimits()
         limits.followEvery = .milliseconds(1)
         try await withTill(limits: limits) { server in
@@ -199,7 +199,7 @@ import TillHTTP
         }
     }
 
-    @Test func `an agent without a copy sells nothing, and one that has ended neither`()
+    @Test func `an agent sells nothing before its first sync or after it has stopped`()
         async throws
     {
         try await withTill(FakeTillService(isReady: false)) { server in
@@ -217,7 +217,7 @@ import TillHTTP
         }
     }
 
-    @Test func `the page is at the root, and may do nothing but load from here`() async throws {
+    @Test func `the till page is served at the root with a strict Content-Security-Policy`() async throws {
         try await withTill { server in
             let page = try await server.get("/")
             #expect(page.status == 200)

@@ -6,12 +6,12 @@ import Testing
 @testable import NodeHTTP
 @testable import WebAssets
 
-/// The pages are in the program, as they are in the source, and may do nothing but load from here.
+/// Checks that the embedded pages match their sources, and can load resources only from their own server.
 @Suite struct PageTests {
     private static let web = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../../../Sources/Node/WebAssets/Web")
 
-    @Test func `the program holds every file as it is in the source`() throws {
+    @Test func `the embedded web assets match the files in the source tree`() throws {
         let names = try FileManager.default.contentsOfDirectory(atPath: Self.web.path).sorted()
         #expect(!names.isEmpty)
         #expect(EmbeddedFile.all.map { "\($0.name)" } == names, "run WebAssets/generate")
@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(arguments: ["/", "/cart", "/item/a", "/item/a%2Fb", "/ops", "/?q=tea"])
-    func `a page may load from here and nothing else`(path: String) async throws {
+    func `each page's security headers allow resources only from its own server`(path: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(path)
             #expect(response.status == 200)
@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func `no page has a script, a style or a listener in its text`() {
+    @Test func `no HTML file has an inline script, style or event handler`() {
         for file in EmbeddedFile.all where "\(file.name)".hasSuffix(".html") {
             let text = "\(file.text)"
             #expect(!text.contains("<style"))
@@ -50,7 +50,7 @@ import Testing
         }
     }
 
-    @Test func `every file that a page or a script names is there`() {
+    @Test func `every asset that a page or script refers to exists`() {
         let names = Set(EmbeddedFile.all.map { "\($0.name)" })
         for file in EmbeddedFile.all {
             for match in "\(file.text)".matches(of: #/["'](?:\/assets|\.)\/([a-z.]+)["']/#) {
@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func `nothing of the ledger is ever read as HTML`() {
+    @Test func `no script uses an API that interprets text as HTML or code`() {
         let forbidden = [
             "innerHTML", "outerHTML", "insertAdjacentHTML", "document.write", "DOMParser", "eval(",
             "setHTMLUnsafe", "srcdoc",
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func `a file comes with its type and is not sent twice`() async throws {
+    @Test func `an asset is served with its content type, and gets 304 for a matching ETag`() async throws {
         try await withServer(FakeNode()) { server in
             for (name, type) in [
                 ("store.js", "text/javascript; charset=utf-8"),
@@ -100,14 +100,14 @@ import Testing
         "/assets/", "/assets/none.js", "/assets/store.html", "/assets/../Package.swift",
         "/assets/%2e%2e/x", "/item/", "/item/a/b", "/cart/", "/ops/x", "/index.html",
     ])
-    func `what isn't there is not found`(path: String) async throws {
+    func `an unknown page or asset path gets 404`(path: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(path)
             #expect(response.status == 404)
         }
     }
 
-    @Test func `pages are only read`() async throws {
+    @Test func `a POST to a page gets 405`() async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get("/", method: "POST", body: "x")
             #expect(response.status == 405)

@@ -3,7 +3,7 @@ import WebAssets
 
 @testable import NodeHTTP
 
-/// What a shop sets, and what its window asks for.
+/// Tests the storefront's settings, and the validation of its order and search requests.
 @Suite struct StorefrontTests {
     @Test(arguments: [
         (#"{"paymentUrl":"javascript:a"}"#, "paymentUrl must"),
@@ -15,7 +15,7 @@ import WebAssets
         (#"{"colours":{"dark":{"ink":"red}"}}}"#, "colours.dark.ink must"),
         (#"{"texts":{"en":{"foter":"a"}}}"#, "texts.en.foter is not known"),
     ])
-    func `a wrong setting is named`(json: String, complaint: String) {
+    func `an invalid storefront setting is reported by name`(json: String, complaint: String) {
         let flaw = #expect(throws: Storefront.InvalidFile.self) {
             try Storefront(Array(json.utf8)) { _ in nil }
         }
@@ -28,7 +28,7 @@ import WebAssets
         (#""recipient":{"name":"a"}"#, "recipient.contact"),
         (#""recipient":{"name":"a","contact":"b","address":"\n"}"#, "recipient.address"),
     ])
-    func `a wrong order is refused`(members: String, complaint: String) async throws {
+    func `an order with an invalid reference or recipient gets 400`(members: String, complaint: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(
                 "/v1/holds/\(HoldTests.reservation):confirm",
@@ -42,7 +42,7 @@ import WebAssets
     }
 
     @Test(arguments: ["sort", "match", "facets", "attribute"])
-    func `a wrong refinement of a search is named`(name: String) async throws {
+    func `an invalid search option gets 400 with its name`(name: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get("/v1/items?\(name)=red")
             #expect(response.status == 400)

@@ -8,14 +8,14 @@ import Testing
 @Suite struct `compressed answers` {
     private static let zipped = "Accept-Encoding: br, gzip;q=0.5"
 
-    /// A query for so many items that the answer is long.
+    /// Returns an availability query for `count` items.
     private func target(_ count: Int) -> String {
         "/v1/availability?" + (0..<count).map { "sku=item-\($0)" }.joined(separator: "&")
     }
 
-    /// Short ones are compressed where they are, long ones elsewhere.
+    /// The smaller body is compressed on the event loop, and the larger on another thread.
     @Test(arguments: [20, 100])
-    func `a long body comes as gzip to those who accept it`(count: Int) async throws {
+    func `a large body is gzipped for clients that accept gzip`(count: Int) async throws {
         try await withServer(FakeNode()) { server in
             try await server.connect { connection in
                 let plain = try await connection.request(target(count))
@@ -27,13 +27,13 @@ import Testing
                 #expect(plain.headers["vary"] == "accept-encoding")
                 #expect(zipped.headers["vary"] == "accept-encoding")
                 #expect(zipped.headers["etag"] != plain.headers["etag"])
-                // The same connection goes on, in order.
+                // The connection stays usable afterwards.
                 #expect(try await connection.request("/v1/items/none").status == 404)
             }
         }
     }
 
-    @Test func `a client that has either form is told so, by its name`() async throws {
+    @Test func `the ETag of either the plain or the gzipped body gets a 304 with that same ETag`() async throws {
         try await withServer(FakeNode()) { server in
             for headers in [[], [Self.zipped]] {
                 let first = try await server.get(target(30), headers: headers)
@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func `a HEAD says what a GET would`() async throws {
+    @Test func `a HEAD response has the same headers as the GET response`() async throws {
         try await withServer(FakeNode()) { server in
             for headers in [[], [Self.zipped]] {
                 let got = try await server.get(target(50), headers: headers)
@@ -69,7 +69,7 @@ import Testing
         "Accept-Encoding: identity", "Accept-Encoding: gzip;q=0", "Accept-Encoding:",
         "Accept-Encoding: *;q=0", "Accept-Encoding: gzip;q=0.0, *", "Accept-Encoding: br",
     ])
-    func `who does not accept it gets none`(header: String) async throws {
+    func `a client that doesn't accept gzip gets an uncompressed body`(header: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target(50), headers: [header])
             #expect(response.headers["content-encoding"] == nil)
@@ -77,7 +77,7 @@ import Testing
     }
 
     @Test(arguments: ["GZIP", "x-gzip", "*", "deflate, *;q=0.1", "gzip ; q=1"])
-    func `who accepts it in other words gets it`(value: String) async throws {
+    func `gzip is accepted under its other spellings and wildcards`(value: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(
                 target(50),
@@ -87,7 +87,7 @@ import Testing
         }
     }
 
-    @Test func `a short body stays as it is`() async throws {
+    @Test func `a small body isn't compressed`() async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target(1), headers: [Self.zipped])
             #expect(response.headers["content-encoding"] == nil)
@@ -108,7 +108,7 @@ import Testing
         }
     }
 
-    @Test func `when too many are under way, a body goes out as it is`() async throws {
+    @Test func `a body is sent uncompressed when too many compressions are in flight`() async throws {
         let limits = changed { $0.compressionsMax = 0 }
         try await withServer(FakeNode(), limits: limits) { server in
             let response = try await server.get(target(100), headers: [Self.zipped])
@@ -118,7 +118,7 @@ import Testing
     }
 }
 
-/// What gzip's bytes stand for, nil when they are none.
+/// Decompresses gzip data, or returns nil if it is invalid.
 private func unzip(_ bytes: ByteBuffer) -> ByteBuffer? {
     var stream = z_stream()
     let version = ZLIB_VERSION

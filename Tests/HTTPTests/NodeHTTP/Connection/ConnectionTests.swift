@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite struct `connections` {
-    @Test func `answers come in the order of the requests whoever gives them`() async throws {
+    @Test func `pipelined requests are answered in order, whichever handler serves them`() async throws {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -21,7 +21,7 @@ import Testing
         }
     }
 
-    @Test func `a request split into bytes is one request`() async throws {
+    @Test func `a request that arrives one byte at a time is handled normally`() async throws {
         try await withServer(FakeNode()) { server in
             try await server.connect { connection in
                 for character in "GET /v1/items/b HTTP/1.1\r\nHost: t\r\n\r\n" {
@@ -33,7 +33,7 @@ import Testing
     }
 
     @Test(arguments: ["Connection: close", "Connection: Close"])
-    func `a client that closes is closed behind the answer`(header: String) async throws {
+    func `a request with Connection close is answered and then the connection is closed`(header: String) async throws {
         try await withServer(FakeNode()) { server in
             for target in ["/v1/items/b", "/nowhere"] {
                 try await server.connect { connection in
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `a client that ends its side still gets its answer`() async throws {
+    @Test func `a client that half-closes its connection still gets its reply`() async throws {
         let node = FakeNode()
         node.with {
             $0.servesView = false
@@ -117,7 +117,7 @@ import Testing
             "headers-too-large"
         ),
     ])
-    func `what can not go on is answered and closed`(
+    func `a malformed or oversized request gets an error, and its connection is closed`(
         bytes: String,
         status: Int,
         type: String
@@ -138,7 +138,7 @@ import Testing
     }
 
     @Test(arguments: ["/v1/availability:batchGet", "/nowhere"])
-    func `a chunked body is cut off at the limit`(target: String) async throws {
+    func `a chunked body over the size limit gets an error, and its connection is closed`(target: String) async throws {
         try await withServer(FakeNode(), limits: changed { $0.bodyBytesMax = 1_000 }) { server in
             try await server.connect { connection in
                 try await connection.send(
@@ -152,7 +152,7 @@ import Testing
         }
     }
 
-    @Test func `a request answered before its end is counted once`() async throws {
+    @Test func `a request answered before its body ends is counted once in the metrics`() async throws {
         try await withServer(FakeNode()) { server in
             try await server.connect { connection in
                 try await connection.send(
@@ -169,7 +169,7 @@ import Testing
         }
     }
 
-    @Test func `a body of another type is refused`() async throws {
+    @Test func `a body that isn't JSON gets 415`() async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(
                 "/v1/availability:batchGet",
@@ -181,7 +181,7 @@ import Testing
         }
     }
 
-    @Test func `who waits to be told to go on is told so`() async throws {
+    @Test func `a client that sends Expect 100-continue gets the interim response`() async throws {
         try await withServer(FakeNode()) { server in
             try await server.connect { connection in
                 try await connection.send(
@@ -204,7 +204,7 @@ import Testing
     }
 
     @Test(arguments: ["", "GET /v1/items/a HTTP/1.1\r\nHost:"])
-    func `a silent client is cut off`(bytes: String) async throws {
+    func `a silent client is disconnected after the timeout`(bytes: String) async throws {
         try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .milliseconds(30) }) {
             server in
             try await server.connect { connection in
@@ -214,7 +214,7 @@ import Testing
         }
     }
 
-    @Test func `a body that trickles is cut off however busy it looks`() async throws {
+    @Test func `a body that trickles in slowly gets 408 at the timeout`() async throws {
         try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .milliseconds(400) })
         {
             server in
@@ -238,7 +238,7 @@ import Testing
         }
     }
 
-    @Test func `a connection in use lives longer than the timeout`() async throws {
+    @Test func `a connection that keeps making requests outlives the client timeout`() async throws {
         try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .seconds(2) }) {
             server in
             try await server.connect { connection in
@@ -250,14 +250,14 @@ import Testing
         }
     }
 
-    @Test func `a reader that asks but does not take its answers is held back`() async throws {
+    @Test func `the server stops answering a client that doesn't read its replies, until it does`() async throws {
         let node = FakeNode()
         let target =
             "/v1/availability?"
             + (100..<200).map { "sku=" + String(repeating: "x", count: 60) + "\($0)" }
             .joined(separator: "&")
         let request = ByteBuffer(string: "GET \(target) HTTP/1.1\r\nHost: t\r\n\r\n")
-        // Some 8 MB of answers, more than the buffers of both ends hold.
+        // About 8 MB of replies, which is more than the socket buffers of both ends hold.
         let count = 500
         try await withServer(node) { server in
             try await server.connect { connection in
@@ -310,7 +310,7 @@ import Testing
     }
 
     @Test(arguments: ["/v1/items/a", "/nowhere"])
-    func `an offer to upgrade is answered plainly and ends the connection`(
+    func `an upgrade request gets an ordinary reply, and its connection is closed`(
         target: String
     )
         async throws
@@ -329,7 +329,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...8)
-    func `damaged and cut requests never stop the server`(seed: UInt64) async throws {
+    func `corrupted and truncated requests never crash the server or leak connections`(seed: UInt64) async throws {
         let node = FakeNode()
         node.put("a")
         let whole =
@@ -349,7 +349,7 @@ import Testing
                 let cut = Int.random(in: bytes.indices, using: &random)
                 let middle = Int.random(in: 0...cut, using: &random)
                 try await server.connect { connection in
-                    // The server may hang up on us at any byte.
+                    // The server may close the connection at any byte.
                     try? await connection.outbound.write(ByteBuffer(bytes: bytes[..<middle]))
                     try? await connection.outbound.write(ByteBuffer(bytes: bytes[middle..<cut]))
                     connection.outbound.finish()

@@ -9,7 +9,7 @@ import Testing
 @testable import LedgerQueries
 
 @Suite struct `limits on clients` {
-    @Test func `beyond the connections that are served, only the node's health is told`()
+    @Test func `connections beyond the limit may only make health probes`()
         async throws
     {
         let limits = changed {
@@ -47,14 +47,14 @@ import Testing
     }
 
     @Test(arguments: [(20_000, 9_488, 256), (4_096, 1_536, 256), (1_024, 384, 64), (64, 24, 4)])
-    func `connections take at most half of the files`(files: Int, served: Int, spare: Int) {
+    func `the connection limits use at most half of the file descriptors`(files: Int, served: Int, spare: Int) {
         let limits = changed { $0.fit(files: files) }
         #expect(limits.connectionsMax == served)
         #expect(limits.spareConnectionsMax == spare)
         #expect(served + 2 * spare <= max(files / 2, 1))
     }
 
-    @Test func `still further ones are turned away at once`() async throws {
+    @Test func `connections beyond the spare limit get 503 at once`() async throws {
         let limits = changed {
             $0.connectionsMax = 1
             $0.evictionIdleTime = .hours(1)
@@ -69,7 +69,7 @@ import Testing
                         try await first.request("/metrics").body.contains("_connections 2\n")
                     }
                     try await server.connect { third in
-                        // It is told before it has asked anything.
+                        // The error arrives before the client has sent a request.
                         let refusal = try await third.response()
                         #expect(refusal.status == 503)
                         #expect(refusal.body.contains("too-many-connections"))
@@ -83,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func `a spare connection that asks nothing is told why it is closed`() async throws {
+    @Test func `a spare connection that sends no request gets 503 and is closed`() async throws {
         let limits = changed {
             $0.connectionsMax = 1
             $0.evictionIdleTime = .hours(1)
@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test(arguments: ["", "GET /v1/items/a HTTP/1.1\r\nHost:"])
-    func `a first request must come sooner than a later one`(bytes: String) async throws {
+    func `a connection's first request has a shorter timeout than later ones`(bytes: String) async throws {
         let limits = changed {
             $0.firstRequestTimeout = .milliseconds(30)
             $0.clientTimeout = .seconds(60)
@@ -115,7 +115,7 @@ import Testing
         }
     }
 
-    @Test func `a header that trickles is cut off however busy it looks`() async throws {
+    @Test func `a connection whose headers trickle in slowly is closed at the timeout`() async throws {
         let limits = changed { $0.firstRequestTimeout = .milliseconds(300) }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { connection in
@@ -134,7 +134,7 @@ import Testing
         }
     }
 
-    @Test func `a reader that never takes its answers is cut off`() async throws {
+    @Test func `a client that never reads its replies is disconnected`() async throws {
         let target =
             "/v1/availability?"
             + (100..<200).map { "sku=" + String(repeating: "x", count: 60) + "\($0)" }
@@ -147,7 +147,7 @@ import Testing
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { connection in
                 let outbound = connection.outbound
-                // Until the server closes: nothing is read here meanwhile.
+                // Keeps sending, without reading, until the server closes the connection.
                 var isOpen = true
                 while isOpen {
                     do { try await outbound.write(request) } catch { isOpen = false }
@@ -159,7 +159,7 @@ import Testing
         }
     }
 
-    @Test func `one client's reads of the books are bounded, and others are served`() async throws {
+    @Test func `a client with too many database queries gets 429, while its other reads are served`() async throws {
         let node = FakeNode()
         node.with { $0.books.items[nil] = ItemPage(items: [], nextPageToken: nil) }
         node.with { $0.books.isHeld = true }
@@ -174,7 +174,7 @@ import Testing
                 #expect(third.status == 429)
                 #expect(third.headers["retry-after"] == "1")
                 #expect(third.body.contains("too-many-requests"))
-                // Other reads aren't concerned.
+                // The limit doesn't apply to reads from memory.
                 #expect(try await server.get("/v1/items/a").status == 404)
                 node.with { $0.books.isHeld = false }
                 node.releaseHeld()
@@ -184,7 +184,7 @@ import Testing
         }
     }
 
-    @Test func `a linearizable read of the books waits for the position that was confirmed`()
+    @Test func `a linearizable database query waits for the position that the quorum confirmed`()
         async throws
     {
         let node = FakeNode()

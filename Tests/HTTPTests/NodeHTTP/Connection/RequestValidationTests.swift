@@ -68,7 +68,7 @@ import Testing
         ("/v1/movements?reservation=r&sku=a", "reservation"),
         ("/v1/movements?document=d&request=r", "document"),
     ])
-    func `are refused with the parameter's name`(target: String, parameter: String) async throws {
+    func `an invalid parameter gets 400 with the parameter's name`(target: String, parameter: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target)
             #expect(response.status == 400)
@@ -84,7 +84,7 @@ import Testing
         "/v1/stock/a", "/v1/stock/a/", "/v1/stock//a", "/v1/stock/a/b/c", "/livez/",
         "/v1/availability/", "/v1/movements/", "/v1/reservations", "/v1/offers/s1", "/v1/sales/a/b",
     ])
-    func `paths that lead nowhere are a problem too`(target: String) async throws {
+    func `an unknown path gets a 404 problem`(target: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target)
             #expect(response.status == 404)
@@ -99,7 +99,7 @@ import Testing
         ("/v1/availability:batchGet", "GET", "POST, OPTIONS"),
         ("/metrics", "PUT", "GET, HEAD, OPTIONS"),
     ])
-    func `another method is told which are known`(
+    func `an unsupported method gets 405 with the allowed methods`(
         target: String,
         method: String,
         allow: String
@@ -115,7 +115,7 @@ import Testing
     }
 
     @Test(arguments: ["/v1/availability?sku=a", "/readyz"])
-    func `a browser's preflight is told what it may ask`(target: String) async throws {
+    func `a CORS preflight for a read returns the allowed methods and origin`(target: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target, method: "OPTIONS")
             #expect(response.status == 204)
@@ -128,7 +128,7 @@ import Testing
         "/v1/availability?sku=A%2bB%26C", "/v1/availability?sku=A+B%26C",
         "/v1/availability?&&s%6bu=A%2BB%26C&", "http://shop.example:80/v1/availability?sku=A+B%26C",
     ])
-    func `encodings are undone in names and values`(target: String) async throws {
+    func `percent-encoding is decoded in parameter names and values`(target: String) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target)
             #expect(response.status == 200)

@@ -13,7 +13,7 @@ import Testing
 @testable import NodeHTTP
 
 @Suite struct `the description of the API` {
-    @Test func `every route is described once, and nothing else is`() {
+    @Test func `every route has exactly one documented operation`() {
         let described = APIOperation.all.map(\.route.index)
         let routes = Route.allCases.filter { $0 != .other }.map(\.index)
         #expect(described.sorted() == routes.sorted())
@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test(arguments: APIOperation.all)
-    func `a described path leads to its route, by its method`(operation: APIOperation) {
+    func `each documented path and method matches its route`(operation: APIOperation) {
         let segments = operation.path.split(separator: "/").map {
             $0.hasPrefix("{") ? "x" : String($0)
         }
@@ -34,7 +34,7 @@ import Testing
         #expect(methods.filter { $0 != "head" && $0 != "options" } == [operation.method])
     }
 
-    @Test func `every parameter that is described is known, and no other`() async throws {
+    @Test func `the server accepts every documented query parameter and rejects an unknown one`() async throws {
         try await withServer(FakeNode()) { server in
             for operation in APIOperation.all where operation.isRead {
                 let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    @Test func `answers hold what is described, and all of it`() async throws {
+    @Test func `real responses match their schemas, and every documented property occurs`() async throws {
         let node = FakeNode.stocked()
         ClusterEndpointTests.join(node)
         var check = SchemaCheck()
@@ -130,7 +130,7 @@ import Testing
         )
         check.check(try parse(String(buffer: detailed)), by: "MovementList")
         #expect(check.faults == [])
-        // A member that no answer ever has would be described for nothing.
+        // A documented property that no response ever has would be a mistake.
         for schema in OpenAPI.schemas.members {
             for property in schema.value["properties"]?.members ?? [] {
                 #expect(check.seen.contains("\(schema.name).\(property.name)"))
@@ -138,7 +138,7 @@ import Testing
         }
     }
 
-    /// What carts write is described too.
+    /// Checks the carts' requests and responses against their schemas.
     private func checkCarts(
         _ node: FakeNode,
         _ server: TestServer,
@@ -185,7 +185,7 @@ import Testing
         check.check(try parse(try await post("/v1/holds", wrong).body), by: "Problem")
     }
 
-    /// So is what shops write.
+    /// Checks the stores' write requests and responses against their schemas.
     private func checkShops(_ check: inout SchemaCheck) async throws {
         let staff = Staff()
         let node = FakeNode.documented()
@@ -210,7 +210,7 @@ import Testing
         }
     }
 
-    @Test func `problems are refused with a status that is described`() {
+    @Test func `each operation documents the HTTP status of every error that it can return`() {
         for operation in APIOperation.all {
             let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
             let statuses = Set((described?["responses"]?.members ?? []).map(\.name))
@@ -220,7 +220,7 @@ import Testing
         }
     }
 
-    @Test func `every reference leads somewhere`() {
+    @Test func `every reference in the OpenAPI document resolves`() {
         var missing: [String] = []
         func look(_ value: JSONValue) {
             if let reference = value["$ref"]?.text {
@@ -236,7 +236,7 @@ import Testing
     }
 
     @Test(arguments: ["/openapi.json", "/docs", "/docs/style.css"])
-    func `it is served like any resource`(target: String) async throws {
+    func `the API reference is served with caching, ETags and HEAD support`(target: String) async throws {
         try await withServer(FakeNode()) { server in
             let plain = try await server.get(target)
             #expect(plain.status == 200)
@@ -251,7 +251,7 @@ import Testing
         }
     }
 
-    @Test func `the page names every resource and loads nothing from elsewhere`() async throws {
+    @Test func `the reference page lists every operation and schema, and loads nothing from other origins`() async throws {
         try await withServer(FakeNode()) { server in
             let page = try await server.get("/docs")
             #expect(page.headers["content-type"] == "text/html; charset=utf-8")
@@ -272,7 +272,7 @@ import Testing
         }
     }
 
-    @Test func `what stands in texts can't become tags`() {
+    @Test func `the reference page escapes HTML in its texts`() {
         #expect(DocsPage.text("<a href=\"x\">&") == "&lt;a href=&quot;x&quot;&gt;&amp;")
         #expect(DocsPage.prose("say `<b>` <i>") == "say <code>&lt;b&gt;</code> &lt;i&gt;")
     }

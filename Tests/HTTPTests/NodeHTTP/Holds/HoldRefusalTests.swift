@@ -6,9 +6,9 @@ import Testing
 
 @testable import NodeHTTP
 
-/// Every reason why a cart doesn't get its hold.
+/// Tests the errors that a cart's hold requests can get.
 @Suite struct HoldRefusalTests {
-    /// A request that never gets to the ledger, and what it is told.
+    /// An invalid request that must not reach the ledger, and the expected error.
     struct Malformed: Sendable, CustomTestStringConvertible {
         var body: String
         var status = 400
@@ -127,7 +127,7 @@ import Testing
     ]
 
     @Test(arguments: malformed)
-    func `what can't be understood is named and never submitted`(_ one: Malformed) async throws {
+    func `an invalid hold request gets a specific error and is never submitted`(_ one: Malformed) async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             let response = try await server.get(
@@ -148,7 +148,7 @@ import Testing
         ["Origin: ftp://test"], ["Origin: http://test/path"], ["Sec-Fetch-Site: cross-site"],
         ["Sec-Fetch-Site: same-site"], ["Origin: http://test", "Sec-Fetch-Site: cross-site"],
     ])
-    func `a page of another origin can't write`(headers: [String]) async throws {
+    func `a cross-origin hold request is rejected`(headers: [String]) async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             let response = try await server.get(
@@ -171,7 +171,7 @@ import Testing
         ["Origin: http://test"], ["Origin: https://TEST", "Sec-Fetch-Site: same-origin"], [],
         ["Sec-Fetch-Site: none"], ["Origin: https://shop.example", "Sec-Fetch-Site: same-origin"],
     ])
-    func `the own page and programs may write`(headers: [String]) async throws {
+    func `hold requests from the same origin or from non-browser clients are accepted`(headers: [String]) async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             _ = try await server.get(
@@ -184,7 +184,7 @@ import Testing
         #expect(node.with { $0.submitted.count } == 1)
     }
 
-    /// A refusal of the ledger, and what the cart is told.
+    /// A refusal by the ledger, and the HTTP error that the cart must get for it.
     struct Refused: Sendable {
         var refusal: Refusal
         var status: Int
@@ -245,7 +245,7 @@ import Testing
     ]
 
     @Test(arguments: refusals)
-    func `a refusal of the ledger has its reason and its lines`(_ one: Refused) async throws {
+    func `a ledger refusal of a hold becomes an HTTP problem with its reason and details`(_ one: Refused) async throws {
         let node = FakeNode()
         node.with { $0.submitResult = .answered(HoldTests.answer(.refused(one.refusal))) }
         try await withServer(node) { server in
@@ -266,7 +266,7 @@ import Testing
         (SubmitResult.noLeader, 503, "NO_LEADER"), (.overloaded, 503, "OVERLOADED"),
         (.unknown, 504, "OUTCOME_UNKNOWN"),
     ])
-    func `without an answer of the ledger the cart is told when to ask again`(
+    func `a hold that the ledger didn't answer gets an error with Retry-After`(
         result: SubmitResult,
         status: Int,
         reason: String
@@ -286,7 +286,7 @@ import Testing
         }
     }
 
-    @Test func `reading a hold is another resource's, and a body has a limit`() async throws {
+    @Test func `the holds route rejects GET and oversized bodies`() async throws {
         let node = FakeNode()
         try await withServer(node, limits: changed { $0.bodyBytesMax = 200 }) { server in
             let read = try await server.get("/v1/holds")
@@ -303,7 +303,7 @@ import Testing
         #expect(node.with { $0.submitted.isEmpty })
     }
 
-    @Test func `a hold belongs to the SHA-256 of its cart's secret, not to the secret`() {
+    @Test func `a hold's owner is the SHA-256 of the cart's secret, not the secret itself`() {
         let secret = "abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq"
         #expect(
             CartToken(secret)?.owner.reference.text == "web:248d6a61d20638b8e5c026930c3e6039"

@@ -7,7 +7,7 @@ import Testing
 
 @testable import NodeHTTP
 
-/// Carts take holds over HTTP, and are told why not.
+/// Tests taking and changing holds over HTTP.
 @Suite struct HoldTests {
     static let request = "11111111-2222-4333-8444-555555555555"
     static let reservation = "aaaaaaaa-bbbb-4ccc-8ddd-eeeeeeeeeeee"
@@ -20,7 +20,7 @@ import Testing
 
     static let lines = ",\"lines\":[{\"sku\":\"a\",\"quantity\":2}]"
 
-    @Test func `a hold is taken for the digest of the cart's secret, online, wherever it is`()
+    @Test func `a hold request becomes an online Reserve owned by the digest of the cart's secret`()
         async throws
     {
         let node = FakeNode()
@@ -67,7 +67,7 @@ import Testing
         #expect(!owner.reference.text.contains(Self.secret))
     }
 
-    @Test func `without a name the hold is named after its request, and lasts ten minutes`()
+    @Test func `by default a hold takes its request's id and lasts ten minutes`()
         async throws
     {
         let node = FakeNode()
@@ -88,7 +88,7 @@ import Testing
     }
 
     @Test(arguments: ["extend", "confirm", "release"])
-    func `a cart changes its own hold, and finds no other's`(action: String) async throws {
+    func `a cart can change its own hold, but gets 404 for another cart's`(action: String) async throws {
         let node = FakeNode()
         node.with {
             $0.books.reservation = Self.held()

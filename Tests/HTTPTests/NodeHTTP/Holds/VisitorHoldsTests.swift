@@ -6,7 +6,7 @@ import Testing
 @testable import Carts
 @testable import Node
 
-/// The account of what visitors hold, by itself.
+/// Tests `VisitorHolds`, which tracks anonymous visitors' holds, without a server.
 @Suite struct VisitorHoldsTests {
     private static let start = NIODeadline.uptimeNanoseconds(5_000_000_000)
 
@@ -42,7 +42,7 @@ import Testing
         ],
         0..<25 as Range<UInt64>
     )
-    func `it says what a list says that is gone through each time`(
+    func `the tracking of visitors' holds agrees with a naive model on random operations`(
         limits: VisitorLimits,
         seed: UInt64
     ) {
@@ -98,7 +98,7 @@ import Testing
         #expect(holds.count(at: now + .hours(1)) == 0)
     }
 
-    @Test func `a hold frees its room with its time, which an extension moves`() {
+    @Test func `a hold counts against the client's limit until it expires, including extensions`() {
         var holds = VisitorHolds(VisitorLimits(holdsPerClientMax: 2))
         #expect(Self.take(&holds, Self.request("a")) == nil)
         #expect(Self.take(&holds, Self.request("b")) == nil)
@@ -111,7 +111,7 @@ import Testing
         #expect(Self.take(&holds, Self.request("d"), after: 91) == nil)
     }
 
-    @Test func `a hold makes room for one that takes its place, and only for one`() {
+    @Test func `a hold can be replaced at the client's limit, but by only one hold at a time`() {
         var holds = VisitorHolds(VisitorLimits(holdsPerClientMax: 1))
         #expect(Self.take(&holds, Self.request("a")) == nil)
         holds.taken("a", until: Self.start + .minutes(10))
@@ -124,9 +124,9 @@ import Testing
         #expect(holds.count(at: Self.start) == 1)
     }
 
-    @Test func `what many ask for at once isn't shared out twice`() {
+    @Test func `concurrent requests can't together exceed the visitors' share of an item`() {
         var holds = VisitorHolds(VisitorLimits(sharePercentMax: 50))
-        // The node's own state doesn't show any of it yet.
+        // The node's available stock doesn't reflect any of these holds yet.
         let taken = (0..<40)
             .count {
                 let violation = Self.take(&holds, Self.request("r\($0)"), promisable: ["tea": 10])
@@ -134,14 +134,14 @@ import Testing
             }
         #expect(taken == 5)
         for number in 0..<5 { holds.observe(ReservationID(unchecked: "r\(number)"), .held) }
-        // Now it does.
+        // The available stock now reflects the five holds.
         let more = Self.take(&holds, Self.request("more"), promisable: ["tea": 5])
         #expect(more == .item("tea", left: 0))
-        // Ten have come in.
+        // Ten more units have been delivered.
         #expect(Self.take(&holds, Self.request("more"), promisable: ["tea": 15]) == nil)
     }
 
-    @Test func `a look from before a hold was there frees no room, however late it comes`() {
+    @Test func `a late lookup that predates a hold doesn't free the hold's share`() {
         var holds = VisitorHolds(VisitorLimits(sharePercentMax: 50))
         #expect(Self.take(&holds, Self.request("a", ["tea": 5]), promisable: ["tea": 10]) == nil)
         holds.taken("a", until: Self.start + .minutes(10))
@@ -152,7 +152,7 @@ import Testing
         )
     }
 
-    @Test func `the last unit can be held, and large numbers are numbers`() {
+    @Test func `visitors may always hold one unit, and huge quantities don't overflow`() {
         var holds = VisitorHolds(VisitorLimits(sharePercentMax: 1))
         #expect(
             Self.take(&holds, Self.request("a", ["tea": 2]), promisable: ["tea": 1])
@@ -163,7 +163,7 @@ import Testing
         #expect(Self.take(&holds, many, promisable: ["oak": .max]) == nil)
     }
 
-    @Test func `holds that may have ended elsewhere are named in turns, and not all the time`() {
+    @Test func `holds that may have ended on another node are rechecked in batches, with pauses`() {
         var holds = VisitorHolds(VisitorLimits(holdsMax: 100))
         for number in 0..<100 { #expect(Self.take(&holds, Self.request("r\(number)")) == nil) }
         let violation = VisitorHolds.LimitViolation.node(open: 100)
@@ -173,7 +173,7 @@ import Testing
         let later = Self.start + HoldRotation.pause
         let second = holds.candidatesToRecheck(of: violation, from: "c", at: later)
         #expect(Set(first + second).count == 100)
-        // One that has ended is a reason to look for more at once.
+        // Finding one hold that has ended allows the next batch at once.
         holds.observe(first[0], .released)
         #expect(holds.candidatesToRecheck(of: violation, from: "c", at: later) != [])
     }

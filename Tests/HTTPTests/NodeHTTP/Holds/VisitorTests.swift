@@ -11,9 +11,9 @@ import Testing
 @testable import Node
 @testable import NodeHTTP
 
-/// Visitors take holds over HTTP, as many as they may.
+/// Tests the limits on anonymous visitors' holds over HTTP.
 @Suite struct VisitorTests {
-    /// A hold on so many units of `a`; the same number is the same request.
+    /// Requests a hold on `units` of item `a`; the same `number` gives the same request id.
     private static func take(
         _ number: Int,
         _ server: TestServer,
@@ -35,7 +35,7 @@ import Testing
         "00000000-0000-4000-8000-\(String(100_000_000_000 + number))"
     }
 
-    /// A node whose ledger takes every hold.
+    /// Returns a node whose ledger accepts every hold.
     private static func willing() -> FakeNode {
         let node = FakeNode()
         node.with {
@@ -52,7 +52,7 @@ import Testing
         try await server.get("/metrics").body.contains("\n\(sample)\n")
     }
 
-    @Test func `an address has so many holds, and is told what to do`() async throws {
+    @Test func `an address that exceeds its limit on holds gets 429 with advice`() async throws {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 2))
         try await withServer(node, limits: limits) { server in
@@ -75,7 +75,7 @@ import Testing
         }
     }
 
-    @Test func `many at once get no more than one after the other`() async throws {
+    @Test func `concurrent hold requests can't exceed an address's limit`() async throws {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 5))
         try await withServer(node, limits: limits) { server in
@@ -90,7 +90,7 @@ import Testing
         #expect(node.with { $0.submitted.count } == 5)
     }
 
-    @Test func `visitors get a share of an item, and the others what there is`() async throws {
+    @Test func `visitors together can hold only their share of an item's online stock`() async throws {
         let node = Self.willing()
         node.put("a", levels: [level("l", onHand: 10), level("m", onHand: 90, online: false)])
         let limits = Self.limits(VisitorLimits(sharePercentMax: 50))
@@ -110,7 +110,7 @@ import Testing
         }
     }
 
-    @Test func `a node that can't tell what there is takes no hold`() async throws {
+    @Test func `a visitor's hold is refused if the node can't read the item's stock`() async throws {
         let node = Self.willing()
         node.with {
             $0.servesView = false
@@ -125,7 +125,7 @@ import Testing
         #expect(node.with { $0.submitted.isEmpty })
     }
 
-    @Test func `a node takes so many, from whatever addresses`() async throws {
+    @Test func `a node limits the total of visitors' holds over all addresses`() async throws {
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 2, holdsMax: 3))
         let proxies = try TrustedProxies("127.0.0.1")
         try await withServer(
@@ -138,7 +138,7 @@ import Testing
             }
             #expect(try await take(1, "203.0.113.1").status == 201)
             #expect(try await take(2, "203.0.113.1").status == 201)
-            // What a client puts before its address is its own affair.
+            // An address that the client prepends to the header is ignored.
             let disguised = try await take(3, "203.0.113.2, 203.0.113.1")
             #expect(disguised.body.contains("this address has 2 holds open"))
             #expect(try await take(3, "203.0.113.2").status == 201)
@@ -151,7 +151,7 @@ import Testing
     @Test(arguments: [
         "X-Forwarded-For: 203.0.113.9", "Estoque-Client: 203.0.113.9", "Estoque-Caller: till",
     ])
-    func `nobody says of themselves who they are`(header: String) async throws {
+    func `a visitor can't evade the limit by forging address or caller headers`(header: String) async throws {
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
         try await withServer(Self.willing(), limits: limits) { server in
             let first = try await Self.take(1, server)
@@ -160,7 +160,7 @@ import Testing
         }
     }
 
-    @Test func `who is known by name has no such limits`() async throws {
+    @Test func `authenticated callers are exempt from the visitors' limits`() async throws {
         let book = GrantTable()
         let grants = [AccessGrant.of("till", .channel), .of(.anonymous, .channel)]
         book.take(.access(grants), of: 0)
@@ -191,7 +191,7 @@ import Testing
     }
 
     @Test(arguments: ["release", "confirm"])
-    func `a hold that is given back or confirmed makes room`(action: String) async throws {
+    func `a released or confirmed hold stops counting against the visitor's limit`(action: String) async throws {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
         try await withServer(node, limits: limits) { server in
@@ -222,7 +222,7 @@ import Testing
         }
     }
 
-    @Test func `a hold that ended through another node makes room when it is needed`() async throws
+    @Test func `a hold that ended on another node stops counting when the limit is reached`() async throws
     {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
@@ -242,7 +242,7 @@ import Testing
         SubmitResult.noLeader, .overloaded,
         .answered(HoldTests.answer(.refused(.itemNotFound("a")))),
     ])
-    func `what the ledger doesn't take has no room, and what it may have taken has`(
+    func `a failed hold doesn't count against the limit, but one with an unknown outcome does`(
         result: SubmitResult
     ) async throws {
         let node = FakeNode()
@@ -256,12 +256,12 @@ import Testing
             node.with { $0.submitResult = .unknown }
             #expect(try await Self.take(4, server).status == 504)
             #expect(try await Self.take(5, server).status == 429)
-            // Its own request may be repeated until somebody knows.
+            // The request with the unknown outcome can still be retried.
             #expect(try await Self.take(4, server).status == 504)
         }
     }
 
-    @Test func `without limits nothing is counted`() async throws {
+    @Test func `visitors' holds aren't tracked if no limit is set`() async throws {
         try await withServer(Self.willing()) { server in
             for number in 0..<30 { #expect(try await Self.take(number, server).status == 201) }
             let metrics = try await server.get("/metrics").body

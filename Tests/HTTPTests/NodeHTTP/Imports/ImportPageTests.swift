@@ -10,7 +10,7 @@ import Testing
 @testable import Node
 @testable import NodeHTTP
 
-/// The page on which staff bring in files, of a node with roles and of one without.
+/// Tests the staff's import server, with and without access control.
 @Suite struct ImportPageTests {
     /// Accepts every file, and replies with the name of the caller.
     private struct FakeImportService: ImportService {
@@ -42,7 +42,7 @@ import Testing
     }
 
     private static let file = "/v1/imports?name=a.csv&kind=stock"
-    /// Everything that tells or does something, and how it is asked for.
+    /// The method and path of every import API route.
     private static let asked = [
         ("GET", "/v1/imports"), ("POST", file), ("GET", "/v1/imports/1"),
         ("POST", "/v1/imports/1/check"), ("POST", "/v1/imports/1/run"),
@@ -69,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func `without roles nobody is asked who they are`() async throws {
+    @Test func `without access control the import API needs no credentials`() async throws {
         try await withPage(nil) { server in
             for (method, path) in Self.asked {
                 let answer = try await server.get(path, method: method)
@@ -92,7 +92,7 @@ import Testing
         ).status
     }
 
-    @Test func `what shops write is taken, from whoever may`() async throws {
+    @Test func `the staff address accepts stores' writes from authorized callers only`() async throws {
         for authorizer in [nil, staff.authorizer] {
             let node = FakeNode()
             node.with { $0.submitResult = .answered(HoldTests.answer(.levels([]))) }
@@ -104,7 +104,7 @@ import Testing
                 #expect(node.with { $0.submitted.map(\.actor) } == [name])
                 #expect(try await sell(server, at: "s2", by: .store) == (isOpen ? 200 : 403))
                 #expect(try await sell(server, at: "s1", by: .channel) == (isOpen ? 200 : 403))
-                // Nobody says of themselves who they are.
+                // A forged caller header is ignored.
                 let claim = ["Estoque-Caller: the-admin"]
                 #expect(try await sell(server, at: "s1", by: nil, claim) == (isOpen ? 200 : 401))
                 let page = ["Origin: https://elsewhere.example"]
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func `with roles, who may write brings in files, and nobody else`() async throws {
+    @Test func `with access control only the admin and store roles can use the import API`() async throws {
         try await withPage(staff.authorizer) { server in
             for (method, path) in Self.asked {
                 for (role, token) in staff.tokens {
@@ -136,13 +136,13 @@ import Testing
                     #expect(answer.body.contains("\"reason\":\"UNAUTHENTICATED\""))
                 }
             }
-            // There is nothing in the page itself.
+            // The page itself contains no data, so it needs no credentials.
             #expect(try await server.get("/").status == 200)
             #expect(try await server.get("/assets/signin.js").status == 200)
         }
     }
 
-    @Test func `a browser signs in once`() async throws {
+    @Test func `a browser that has signed in uses the import API with its cookie`() async throws {
         try await withPage(staff.authorizer) { server in
             let token = try #require(staff.tokens[.store])
             let json = ["Content-Type: application/json"]
@@ -167,7 +167,7 @@ import Testing
         }
     }
 
-    @Test func `a node without its state knows nobody yet`() async throws {
+    @Test func `the import API returns NOT_READY until the node has loaded its grants`() async throws {
         let empty = Authorizer(GrantTable(), logger: Logger(label: "test")) {
             "it has just started"
         } certificateName: { _ in

@@ -9,9 +9,9 @@ import Testing
 
 @testable import NodeHTTP
 
-/// What the operations page asks for every second.
+/// Tests `/v1/cluster`, which the operations page polls every second.
 @Suite struct ClusterEndpointTests {
-    @Test func `it tells of the node, the leader, the members and the counters`() async throws {
+    @Test func `the cluster endpoint reports the node, the leader, the members and the counters`() async throws {
         let node = FakeNode()
         Self.join(node)
         node.with {
@@ -38,7 +38,7 @@ import Testing
             #expect(members.map { $0["id"] as? String } == ["n1", "n2", "n3"])
             #expect(members[0]["lag"] as? Int == 9)
             #expect(members[0]["silentMs"] as? Int == 12)
-            // What the leader doesn't know of is what the member says.
+            // Without a match index from the leader, the lag uses the member's own position.
             #expect(members[1]["lag"] as? Int == 1)
             let counters = try #require(body["counters"] as? [String: Int])
             #expect(
@@ -47,7 +47,7 @@ import Testing
         }
     }
 
-    @Test func `every member tells its own state and age`() async throws {
+    @Test func `the cluster endpoint includes each member's own status and staleness`() async throws {
         let node = FakeNode()
         Self.join(node)
         try await withServer(node) { server in
@@ -58,13 +58,13 @@ import Testing
             #expect(states.map { $0["position"] as? Int } == [42, 50, 48])
             #expect(states[0]["stalenessMs"] as? Int == 7)
             #expect(states[1]["stalenessMs"] is NSNull)
-            // It was 5 when it was told, and it has been on its way since.
+            // The member reported 5 ms, and the time since the query is added.
             #expect(try #require(states[2]["stalenessMs"] as? Int) > 5)
             #expect(members.allSatisfy { $0["unansweredMs"] is NSNull })
         }
     }
 
-    @Test func `an age grows while the answer is kept`() async throws {
+    @Test func `a cached member status reports a growing staleness`() async throws {
         let node = FakeNode()
         Self.join(node)
         try await withServer(node, limits: changed { $0.clusterInterval = .hours(1) }) { server in
@@ -81,7 +81,7 @@ import Testing
         #expect(node.with { $0.statusAsked } == ["n2", "n3"])
     }
 
-    @Test func `an age is a bound at any later moment, and can't overflow`() throws {
+    @Test func `a cached status adds the elapsed time to its staleness without overflowing`() throws {
         let asked = NIODeadline.uptimeNanoseconds(1_000)
         var report = ClusterStatusCache.Report(requestedAt: asked)
         report.answers["n3"] = Self.status("n3", .follower, 48, staleness: .nanoseconds(5))
@@ -98,7 +98,7 @@ import Testing
         #expect(report.status(of: "n4", at: asked)?.id == nil)
     }
 
-    @Test func `who doesn't answer is silent, for as long as it has been asked`() async throws {
+    @Test func `the cluster endpoint reports for how long a member has failed to answer`() async throws {
         let node = FakeNode()
         Self.join(node)
         node.with { $0.others["n3"] = nil }
@@ -111,7 +111,7 @@ import Testing
             try await eventually("it has been silent for several rounds") {
                 let member = try await third()
                 #expect(member["state"] is NSNull)
-                // The leader's word is all that is known of it.
+                // The lag then comes from the leader's match index.
                 #expect(member["lag"] as? Int == 3)
                 longest = max(longest, try #require(member["unansweredMs"] as? Int))
                 return longest > 40
@@ -126,13 +126,13 @@ import Testing
         }
     }
 
-    @Test func `without a leader the node tells what it knows`() async throws {
+    @Test func `without a leader the cluster endpoint still lists the members, with unknown lag`() async throws {
         let node = FakeNode()
         Self.join(node)
         for leader in [nil, "n2"] as [NodeID?] {
             node.with {
                 $0.leader = leader
-                // It is no leader any more.
+                // The node that was the leader is now a candidate.
                 $0.others["n2"] = Self.status("n2", .candidate, 50, staleness: nil)
             }
             try await withServer(node) { server in
@@ -147,7 +147,7 @@ import Testing
         }
     }
 
-    @Test func `a single node asks nobody`() async throws {
+    @Test func `a single node sends no status queries`() async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             let status = try await server.get("/v1/cluster").status
@@ -156,7 +156,7 @@ import Testing
         #expect(node.with { $0.statusAsked } == [])
     }
 
-    @Test func `a leader that is no member any more is asked too`() async throws {
+    @Test func `the leader's status is queried even if it has been removed from the members`() async throws {
         let node = FakeNode()
         Self.join(node)
         node.with { state in state.members.removeAll { $0.id == "n2" } }
@@ -167,7 +167,7 @@ import Testing
         #expect(node.with { $0.statusAsked } == ["n2", "n3"])
     }
 
-    @Test func `waiting for a change or for other nodes counts for no latency`() async throws {
+    @Test func `the reported HTTP latency excludes feed polls and cluster status requests`() async throws {
         try await withServer(FakeNode()) { server in
             let poll = try await server.get("/v1/changes:poll?wait=0")
             let read = try await server.get("/v1/availability?sku=a")
@@ -180,7 +180,7 @@ import Testing
         }
     }
 
-    @Test func `many that look at once ask each member once`() async throws {
+    @Test func `concurrent cluster requests share one status query for each member`() async throws {
         let node = FakeNode()
         Self.join(node)
         // An interval that doesn't end before the test does.
@@ -195,7 +195,7 @@ import Testing
         #expect(node.with { $0.statusAsked } == ["n2", "n3"])
     }
 
-    @Test func `they are asked again once the interval is over, and no more than allowed`()
+    @Test func `members are queried again after the interval, up to the limit on members`()
         async throws
     {
         let node = FakeNode()
@@ -221,7 +221,7 @@ extension ClusterEndpointTests {
         try #require(body["members"] as? [[String: Any]])
     }
 
-    /// Makes the node the first of three, of which the second leads.
+    /// Makes the node n1 of a three-node cluster whose leader is n2.
     static func join(_ node: FakeNode) {
         var leader = status("n2", .leader, 50, staleness: nil)
         leader.logLast = Position(51)

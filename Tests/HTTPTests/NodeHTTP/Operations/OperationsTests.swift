@@ -4,7 +4,7 @@ import NodeInterface
 import Testing
 
 @Suite struct `operations` {
-    @Test func `livez is about the process alone`() async throws {
+    @Test func `livez succeeds even if the node isn't ready and has no leader`() async throws {
         let node = FakeNode()
         node.with {
             $0.isReady = false
@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    @Test func `readyz tells a person and a program the same`() async throws {
+    @Test func `readyz reports the node's status as text or as JSON`() async throws {
         let node = FakeNode()
         node.with { $0.leader = nil }
         try await withServer(node) { server in
@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func `a node that has not loaded is not ready for anything`() async throws {
+    @Test func `the readiness probes fail until the node has loaded its state`() async throws {
         let node = FakeNode()
         node.with { $0.isReady = false }
         try await withServer(node) { server in
@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func `writes need a leader and no refusal`() async throws {
+    @Test func `the write readiness probe fails without a leader or if the node refuses writes`() async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             #expect(try await server.get("/readyz/write").status == 200)
@@ -72,7 +72,7 @@ import Testing
         }
     }
 
-    @Test func `metrics have the node's samples and count requests by route and class`()
+    @Test func `metrics include the node's samples and count requests by route and status class`()
         async throws
     {
         let node = FakeNode()
@@ -114,7 +114,7 @@ import Testing
 }
 
 extension TestServer {
-    /// How many requests of a route were answered with success.
+    /// Returns the number of 2xx responses that the metrics count for a route.
     func answered(_ route: String) async throws -> Int {
         let prefix = "estoque_http_requests_total{route=\"\(route)\",class=\"2xx\"} "
         let line = try await get("/metrics").body.split(separator: "\n")

@@ -30,7 +30,7 @@ import Testing
         return summary
     }
 
-    @Test func `they tell all stores together, and no label names one`() async throws {
+    @Test func `the store metrics are totals over all stores, without a label for each store`() async throws {
         let node = FakeNode()
         node.with { $0.books.storeSummary = .success(Self.summary) }
         try await withServer(node) { server in
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test func `what can't be read is left out, and the rest is told`() async throws {
+    @Test func `the metrics omit the store summary if the database can't be read`() async throws {
         let node = FakeNode()
         node.with { $0.books.storeSummary = .failure(.store("broken")) }
         try await withServer(node) { server in
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func `the database is asked once an interval, and nobody waits for it for long`() async {
+    @Test func `the store summary is queried once per interval, and callers wait only until a timeout`() async {
         let node = FakeNode()
         node.with { $0.books.storeSummary = .success(Self.summary) }
         let watch = StoreSummaryCache(node: node, interval: .hours(1), timeout: .hours(1))
@@ -79,7 +79,7 @@ import Testing
             timeout: .milliseconds(1)
         )
         #expect(await impatient.summary() == nil)
-        // The question is still under way, and isn't asked again.
+        // The first query is still in flight, so no second one starts.
         #expect(await impatient.summary() == nil)
         #expect(held.with { $0.held.count } == 1)
         held.releaseHeld()

@@ -33,7 +33,7 @@ struct VitalsTests {
         )
     }
 
-    @Test mutating func `a point tells of its own time, not of all before`() {
+    @Test mutating func `each point of the vitals covers only the time since the previous point`() {
         take(second: 0, writes: [0, 9_000, 0])
         take(second: 2, writes: [98, 9_002, 0])
         take(second: 3, writes: [98, 9_002, 0])
@@ -43,14 +43,14 @@ struct VitalsTests {
         #expect(points.map { $0["writeP99Us"] } == [.null, 50_000, .null])
     }
 
-    @Test mutating func `an hour is kept, and no more`() {
+    @Test mutating func `the vitals keep only the last hour`() {
         for second: UInt64 in 1...4_000 { take(second: second) }
         let points = vitals.json().elements
         #expect(points.count == 3_600)
         #expect(points.first?["uptimeMs"] == 401_000)
     }
 
-    @Test mutating func `a member is away since it was first missed`() {
+    @Test mutating func `a member's disconnection is dated from the start of its current outage`() {
         for (second, connection) in ["refused", "connected", "refused", "connecting"].enumerated() {
             status.members = [
                 MemberStatus(

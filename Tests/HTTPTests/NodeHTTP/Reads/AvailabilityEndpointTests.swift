@@ -6,7 +6,7 @@ import NodeInterface
 import Testing
 
 @Suite struct `the availability endpoint` {
-    @Test func `gives an entry for each sku in the order asked for`() async throws {
+    @Test func `availability returns an entry for each SKU in the order requested`() async throws {
         let node = FakeNode()
         node.put("a", version: 26, levels: [level("s1", onHand: 20, reserved: 8)])
         node.put("b", currency: "", levels: [level("s1", onHand: 3)])
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func `says what the read shows in its headers`() async throws {
+    @Test func `an availability response has position, node, staleness and caching headers`() async throws {
         let node = FakeNode()
         node.put("a")
         node.with { $0.stamp.staleness = .milliseconds(2_400) }
@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func `an unknown age is said to be unknown`() async throws {
+    @Test func `an unknown staleness is reported as unknown, without an Age header`() async throws {
         let node = FakeNode()
         node.with { $0.stamp.staleness = nil }
         try await withServer(node) { server in
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func `one location is looked at when it is named`() async throws {
+    @Test func `availability counts only the requested location's stock`() async throws {
         let node = FakeNode()
         node.put(
             "a",
@@ -107,7 +107,7 @@ import Testing
     ]
 
     @Test(arguments: entries)
-    func `each status is shown`(
+    func `availability shows the right status for each kind of stock level`(
         levels: [LocatedLevel],
         state: Item.State,
         expected: String
@@ -122,7 +122,7 @@ import Testing
         }
     }
 
-    @Test func `a tag that is still true is answered 304 with the age`() async throws {
+    @Test func `a matching ETag gets 304 with the current position and staleness`() async throws {
         let node = FakeNode()
         node.put("a", levels: [level("s1", onHand: 5)])
         try await withServer(node) { server in
@@ -149,7 +149,7 @@ import Testing
         }
     }
 
-    @Test func `HEAD says all but the body`() async throws {
+    @Test func `a HEAD request for availability gets the headers without a body`() async throws {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -159,14 +159,14 @@ import Testing
                 #expect(head.status == 200)
                 #expect(head.headers["content-length"] == "\(full.body.utf8.count)")
                 #expect(head.headers["etag"] == full.headers["etag"])
-                // A body would be taken for the start of this answer.
+                // If HEAD had sent a body, it would be parsed as the start of this response.
                 let next = try await connection.request("/v1/availability?sku=a")
                 #expect(next.body == full.body)
             }
         }
     }
 
-    @Test func `a hundred skus are answered and one more is refused`() async throws {
+    @Test func `an availability request accepts 100 SKUs and rejects 101`() async throws {
         try await withServer(FakeNode()) { server in
             let query = (1...100).map { "sku=s\($0)" }.joined(separator: "&")
             #expect(try await server.get("/v1/availability?\(query)").status == 200)
@@ -176,7 +176,7 @@ import Testing
         }
     }
 
-    @Test func `a batch takes its skus from the body`() async throws {
+    @Test func `batchGet reads its SKUs from the body, and isn't cacheable`() async throws {
         let node = FakeNode()
         node.put("a", levels: [level("s1", onHand: 7)])
         try await withServer(node) { server in
@@ -205,7 +205,7 @@ import Testing
             "skus"
         ),
     ])
-    func `a wrong batch is refused by name`(
+    func `an invalid batchGet body gets 400 with the member's name`(
         body: String,
         status: Int,
         parameter: String

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 @Suite struct `levels of consistency` {
-    @Test func `a bound that holds is answered from the view and not cached`() async throws {
+    @Test func `a bounded read within its limit is answered from the view, and isn't cacheable`() async throws {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(arguments: [TimeAmount.milliseconds(501), nil])
-    func `a bound that does not hold is refused with the age`(age: TimeAmount?) async throws {
+    func `a bounded read on a node that is too stale gets 503 with the staleness`(age: TimeAmount?) async throws {
         let node = FakeNode()
         node.with { $0.stamp.staleness = age }
         try await withServer(node) { server in
@@ -38,7 +38,7 @@ import Testing
         }
     }
 
-    @Test func `a location in doubt costs no second round to the quorum`() async throws {
+    @Test func `checking that a location exists doesn't cost a linearizable read a second quorum round`() async throws {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test func `a position that was reached is answered from the view`() async throws {
+    @Test func `a session read uses the view if its position has been reached, and otherwise the node`() async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             let path = "/v1/availability?sku=a&consistency=session&min_position="
@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test func `a linearizable read always asks the node`() async throws {
+    @Test func `a linearizable read always goes through the node`() async throws {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `a stale read of what is not in view asks the node`() async throws {
+    @Test func `a stale read goes through the node if the item isn't in the view`() async throws {
         let node = FakeNode()
         node.put("a")
         node.with { $0.servesView = false }
@@ -92,7 +92,7 @@ import Testing
         (.overloaded, "overloaded", "1"),
         (.tooStale(staleness: .milliseconds(3)), "stale", "1"),
     ])
-    func `each failure of the node has its problem`(
+    func `each read failure maps to its own HTTP problem`(
         failure: ReadFailure,
         type: String,
         retryAfter: String
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func `time spent between the node and the client counts as age`() async throws {
+    @Test func `the reported staleness includes the time after the node answered`() async throws {
         let node = FakeNode()
         node.put("a")
         node.with {
@@ -135,7 +135,7 @@ import Testing
         }
     }
 
-    @Test func `too many waiting reads are refused at once`() async throws {
+    @Test func `reads beyond the limit on waiting reads get 503 at once`() async throws {
         let node = FakeNode()
         node.with {
             $0.servesView = false
@@ -159,7 +159,7 @@ import Testing
     @Test(arguments: [
         ("consistency=linearizable", "no-quorum"), ("consistency=stale", "overloaded"),
     ])
-    func `a node that never answers is not waited for`(query: String, type: String) async throws {
+    func `a read gets 503 at its timeout if the node never answers`(query: String, type: String) async throws {
         let node = FakeNode()
         node.with {
             $0.servesView = false
@@ -171,7 +171,7 @@ import Testing
                 let response = try await connection.request("/v1/items/a?\(query)")
                 #expect(response.status == 503)
                 #expect(response.body.contains(type))
-                // What comes too late must not be taken for the next answer.
+                // The late result must not be sent as the reply to the next request.
                 node.releaseHeld()
                 let next = try await connection.request("/livez")
                 #expect(next.body == "ok\n")

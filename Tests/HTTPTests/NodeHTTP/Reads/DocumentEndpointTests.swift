@@ -44,7 +44,7 @@ import Testing
             """
         ),
     ])
-    func `show all of one that is there`(target: String, body: String) async throws {
+    func `reservations, transfers, sales and offers are returned with all their fields`(target: String, body: String) async throws {
         try await withServer(FakeNode.documented()) { server in
             let response = try await server.get(target)
             #expect(response.status == 200)
@@ -53,7 +53,7 @@ import Testing
             let tag = try #require(response.headers["etag"])
             let again = try await server.get(target, headers: ["If-None-Match: \(tag)"])
             #expect(again.status == 304)
-            // A shop window may be cached by anyone; a customer's documents by nobody.
+            // Offers may be cached publicly, but customers' documents may not.
             let isPublic = response.headers["cache-control"]?.hasPrefix("public") == true
             #expect(isPublic == target.contains("offers"))
         }
@@ -65,7 +65,7 @@ import Testing
         ("/v1/sales/till-2", "sale-not-found"),
         ("/v1/offers/s2/tea", "offer-not-found"),
     ])
-    func `say what is not there, and how fresh that is`(
+    func `a missing document gets 404 with its own problem type and the read's position`(
         target: String,
         problem: String
     )
@@ -79,7 +79,7 @@ import Testing
         }
     }
 
-    @Test func `say what the ledger's time is, from which a hold's end counts`() async throws {
+    @Test func `a reservation's response includes the ledger's time, for computing its expiry`() async throws {
         let node = FakeNode.documented()
         node.with { $0.clocks.ledgerTime = LogTime(microseconds: 900_000) }
         try await withServer(node) { server in
@@ -90,7 +90,7 @@ import Testing
         }
     }
 
-    @Test func `tell of a bound that doesn't hold`() async throws {
+    @Test func `a bounded read of a document gets 503 if the node is too stale`() async throws {
         let node = FakeNode.documented()
         node.with { $0.behaviour = .fails(.tooStale(staleness: .milliseconds(900))) }
         try await withServer(node) { server in

@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct `the item and stock endpoints` {
-    @Test func `an item is shown with its attributes escaped`() async throws {
+    @Test func `an item's title and attributes are escaped in its JSON`() async throws {
         let node = FakeNode()
         node.put(
             "a/b",
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func `an unknown item is a problem that still says how fresh it is`() async throws {
+    @Test func `an unknown item gets 404 with the read's position`() async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get("/v1/items/none")
             #expect(response.status == 404)
@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test func `stock shows the exact buckets`() async throws {
+    @Test func `the stock endpoint returns the exact quantities`() async throws {
         let node = FakeNode()
         node.put(
             "a",
@@ -56,7 +56,7 @@ import Testing
     }
 
     @Test(arguments: [("s1", 200), ("s9", 404)])
-    func `where an item never was there is nothing or no such place`(
+    func `stock is zero at a location that never had the item, and 404 at an unknown location`(
         location: String,
         status: Int
     )

@@ -70,7 +70,7 @@ import Testing
         }
     }
 
-    @Test func `an item's locations come in pages of one item only`() async throws {
+    @Test func `an item's locations are paged, with tokens that are valid only for that item`() async throws {
         let node = FakeNode()
         let levels = (0..<7).map { level("s\($0)", onHand: 1) }
         node.put("a", levels: levels)
@@ -94,7 +94,7 @@ import Testing
         }
     }
 
-    @Test func `what is archived can be picked up nowhere`() async throws {
+    @Test func `an archived item has no pickup locations`() async throws {
         let node = FakeNode()
         node.put("a", state: .archived, levels: [level("s1", onHand: 9)])
         try await withServer(node) { server in
@@ -103,7 +103,7 @@ import Testing
         }
     }
 
-    @Test func `a location's own price is told where it is asked for`() async throws {
+    @Test func `availability uses a location's own price only when that location is requested`() async throws {
         let node = FakeNode()
         node.put("a", levels: [level("s1", onHand: 9)], offers: [offer("a", "s2", 1_500)])
         try await withServer(node) { server in
@@ -114,7 +114,7 @@ import Testing
         }
     }
 
-    @Test func `a location that does not exist is said so, and looked for once`() async throws {
+    @Test func `an unknown location gets 404, and a location already known needs no lookup`() async throws {
         let node = FakeNode()
         node.put("a", levels: [level("s1", onHand: 9)])
         node.with {
@@ -128,12 +128,12 @@ import Testing
                 #expect(response.status == status, "\(location)")
                 if status == 404 { #expect(response.body.contains("location-not-found")) }
             }
-            // Those that the view or the node's memory knows cost no question.
+            // Only s2 and s4 go through the node, because the view and the node's memory know the others.
             #expect(node.asked.count == 2)
         }
     }
 
-    @Test func `one location, and all of them in pages`() async throws {
+    @Test func `locations can be read one at a time or listed in pages`() async throws {
         let node = FakeNode()
         node.with {
             $0.locations = ["s1"]

@@ -9,7 +9,7 @@ import Testing
 @testable import NodeHTTP
 
 @Suite struct `the endpoints of the books` {
-    @Test func `history is asked as told, and paged on`() async throws {
+    @Test func `the movements endpoint passes on its filters and page token`() async throws {
         let node = FakeNode()
         let movement = NamedMovement(
             sku: "tea",
@@ -70,7 +70,7 @@ import Testing
         ("reservation=r", .reservation("r")), ("document=d", .document("d")),
         ("request=q", .request("q")), ("sale=x", .sale("x")), ("transfer=t", .transfer("t")),
     ])
-    func `history knows every subject`(
+    func `each filter of the movements endpoint maps to its history subject`(
         query: String,
         subject: HistoryQuery.Subject
     )
@@ -88,7 +88,7 @@ import Testing
         #expect(node.with { $0.books.minPositions } == [nil, Position(9)])
     }
 
-    @Test func `items are searched by words and prefix, and paged on`() async throws {
+    @Test func `items are searched by words and SKU prefix, in pages`() async throws {
         let node = FakeNode()
         let item = Item(
             sku: "tea-1",
@@ -125,7 +125,7 @@ import Testing
         ("17", AsOf.position(Position(17))),
         ("1970-01-01T00:00:05.25Z", .time(LogTime(microseconds: 5_250_000))),
     ])
-    func `stock is shown as it was`(text: String, moment: AsOf) async throws {
+    func `the stock endpoint returns past stock as of a position or a time`(text: String, moment: AsOf) async throws {
         let node = FakeNode()
         let past = LevelView(sku: "a", location: "s1", level: level("s1", onHand: 3).level)
         node.with { $0.books.levels = .success([past]) }
@@ -144,7 +144,7 @@ import Testing
         (.read(.overloaded), 503, "overloaded"), (.cancelled, 503, "not-ready"),
         (.store("i/o"), 500, "unreadable"),
     ])
-    func `what the books can't answer is a problem`(
+    func `each database query failure maps to its own HTTP problem`(
         failure: QueryFailure,
         status: Int,
         problem: String
@@ -165,7 +165,7 @@ import Testing
         ("2000-03-01T00:00:00.000001Z", 951_868_800_000_001),
         ("1970-01-01T01:00:00+01:00", 0), ("9999-12-31T23:59:59Z", 253_402_300_799_000_000),
     ])
-    func `times are read and written back`(text: String, microseconds: UInt64) throws {
+    func `log times round-trip through RFC 3339`(text: String, microseconds: UInt64) throws {
         let time = try #require(LogTime(rfc3339: text))
         #expect(time.microseconds == microseconds)
         #expect(LogTime(rfc3339: time.rfc3339) == time)
@@ -176,7 +176,7 @@ import Testing
         "2026-11-25T00:00:00", "2026-11-25T00:00:00.Z", "2026-11-25T00:00:00.1234567Z",
         "1969-12-31T23:59:59Z", "2026-11-25T00:00:00Zx", "2026-00-10T00:00:00Z",
     ])
-    func `what is no time is not taken for one`(text: String) {
+    func `invalid RFC 3339 times are rejected`(text: String) {
         #expect(LogTime(rfc3339: text) == nil)
     }
 }

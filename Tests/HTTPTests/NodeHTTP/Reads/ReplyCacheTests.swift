@@ -17,7 +17,7 @@ import Testing
         return node
     }
 
-    @Test func `are sent again with the stamp of now, until an item changes`() async throws {
+    @Test func `a cached reply is reused with a fresh stamp until one of its items changes`() async throws {
         let node = node()
         try await withServer(node) { server in
             let first = try await server.get(page)
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func `are made again when the stores' sales are known for longer`() async throws {
+    @Test func `a cached reply is rebuilt when the stores' sales watermark advances`() async throws {
         let node = node()
         var shelf = level("x", onHand: 3)
         var agent = StoreAgent(
@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test func `keep the promise that was asked for`() async throws {
+    @Test func `the reply cache still enforces bounded and linearizable consistency`() async throws {
         let node = node()
         try await withServer(node) { server in
             let bounded = page + "&consistency=bounded&max_staleness=10s"
@@ -77,7 +77,7 @@ import Testing
         }
     }
 
-    @Test func `take no more memory than allowed, and are found by their very bytes`() {
+    @Test func `the reply cache stays within its size limit and matches targets byte for byte`() {
         let pages = ReplyCache(bytesMax: 64 << 10)
         let request = ReadRequest(
             resource: .item(SKU(unchecked: "K")),

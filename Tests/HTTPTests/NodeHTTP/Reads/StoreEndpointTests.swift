@@ -7,7 +7,7 @@ import Testing
 @testable import NodeHTTP
 
 @Suite struct `the endpoints of stores` {
-    @Test func `a store says how old is what is known of it, by the ledger's time`() async throws {
+    @Test func `a store's record reports its ages by the ledger's time`() async throws {
         try await withServer(FakeNode.stocked()) { server in
             let store = """
                 {"location":"s1","state":"ACTIVE","epoch":2,"instance":"database-1","lastFact":9,\
@@ -29,7 +29,7 @@ import Testing
         }
     }
 
-    @Test func `a store without an agent is told apart from one that isn't there`() async throws {
+    @Test func `a location without an agent gets STORE_NOT_REGISTERED`() async throws {
         let node = FakeNode.stocked()
         try await withServer(node) { server in
             let unregistered = try await server.get("/v1/stores/s3")
@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func `conflicts are told with all that is known, of all stores or one`() async throws {
+    @Test func `conflicts are listed with all their fields, for all stores or for one`() async throws {
         try await withServer(FakeNode.stocked()) { server in
             let conflict = """
                 {"conflict":"7-100000002-9-c8","kind":"UNMATCHED","location":"s1","sku":"tea",\
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func `the list of locations says when an agent was heard of`() async throws {
+    @Test func `the list of locations shows when each store's agent was last seen`() async throws {
         let node = FakeNode.stocked()
         node.with {
             $0.books.locations[nil]?.logTime = LogTime(microseconds: 1_764_093_661_500_000)
@@ -79,7 +79,7 @@ import Testing
         }
     }
 
-    @Test func `the journal says which fact a row tells of, and which one a cure is for`()
+    @Test func `journal entries identify their fact, and the fact that released a hold`()
         async throws
     {
         try await withServer(FakeNode.stocked()) { server in

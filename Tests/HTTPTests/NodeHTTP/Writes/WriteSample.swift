@@ -4,12 +4,12 @@ import NodeInterface
 
 @testable import NodeHTTP
 
-/// One of each thing that shops write, with all that its body may have.
+/// A sample request for a store's write route, with the command that it must become.
 struct WriteSample: Sendable {
     let path: String
     let body: String
     let command: Command
-    /// What the ledger answers.
+    /// The outcome with which the fake ledger answers.
     let outcome: Outcome
 
     var route: Route { RequestTarget(path).route }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import NodeHTTP
 
-/// What shops write at a node that knows who they are.
+/// Tests the stores' write routes on a node with access control.
 @Suite struct WriteTests {
     private let staff = Staff()
     private static let sale =
@@ -26,7 +26,7 @@ import Testing
         return node
     }
 
-    @Test func `each body becomes its command, by the name of who asked`() async throws {
+    @Test func `each write body becomes the expected command, with the caller as its actor`() async throws {
         let node = Self.arriving()
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `a sale is answered with its name, its place in the log and the stock`()
+    @Test func `a sale's response has its id, its log position and the remaining stock`()
         async throws
     {
         let sample = try #require(WriteSample.all().first { $0.path == "/v1/sales" })
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func `only admins and the shop itself write, each where they may`() async throws {
+    @Test func `only admins and stores may write, and only admins may edit the catalogue`() async throws {
         let node = Self.arriving()
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
@@ -83,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func `a shop writes nothing at another's place`() async throws {
+    @Test func `a store can't write at another store's location`() async throws {
         let node = FakeNode.documented()
         node.with {
             $0.books.transfer?.to = "s2"
@@ -123,7 +123,7 @@ import Testing
         ),
         ("/v1/receipts?location=s1", sale, "no parameters are known here"),
     ])
-    func `what can't be meant is refused by name`(
+    func `an invalid write body gets 400 with the member's name`(
         path: String,
         body: String,
         word: String
@@ -149,7 +149,7 @@ import Testing
             ], 403, "CROSS_ORIGIN"
         ),
     ])
-    func `a write names itself, and comes from no other page`(
+    func `a write needs an Idempotency-Key, a JSON content type and the same origin`(
         headers: [String],
         status: Int,
         word: String
@@ -169,7 +169,7 @@ import Testing
         }
     }
 
-    @Test func `the ledger's refusals keep their reasons`() async throws {
+    @Test func `a refused write returns the ledger's reason`() async throws {
         let node = FakeNode()
         let short = Shortage(sku: "tea", location: "s1", requested: 9, available: 4)
         let refusals: [(Refusal, Int, String)] = [
@@ -187,7 +187,7 @@ import Testing
         }
     }
 
-    @Test func `a node that lets everybody in takes nothing of shops`() async throws {
+    @Test func `a node without access control rejects stores' writes on its public port`() async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             for sample in WriteSample.all() {
