@@ -1,6 +1,6 @@
 import Bytes
 
-/// An append's entries leave out their index, which follows from the position before them.
+/// The encoding of an `Append` omits the entries' indexes, because they follow from `previous`.
 extension Append {
     private static let entryHeaderByteCount = 13
 

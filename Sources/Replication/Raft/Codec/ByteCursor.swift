@@ -15,14 +15,14 @@ extension ByteCursor {
         try integer(bytes)
     }
 
-    /// The caller has checked the count against a limit.
+    /// Reads `count` bytes; the caller must already have checked `count` against a limit.
     public mutating func readBytes(_ count: Int, from bytes: RawSpan) throws(CodecError) -> [UInt8]
     {
         let start = try skip(count, bytes)
         return bytes.extracting(start..<offset).withUnsafeBytes { Array($0) }
     }
 
-    /// Reads a number that `next` may be called on without fear.
+    /// Reads a term or an index, and rejects a value so large that later increments could overflow.
     mutating func readCounter<C: Counter>(
         from bytes: RawSpan,
         as type: C.Type = C.self

@@ -1,20 +1,20 @@
-/// Why bytes are not what they should be; hostile ones give this and never a trap.
+/// The reason why bytes could not be decoded; malformed input throws this error and never traps.
 public enum CodecError: Error, Hashable, Sendable {
-    /// The bytes end before the value does.
+    /// The input ends in the middle of a value.
     case truncated(at: Int)
-    /// The value ends before the bytes do.
+    /// The input has extra bytes after the value.
     case trailingBytes(at: Int)
-    /// A version of the encoding that this program does not speak.
+    /// This release does not support the encoding's version.
     case unknownVersion(UInt8)
     /// A message of an unknown kind.
     case unknownMessage(UInt8)
-    /// A flag that is neither yes nor no.
+    /// A Boolean field is neither 0 nor 1.
     case badFlag(UInt8)
-    /// A node's name that is none.
+    /// A node name is not a valid `NodeID`.
     case badNodeID(at: Int)
-    /// Members that are unsorted, repeated, or in two lists at once.
+    /// The configuration is invalid: for example, its members are unsorted, repeated, or in two lists at once.
     case badConfiguration(at: Int)
-    /// A count beyond what any log will reach, so that adding to it could overflow.
+    /// A term or an index is larger than any real log reaches, so adding to it could overflow.
     case numberTooLarge(UInt64)
     /// More bytes, entries or members than allowed.
     case limitExceeded(CodecLimit, found: Int)
@@ -22,24 +22,23 @@ public enum CodecError: Error, Hashable, Sendable {
 
 /// The limits that a decoder checks before it allocates.
 public enum CodecLimit: Hashable, Sendable {
-    /// `CodecLimits.payloadBytesMax`.
+    /// The limit `CodecLimits.payloadBytesMax`.
     case payloadBytes
-    /// `CodecLimits.appendEntriesMax`.
+    /// The limit `CodecLimits.appendEntriesMax`.
     case appendEntries
-    /// `CodecLimits.membersMax`.
+    /// The limit `CodecLimits.membersMax`.
     case members
 }
 
-/// Bounds on what a decoder takes, whatever lengths the bytes claim.
+/// The maximum sizes that a decoder accepts, whatever lengths the input declares.
 public struct CodecLimits: Hashable, Sendable {
-    /// Bytes in one entry's payload.
+    /// The maximum size of one entry's payload, in bytes.
     public var payloadBytesMax = 16 << 20
     public var appendEntriesMax = 65_536
-    /// Nodes in each list of a configuration.
+    /// The maximum number of nodes in each list of a configuration.
     public var membersMax = 64
-    /// Retired names in a configuration.
+    /// The maximum number of retired node names in a configuration.
     public var retiredMax = 4096
 
-    /// The default bounds.
     public init() {}
 }

@@ -1,12 +1,13 @@
 public import Bytes
 
-/// The encoding of members: a version, then five lists of a count and length-prefixed names, the
-/// addresses, and who is joining in whose place; from version 3 on, the level is before all that.
+/// The binary encoding of a `Configuration`.
 ///
-/// At level 0 it is as programs write it that know no levels.
+/// It has a version byte, five lists of node names (each a count, then length-prefixed names), the addresses, and the
+/// joining node with the voter that it replaces. Version 3 adds the feature version (`level`) after the version byte.
+/// Feature version 0 is written as version 2, which releases without feature versions can read.
 ///
 /// The ledger's identity is written among the retired names, as `ledger=` and its digits. Releases that know no
-/// identities preserve that list, so the identity survives their changes of members, their snapshots and their backups.
+/// identities preserve that list, so the identity survives their membership changes, snapshots and backups.
 extension Configuration {
     private static let codecVersion: UInt8 = 2
     private static let leveledVersion: UInt8 = 3
@@ -51,20 +52,15 @@ extension Configuration {
         joining.replacing?.encode(into: &bytes)
     }
 
-    /// The configuration's encoding.
     public var encoded: [UInt8] {
         var bytes: [UInt8] = []
         encode(into: &bytes)
         return bytes
     }
 
-    /// Reads a configuration and leaves the cursor behind it.
+    /// Decodes a configuration at the cursor, and advances the cursor past it.
     ///
-    /// - Parameters:
-    ///   - bytes: Where the encoding is.
-    ///   - cursor: Where it starts; moved to where it ends.
-    ///   - limits: Bounds on what is taken.
-    /// - Throws: `CodecError` for anything that `encode(into:)` would not write.
+    /// Throws `CodecError` for any input that `encode(into:)` would not write, or that exceeds `limits`.
     public init(
         decoding bytes: RawSpan,
         at cursor: inout ByteCursor,
@@ -105,12 +101,9 @@ extension Configuration {
         self = configuration
     }
 
-    /// Reads a configuration that is all of the bytes, as an entry's payload must be.
+    /// Decodes a configuration entry's payload, which must have no trailing bytes.
     ///
-    /// - Parameters:
-    ///   - payload: The whole encoding.
-    ///   - limits: Bounds on what is taken.
-    /// - Throws: `CodecError` for anything that `encode(into:)` would not write.
+    /// Throws `CodecError` for any input that `encode(into:)` would not write, or that exceeds `limits`.
     public init(
         payload: [UInt8],
         limits: CodecLimits = CodecLimits()
@@ -120,7 +113,7 @@ extension Configuration {
         try cursor.expectEnd(payload.span.bytes)
     }
 
-    /// Reads one list; it must be strictly rising, so that every configuration has one encoding.
+    /// Reads one list of node names, which must be strictly ascending so that a configuration has only one encoding.
     private static func list(
         from bytes: RawSpan,
         at cursor: inout ByteCursor,

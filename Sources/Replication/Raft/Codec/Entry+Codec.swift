@@ -5,10 +5,9 @@ extension Entry {
     /// The size of an encoded entry without its payload.
     public static let encodedHeaderByteCount = 21
 
-    /// How many bytes `encode(into:)` appends.
+    /// The number of bytes that `encode(into:)` appends.
     @inlinable public var encodedByteCount: Int { Self.encodedHeaderByteCount + payload.count }
 
-    /// Appends the entry's encoding.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(kind.rawValue)
         bytes.appendCounter(term)
@@ -16,15 +15,10 @@ extension Entry {
         bytes.appendPayload(payload)
     }
 
-    /// Reads an entry and leaves the cursor behind it.
+    /// Decodes an entry at the cursor, and advances the cursor past it.
     ///
-    /// Unknown kinds are kept as they are.
-    ///
-    /// - Parameters:
-    ///   - bytes: Where the encoding is.
-    ///   - cursor: Where it starts; moved to where it ends.
-    ///   - limits: Bounds on what is taken.
-    /// - Throws: `CodecError` for anything that `encode(into:)` would not write.
+    /// An unknown entry kind is preserved. Throws `CodecError` for any input that `encode(into:)` would not write, or
+    /// that exceeds `limits`.
     public init(
         decoding bytes: RawSpan,
         at cursor: inout ByteCursor,

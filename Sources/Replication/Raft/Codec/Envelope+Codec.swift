@@ -4,9 +4,7 @@ import Bytes
 extension Envelope {
     private static let codecVersion: UInt8 = 2
 
-    /// Appends the message's encoding.
-    ///
-    /// It has no length or checksum: that is the frame's business.
+    /// Appends the message's encoding, without a length or checksum because the transport's frame adds those.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.codecVersion)
         bytes.append(message.kind.rawValue)
@@ -16,12 +14,9 @@ extension Envelope {
         message.encode(into: &bytes)
     }
 
-    /// Reads a message that is all of the bytes.
+    /// Decodes a message that fills all of `bytes`.
     ///
-    /// - Parameters:
-    ///   - bytes: The whole encoding.
-    ///   - limits: Bounds on what is taken.
-    /// - Throws: `CodecError` for anything that `encode(into:)` would not write.
+    /// Throws `CodecError` for any input that `encode(into:)` would not write, or that exceeds `limits`.
     public init(
         decoding bytes: RawSpan,
         limits: CodecLimits = CodecLimits()
@@ -42,7 +37,7 @@ extension Envelope {
     }
 }
 
-/// The numbers of the messages on the wire.
+/// The number that identifies each kind of message on the wire.
 enum MessageKind: UInt8 {
     case preVoteRequest = 1
     case preVoteReply = 2

@@ -1,22 +1,24 @@
 import Bytes
 
-/// Standing for election: pre-vote, vote, victory (thesis, sections 3.4 and 9.6).
+/// Elections: the pre-vote, the vote, and becoming leader (Raft thesis, sections 3.4 and 9.6).
 extension RaftCore {
-    /// Only voters campaign, and none whose disk has just shown that it could not keep up, or whose
-    /// state is about to be exchanged (rules 18 and 26).
+    /// Whether this node may start an election.
+    ///
+    /// It must be a voter, its disk must not be stalled or recently slow (rule 18), and it must not be fetching or
+    /// installing a snapshot (rule 26).
     var mayCampaign: Bool {
         (isOwnVoter || isOwnOutgoing || isLeavingUncommitted) && !isStorageStalled
             && now >= holdOffUntil
             && fetching == nil && !isInstalling
     }
 
-    /// Whether this node has no vote in a configuration that may not be committed, but had one before.
+    /// Whether this node lost its vote in a configuration that is not yet known to be committed.
     ///
-    /// It may be the only one that has that entry, and then nobody else can be elected (thesis,
-    /// section 4.2.2):
+    /// Such a node must still campaign. It may be the only node that has that entry, and then no other node can be
+    /// elected (Raft thesis, section 4.2.2):
     ///
-    ///     n1   joint {n2} {n1 n2}, left {n2}     has no vote, but the longer log
-    ///     n2   joint {n2} {n1 n2}                needs n1's vote, and can't have it
+    ///     n1   joint {n2} {n1 n2}, left {n2}     has no vote, but has the longer log
+    ///     n2   joint {n2} {n1 n2}                needs n1's vote, which n1 refuses
     private var isLeavingUncommitted: Bool {
         log.activeConfiguration.index > commitIndex
             && log.configurations.contains { $0.configuration.isVoter(id) }
@@ -27,14 +29,16 @@ extension RaftCore {
         electionDeadlineTicks = random.ticks(in: settings.electionDeadlineTicks)
     }
 
-    /// The timer stands while an election waits for this node's disk, or slow disks would end none in time (rule 18).
+    /// Advances the election timer by a tick, except while an election waits for this node to write its term or vote.
+    ///
+    /// Without that pause, every election would time out on slow disks (rule 18).
     mutating func advanceElectionTimer(_ effects: inout Effects) {
         let waitsForDisk = leader == nil && !storage.isDone(hardStateTicket)
         if !waitsForDisk {
             electionElapsedTicks += 1
             if electionElapsedTicks >= electionDeadlineTicks { electionTimerFired(&effects) }
         } else if role == .candidate, electionDeadlineTicks < 10 * settings.electionTicks {
-            // The voters' disks may be as slow, and have another write to finish first.
+            // Extend the deadline: the voters' disks may be equally slow, and may have another write to finish first.
             electionDeadlineTicks += 2
         }
     }
@@ -42,17 +46,17 @@ extension RaftCore {
     mutating func electionTimerFired(_ effects: inout Effects) {
         restartElectionTimer()
         guard mayCampaign, !leavesElectionToOthers() else {
-            // Who may not stand must not point at a leader that is gone either.
+            // A node that may not campaign must still stop directing clients to the silent leader.
             change(leader: nil, &effects)
             return
         }
         startPreVote(&effects)
     }
 
-    /// Asks for pre-votes.
+    /// Requests pre-votes from the other voters.
     ///
-    /// The leader is forgotten first: a node that gave up on its leader must not refuse the
-    /// pre-votes of others for its sake (rule 4).
+    /// The node forgets its leader first. Otherwise it would refuse other nodes' pre-votes for the sake of a leader
+    /// that it has given up on (rule 4).
     private mutating func startPreVote(_ effects: inout Effects) {
         change(role: .preCandidate, &effects)
         change(leader: nil, &effects)
@@ -65,10 +69,9 @@ extension RaftCore {
         settlePreVote(&effects)
     }
 
-    /// Starts a real election, one term higher.
+    /// Starts a real election in the next term.
     ///
-    /// The requests speak of this node's vote for itself, so they leave with the write that holds
-    /// it (rule 1).
+    /// The vote requests imply this node's vote for itself, so they are sent only once that vote is durable (rule 1).
     mutating func campaign(isForced: Bool, _ effects: inout Effects) {
         change(hardState: HardState(term: term.next, vote: id))
         change(role: .candidate, &effects)
@@ -103,7 +106,7 @@ extension RaftCore {
         try count(Ballot(voter: voter, isGranted: reply.isGranted), &effects)
     }
 
-    /// Counts an answer in a real election.
+    /// Counts a vote in a real election, and changes role if that decides the election.
     mutating func count(_ ballot: Ballot, _ effects: inout Effects) throws(FatalViolation) {
         record(ballot)
         switch tally {
@@ -121,7 +124,7 @@ extension RaftCore {
         }
     }
 
-    /// A voter's first answer stands: a repeated or late one changes nothing.
+    /// Records a voter's first ballot, and ignores later ones and those of non-voters.
     private mutating func record(_ ballot: Ballot) {
         guard log.activeConfiguration.configuration.isVoter(ballot.voter),
             !ballots.contains(where: { $0.voter == ballot.voter })
@@ -147,7 +150,7 @@ extension RaftCore {
         return configuration.members.filter { $0 != id && configuration.isVoter($0) }
     }
 
-    /// Opens the term with a no-op: only with an entry of its own can a leader commit (rule 5).
+    /// Becomes leader and appends a no-op, because a leader can commit only through an entry of its own term (rule 5).
     private mutating func becomeLeader(_ effects: inout Effects) throws(FatalViolation) {
         change(role: .leader, &effects)
         change(leader: id, &effects)
@@ -180,9 +183,9 @@ extension RaftCore {
 }
 
 extension SplitMix64 {
-    /// Returns a number of ticks in the range.
+    /// Returns a random number of ticks in the range.
     ///
-    /// The bias of a plain remainder is below 2⁻⁵⁰ for ranges this short.
+    /// The modulo bias is below 2⁻⁵⁰ for ranges this short.
     mutating func ticks(in range: ClosedRange<Int>) -> Int {
         range.lowerBound + Int(next() % UInt64(range.count))
     }

@@ -1,30 +1,36 @@
-/// Who can lead: a node whose state machine doesn't apply answers nobody, however good its log is.
+/// Keeps leadership away from an *unfit* node: one whose state machine can't apply entries, and so can't answer
+/// clients.
 ///
-/// Everything else goes on without a state machine, so such a node still votes and acknowledges. It tells
-/// its leader that it has applied nothing, lets others win the next elections, and hands over when it
-/// leads; but only to one that can apply, for where nobody can there is nothing to be won.
+/// Raft itself works without the state machine, so an unfit node still votes and acknowledges. It reports an applied
+/// index of 0 and lets other nodes win the next elections. As leader it transfers leadership, but only to a node that
+/// can apply entries, since any other transfer would gain nothing.
 extension RaftCore {
     var isUnfit: Bool { now < unfitUntil }
 
-    /// What peers are told of the state machine: nothing that they would count on.
+    /// The applied index to report to the leader; 0 while this node is unfit, so that it is not chosen to lead.
     var reportedApplied: LogIndex { isUnfit ? 0 : appliedIndex }
 
-    /// Up to here entries needn't stay in memory for the state machine; one that waits for a copy reads them later.
+    /// The index up to which the state machine needs no entries in memory.
+    ///
+    /// A state machine that waits for a snapshot needs no committed entries, because it reads them from disk later.
     var releasedIndex: LogIndex { lacksState ? commitIndex : appliedIndex }
 
-    /// A disk that is full now and then would otherwise take leadership each time that it isn't.
+    /// Marks this node as unfit to lead for ten election timeouts.
+    ///
+    /// The delay keeps a node whose disk is intermittently full from becoming leader whenever it has space again.
     mutating func markUnfit() {
         unfitUntil = now.advanced(by: 10 * settings.electionTicks)
     }
 
-    /// Whether the next election is for others; when nobody has won two of them, this node stands.
+    /// Returns whether this unfit node should skip an election; it skips at most two in a row, then campaigns anyway.
     mutating func leavesElectionToOthers() -> Bool {
         guard isUnfit, electionsLeft < 2, !otherVoters.isEmpty else { return false }
         electionsLeft += 1
         return true
     }
 
-    /// A voter that lives, and whose state machine keeps up with its log.
+    /// Returns whether the peer could lead: it is a voter, was seen recently, and its state machine keeps up with its
+    /// log.
     func isFit(_ peer: Progress) -> Bool {
         peer.isVoter && peer.applied > 0 && peer.hasApplied(peer.match, limits)
             && peer.lastSeenAt.distance(to: now) < settings.electionTicks
@@ -34,7 +40,7 @@ extension RaftCore {
         if isApplyBlocked || lacksState { tryHandingOver(&effects) }
     }
 
-    /// Begins a transfer, unless nobody is fit or one was tried a moment ago.
+    /// Starts a leadership transfer, unless no peer is fit to lead or the last attempt was too recent.
     mutating func tryHandingOver(_ effects: inout Effects) {
         guard transfer == nil, now >= handOverAfter, peers.contains(where: isFit) else { return }
         handOverAfter = now.advanced(by: 4 * settings.electionTicks)

@@ -1,8 +1,8 @@
 extension RaftCore {
-    /// Completes what the inputs since the last flush lead to: commits, one write, the appends, the
-    /// acknowledgement, and what may be applied.
+    /// Produces the batched effects of all inputs since the last flush, and appends them to `effects`.
     ///
-    /// - Parameter effects: Appended to.
+    /// These are the new commit index, one log write, the appends to peers, the acknowledgement to the leader, and the
+    /// entries to apply.
     public mutating func flush(into effects: inout Effects) {
         guard halted == nil else { return }
         do {
@@ -33,12 +33,9 @@ extension RaftCore {
         log.trimWindow(through: min(releasedIndex, storage.durableIndex), limits: limits)
     }
 
-    /// Steps some inputs and flushes once: what a driver does with everything that has gathered.
+    /// Calls `step` for each input in order, then `flush` once, as a driver does with a batch of inputs.
     ///
-    /// - Parameters:
-    ///   - inputs: What happened, in order.
-    ///   - effects: Appended to.
-    /// - Throws: `FatalViolation` if the node must stop.
+    /// Throws `FatalViolation` if the node must stop.
     @inlinable
     public mutating func run(
         _ inputs: some Sequence<Input>,
@@ -48,10 +45,10 @@ extension RaftCore {
         flush(into: &effects)
     }
 
-    /// Commits what a quorum holds durably, if it is of this term (rules 5 and 6).
+    /// Commits the last entry that a quorum has durably, if that entry is of the current term (rules 5 and 6).
     ///
-    /// The figure 8 of the paper shows why the term matters: an entry of an older term may be on a
-    /// majority and still be overwritten. It commits with the first entry of this term above it.
+    /// Figure 8 of the Raft paper shows why the term matters: an entry of an older term can be on a majority and still
+    /// be overwritten. Such an entry commits with the first later entry of the current term.
     private mutating func recountCommit() {
         let own =
             settings.has(.countsOwnUndurableEntries) ? log.lastIndex : storage.durableIndex
@@ -98,7 +95,7 @@ extension RaftCore {
         )
     }
 
-    /// Hands out what is committed, without waiting for this node's own disk (rule 29).
+    /// Passes newly committed entries to the state machine, without waiting for this node's own disk (rule 29).
     private mutating func handOut(_ effects: inout Effects) {
         let through = commitIndex
         guard through > handedOutIndex, !lacksState else { return }

@@ -1,4 +1,4 @@
-/// Taking the leader's entries (thesis, section 3.5).
+/// A follower's handling of appends and heartbeats from the leader (Raft thesis, section 3.5).
 extension RaftCore {
     mutating func receive(
         _ append: Append,
@@ -26,8 +26,8 @@ extension RaftCore {
         }
         let taken = prefixThatFits(of: append.entries)
         try merge(taken, &effects)
-        // What was verified is what this message showed to agree, not the end of the log, which may
-        // be a deposed leader's (rule 7).
+        // Only the entries up to the end of this message are known to match the leader's. The rest of the log may come
+        // from a deposed leader (rule 7).
         let verified = taken.last?.index ?? previous.index
         if settings.has(.truncatesWithoutConflict), verified < log.lastIndex,
             verified >= commitIndex, verified >= log.snapshot.index
@@ -44,7 +44,7 @@ extension RaftCore {
         from leader: NodeID,
         _ effects: inout Effects
     ) {
-        // The leader has already limited it to what this node acknowledged in this very term.
+        // The leader has already capped `commit` at the index that this node acknowledged in the current term.
         advanceCommit(to: min(heartbeat.commit, log.lastIndex))
         if heartbeat.sequence != 0 {
             reply(
@@ -57,10 +57,10 @@ extension RaftCore {
         }
     }
 
-    /// Appends what is new, after truncating at the first entry whose term truly differs.
+    /// Appends the new entries, after truncating the log at the first entry whose term differs.
     ///
-    /// Entries already there are left alone: an append that was overtaken on its way says nothing
-    /// about what follows it (rule 7).
+    /// Matching entries never cause a truncation, because a delayed append says nothing about the entries after it
+    /// (rule 7).
     private mutating func merge(
         _ entries: [Entry],
         _ effects: inout Effects
@@ -109,7 +109,9 @@ extension RaftCore {
         effects.events.append(.configurationActivated(log.activeConfiguration))
     }
 
-    /// Bytes that can be taken before what is held has become durable and applied (rule 25).
+    /// The number of payload bytes that this follower can still accept (rule 25).
+    ///
+    /// Entries use up this capacity until they are both durable and applied.
     var freeBytes: Int {
         let first = max(min(releasedIndex, storage.durableIndex).next, log.window.first)
         return max(
@@ -118,14 +120,16 @@ extension RaftCore {
         )
     }
 
-    /// Whether what is held waits for more: entries of older terms commit only with one of the
-    /// leader's own above them (rule 5), so that must be let in, however full it is here.
+    /// Whether the entries in memory can't be released until more entries arrive.
+    ///
+    /// Entries of older terms commit only through an entry of the leader's term (rule 5). So the follower must keep
+    /// accepting entries until it has one, however full its memory is.
     private var cannotSettle: Bool { log.last.term < term && releasedIndex >= commitIndex }
 
-    /// What of an append fits into memory: the leader sends the rest again once there is room.
+    /// Returns the leading entries of an append that fit in memory; the leader resends the rest when there is space.
     ///
-    /// Entries that are here already cost nothing, and into an empty memory any single one goes, as
-    /// it does where nothing settles without it.
+    /// Entries already in the log cost nothing. One new entry of any size is accepted if no capacity is in use, or if
+    /// `cannotSettle` is true.
     private func prefixThatFits(of entries: [Entry]) -> [Entry] {
         guard let last = entries.last, last.index > log.lastIndex else { return entries }
         var left = freeBytes

@@ -1,15 +1,17 @@
-/// A leader whose line has become poor, so that what it says arrives long after it was said, or that can't be reached.
+/// Replaces a *late* leader: one that is unreachable, or whose link has become so slow that its messages are long
+/// delayed.
 ///
-/// The first doesn't show in its heartbeats, which follow each other as closely as ever. So the driver finds out how
-/// long the leader takes to answer. Whoever finds it late grants the pre-votes of others in spite of it, and
-/// asks for theirs once. If it is the node's own line that is poor, the others refuse, and nothing changes.
+/// Delayed heartbeats still arrive at the normal rate, so the driver measures the leader's response time instead. A
+/// follower that finds the leader late grants other nodes' pre-votes, and requests pre-votes once itself. If the slow
+/// link is the follower's own, the other nodes refuse and nothing changes.
 extension RaftCore {
     mutating func leaderIsLate(_ isLate: Bool) {
         isLeaderLate = isLate
         lateElectionAt = nil
         guard isLate, role == .follower, mayCampaign else { return }
         leaderLastSeenAt = nil
-        // Others find the same at about the same time, and two who ask at once win nothing.
+        // Wait a random time: other followers notice at about the same moment, and simultaneous campaigns split the
+        // vote.
         lateElectionAt = now.advanced(by: random.ticks(in: 1...settings.electionTicks))
     }
 

@@ -1,4 +1,4 @@
-/// What a leader does with time, proposals, and what its peers answer.
+/// The leader's handling of ticks, proposals and replies from its peers.
 extension RaftCore {
     func slot(of peer: NodeID) -> Int? { peers.firstIndex { $0.id == peer } }
 
@@ -12,7 +12,8 @@ extension RaftCore {
         handOverIfUnfit(&effects)
         watchCatchUp(&effects)
         heartbeatElapsedTicks += 1
-        // Between distant nodes a round is out all the time, and reads would wait for two.
+        // Between distant nodes a read round is always in flight. Start another now, or reads would wait for two
+        // rounds.
         guard heartbeatElapsedTicks >= settings.heartbeatTicks else { return sendRound(&effects) }
         if reads.hasWaiting || settings.lease != nil, commitIndex >= termStartIndex {
             beginRound()
@@ -20,14 +21,15 @@ extension RaftCore {
         broadcastHeartbeat(&effects)
     }
 
-    /// CheckQuorum: a leader that a quorum has not answered for an election timeout may have been
-    /// replaced, and must not keep its clients waiting (rule 4).
+    /// Whether no quorum has answered this leader for an election timeout (CheckQuorum).
+    ///
+    /// Such a leader may have been replaced, and must not keep its clients waiting (rule 4).
     private var isQuorumSilent: Bool {
         guard let lastSeen = quorum(own: now, of: { $0.lastSeenAt }) else { return false }
         return max(lastSeen, silenceCountsFrom).distance(to: now) >= settings.electionTicks
     }
 
-    /// What a majority of each set of voters has reached, with this node's own value (rule 6).
+    /// Returns the highest value that a majority of each voter set has reached, using `own` for this node (rule 6).
     func quorum<Value: Comparable>(own: Value, of value: (Progress) -> Value) -> Value? {
         var voters: [Value] = isOwnVoter ? [own] : []
         var outgoing: [Value] = isOwnOutgoing ? [own] : []
@@ -39,7 +41,7 @@ extension RaftCore {
         return Quorum.reached(voters: voters, outgoing: outgoing)
     }
 
-    /// Bytes of this term's entries that are not committed yet.
+    /// The payload bytes of the current term's uncommitted entries.
     var uncommittedBytes: Int {
         guard role == .leader else { return 0 }
         let first = max(commitIndex.next, termStartIndex, log.window.first)
@@ -61,7 +63,7 @@ extension RaftCore {
     private func refusal(of proposal: Proposal) -> ProposalRefusal? {
         guard role == .leader else { return .notLeader(hint: leader) }
         if let transfer { return .transferring(to: transfer.target) }
-        // A batch larger than the whole quota is still taken when nothing else is under way.
+        // A batch larger than the whole limit is still accepted when no other entry is uncommitted.
         let pending = uncommittedBytes
         guard pending > 0 else { return nil }
         let bytes = proposal.payloads.reduce(0) { $0 + $1.count }
@@ -94,8 +96,8 @@ extension RaftCore {
             noteApplied(applied, at: slot)
         case .rejected(let previous, let hint):
             guard previous > peers[slot].match else {
-                // It once acknowledged what it now says that it lacks. A late repeat, or a disk that
-                // lost data; the next heartbeat decides.
+                // The peer rejects an index that it has acknowledged before. Either the reply is a late duplicate or
+                // the peer's disk lost data; the next heartbeat shows which.
                 return
             }
             let common = log.terms.lastPosition(notAbove: hint).index
@@ -117,11 +119,11 @@ extension RaftCore {
             mustRecount = true
         }
         noteApplied(reply.applied, at: slot)
-        // It lives and lacks something: perhaps an append was lost, so ask where it stands.
+        // The peer is alive but behind. An append may have been lost, so send an empty one to check its log.
         if peers[slot].match < log.lastIndex { peers[slot].needsAppend = true }
     }
 
-    /// A peer has said how far its state machine is, which may be what a promotion or a transfer waits for.
+    /// Records a peer's applied index, which a promotion or a leadership transfer may be waiting for.
     private mutating func noteApplied(_ applied: LogIndex, at slot: Int) {
         if applied > peers[slot].applied, catchUp?.node == peers[slot].id {
             catchUp?.lastProgressAt = now
@@ -141,8 +143,10 @@ extension RaftCore {
         effects.events.append(.peerModeChanged(peers[slot].id, peers[slot].mode))
     }
 
-    /// Heartbeats carry the newest round of reads, and of the commit index what the peer surely has
-    /// (rule 7): more would let it commit an entry of its own that the leader never sent.
+    /// Sends each peer a heartbeat with the latest read round and the commit index.
+    ///
+    /// The commit index is capped at the peer's match index. A higher one could make the peer commit an entry that this
+    /// leader never sent (rule 7).
     mutating func broadcastHeartbeat(_ effects: inout Effects) {
         heartbeatElapsedTicks = 0
         for slot in peers.indices { sendHeartbeat(to: slot, reads.sequence, &effects) }

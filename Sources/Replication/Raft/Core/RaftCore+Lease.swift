@@ -1,30 +1,29 @@
-/// Reads by lease, for who trusts clocks that far (thesis, section 6.4.1; rule 15).
+/// Lease-based reads, for deployments that trust their clock rates (Raft thesis, section 6.4.1; rule 15).
 ///
-/// A voter that heard of the leader keeps its vote to itself for an election timeout of its own
-/// clock. So a leader may answer by itself for nearly as long, counted from when it *sent* the round
-/// that a quorum answered:
+/// After a message from the leader, a voter grants no vote for an election timeout on its own clock. So the leader may
+/// confirm reads alone for nearly as long, counted from when it *sent* the round that a quorum answered:
 ///
 ///     leader     send ───────────── lease ───────────┤ drift ├
-///     follower        heard ─────────── no vote ──────────────┤
+///     follower        receive ───────── no vote ──────────────┤
 ///
-/// A driver that was paused must hand over the ticks that it missed before anything else.
+/// After a pause, the driver must deliver the missed ticks before any other input.
 extension RaftCore {
     var holdsLease: Bool {
         guard let lease = settings.lease, role == .leader, commitIndex >= termStartIndex,
             transfer == nil, !hasOfferedTransfer, let since = leaseRounds.confirmedAt
         else { return false }
-        // A follower counts from the tick before it heard, and this leader is within a tick of now.
+        // Allow a tick for rounding at each end: both the follower and this leader count time in whole ticks.
         let ticks =
             (settings.electionTicks - 1) * (1000 - lease.driftPerMille)
             / (1000 + lease.driftPerMille)
         return since.distance(to: now) + 1 < ticks
     }
 
-    /// Whether a leader may be relying on this node's silence.
+    /// Whether a leader's lease may still depend on this node granting no vote.
     var owesLease: Bool { settings.lease != nil && now < leaseOwedUntil }
 }
 
-/// When rounds were sent, and the latest one that a quorum answered.
+/// The send times of heartbeat rounds, from which the leader's lease is measured.
 struct LeaseRounds: Sendable {
     private var sent: [(sequence: UInt64, at: Tick)] = []
     private(set) var confirmedAt: Tick?

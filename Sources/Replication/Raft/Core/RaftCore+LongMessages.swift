@@ -1,7 +1,8 @@
-/// Over a thin line one message may take longer than an election timeout, and heartbeats wait behind it.
+/// Keeps a leader in office while a long message is in transit.
 ///
-/// An election would not shorten it: it would be sent anew, and end the next leadership too. So its arriving counts as
-/// being heard, at both ends (rule 4).
+/// On a slow link, one message can take longer than an election timeout, and heartbeats queue behind it. An election
+/// would not help, because the next leader would send the same message and be deposed too. So both ends count a partly
+/// received message as contact (rule 4).
 extension RaftCore {
     mutating func messageArriving(
         from peer: NodeID,
@@ -17,8 +18,8 @@ extension RaftCore {
 }
 
 extension AppendReply {
-    /// A refusal of nothing, which leaders of every version take for a sign of life and no more.
+    /// An empty rejection, which leaders of every release treat only as a sign of life.
     ///
-    /// After a heartbeat's reply they would send the long message again.
+    /// A heartbeat reply would not do, because it makes the leader send the long message again.
     static var stillReceiving: AppendReply { .rejected(previous: 0, hint: .zero) }
 }

@@ -1,11 +1,11 @@
-/// Changes of members: joint consensus is the one mechanism (thesis, chapter 4).
+/// Membership changes, which use joint consensus for every change of voters (Raft thesis, chapter 4).
 ///
 ///     add       learner, joining ─▶ caught up ─▶ joint ─▶ committed ─▶ left
-///     replace   learner, joining ─▶ caught up ─▶ joint, the old one outgoing ─▶ committed ─▶ left
-///     remove, demote, promote of who is caught up                joint ─▶ committed ─▶ left
+///     replace   learner, joining ─▶ caught up ─▶ joint, the old voter outgoing ─▶ committed ─▶ left
+///     remove, demote, promote a caught-up learner                joint ─▶ committed ─▶ left
 ///
-/// Each arrow is one entry, and each waits for the one before it to commit (rule 8). What is to follow
-/// is in the configuration itself, so whoever leads carries on.
+/// Each new configuration is one log entry, which waits for the previous one to commit (rule 8). The configuration
+/// itself records the next step, so a new leader continues the change.
 extension RaftCore {
     mutating func changeMembership(
         _ request: MembershipRequest,
@@ -57,7 +57,7 @@ extension RaftCore {
         }
     }
 
-    /// Whether the last configuration is committed and not joint, and this term has begun (rule 8).
+    /// Whether the latest configuration is committed and not joint, and this leader has committed an entry (rule 8).
     private var isConfigurationSettled: Bool {
         if settings.has(.changesMembersTooEarly) { return true }
         let active = log.activeConfiguration
@@ -65,7 +65,7 @@ extension RaftCore {
             && commitIndex >= termStartIndex
     }
 
-    /// Appends a configuration, which is active from here on (rule 9).
+    /// Appends a configuration entry, which takes effect at once, before it commits (rule 9).
     @discardableResult
     private mutating func append(
         _ configuration: Configuration,
@@ -82,10 +82,12 @@ extension RaftCore {
         return entry.position
     }
 
-    // MARK: - What follows by itself
+    // MARK: - Automatic steps
 
-    /// Leaves a joint configuration that has committed, promotes who has caught up, and hands over
-    /// if this leader has no vote any more.
+    /// Takes the next automatic step of a membership change.
+    ///
+    /// It leaves a committed joint configuration, transfers leadership if this leader has lost its vote, or promotes a
+    /// learner that has caught up.
     mutating func settleMembership(_ effects: inout Effects) throws(FatalViolation) {
         let active = log.activeConfiguration
         guard active.index <= commitIndex, commitIndex >= termStartIndex else { return }
@@ -102,7 +104,8 @@ extension RaftCore {
         try promoteIfCaughtUp(joining, in: active.configuration, &effects)
     }
 
-    /// A leader without a vote leads until that has committed, then hands over (rule 10).
+    /// Transfers leadership and steps down, once the configuration that removes this leader's vote is committed (rule
+    /// 10).
     private mutating func handOver(_ effects: inout Effects) {
         if transfer == nil { startTransfer(to: nil, reporting: false, &effects) }
         guard transfer == nil || transfer?.isOffered == true else { return }
@@ -140,11 +143,11 @@ extension RaftCore {
         catchUp = current
     }
 
-    /// A learner that is silent is given up soon, one that lives late.
+    /// Marks a joining learner as lost if it is silent for a short time, or answers but makes no progress for a long
+    /// time.
     ///
-    /// To take a copy of the state, to verify one, to exchange it and to apply what follows are long
-    /// steps, and a busy machine makes them longer; of some of them nothing is heard but that the peer
-    /// lives.
+    /// The second timeout is long because fetching, verifying and installing a snapshot, and applying the log after it,
+    /// are slow steps. During some of them the learner reports no progress at all.
     mutating func watchCatchUp(_ effects: inout Effects) {
         guard let current = catchUp, let slot = slot(of: current.node) else { return }
         let lastSeenAt = max(peers[slot].lastSeenAt, current.lastProgressAt)
@@ -157,7 +160,7 @@ extension RaftCore {
         mustRecount = true
     }
 
-    /// Ends the wait for a learner that makes no progress, once that may be written.
+    /// Cancels the promotion of a learner that is marked as lost, as soon as a configuration change is allowed.
     mutating func giveUpIfLost(_ effects: inout Effects) throws(FatalViolation) {
         guard let current = catchUp, current.isLost, isConfigurationSettled, transfer == nil
         else { return }
@@ -177,7 +180,7 @@ extension RaftCore {
         try append(configuration, &effects)
     }
 
-    /// How many of these voters live, if that is too few; the leader itself lives.
+    /// Returns a refusal unless a majority of these voters was seen recently; the leader always counts as alive.
     func quorumAtRisk(in voters: [NodeID]) -> MembershipRefusal? {
         let live = voters.count { voter in
             voter == id
@@ -190,16 +193,17 @@ extension RaftCore {
 }
 
 extension Joining {
-    /// The one step that gives the learner its vote, and takes the other one's.
+    /// The edits that make the learner a voter and, in the same step, remove the voter that it replaces.
     var edits: [ConfigurationEdit] {
         [ConfigurationEdit(.voter, node)]
             + (replacing.map { [ConfigurationEdit(.remove, $0)] } ?? [])
     }
 }
 
-/// A learner's way to its promotion (thesis, section 4.2.1).
+/// The progress of a learner that catches up before its promotion (Raft thesis, section 4.2.1).
 ///
-/// It goes in rounds, each of which ends where the log ended when it began. One that takes less than an election timeout shows that the learner keeps up.
+/// Catching up goes in rounds. Each round's target is the leader's last index at the start of that round. A round that
+/// takes less than an election timeout shows that the learner keeps up.
 struct CatchUp: Sendable {
     let node: NodeID
     var target: LogIndex

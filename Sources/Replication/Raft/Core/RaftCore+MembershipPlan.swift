@@ -1,4 +1,4 @@
-/// From what an admin wants to the configuration that is appended first.
+/// Turns an operator's `MembershipChange` into the first configuration to append.
 extension RaftCore {
     struct PlanRefused: Error {
         let reason: MembershipRefusal
@@ -87,7 +87,7 @@ extension RaftCore {
         slot(of: node).map { peers[$0].isNewLearner && !peers[$0].hasAnswered } ?? false
     }
 
-    /// A new member, always a learner first, or a learner at a corrected address.
+    /// Returns the configuration that adds a node as a learner, or that corrects a learner's address.
     private func planAdmission(
         _ node: NodeID,
         _ address: String,
@@ -107,7 +107,7 @@ extension RaftCore {
         return planned
     }
 
-    /// At once if the learner has everything, else as soon as it has caught up.
+    /// Returns a configuration that promotes the learner at once if it has the whole log, or else marks it as joining.
     private func promote(
         _ joining: Joining,
         in active: Configuration
@@ -140,7 +140,7 @@ extension RaftCore {
         }
     }
 
-    /// A joint configuration whose incoming voters can commit.
+    /// Returns the joint configuration for these edits, or refuses if a majority of the new voters is not alive.
     private func entering(
         _ edits: [ConfigurationEdit],
         from active: Configuration

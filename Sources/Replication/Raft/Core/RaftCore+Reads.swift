@@ -18,19 +18,19 @@ extension RaftCore {
         effects.readOutcomes.append(ReadOutcome(token: token, result: .failed(failure)))
     }
 
-    /// Confirms rounds that a quorum has answered, and begins the next one if reads wait for it.
+    /// Confirms the read rounds that a quorum has answered, and starts the next round if reads are waiting.
     ///
-    /// A round starts at once when none is out, so a lone read costs one round trip; while one is
-    /// out, all that come meanwhile share the next, which begins with the next tick at the latest.
+    /// A round starts at once if none is in flight, so a single read costs one round trip. Reads that arrive during a
+    /// round share the next one, which starts on the next tick at the latest.
     mutating func settleReads(_ effects: inout Effects) {
         confirmReads(&effects)
         if !reads.hasRound { sendRound(&effects) }
     }
 
-    /// Begins a round for the reads that wait, if any do.
+    /// Starts a heartbeat round for the waiting reads, if there are any.
     ///
-    /// None starts before an entry of this term has committed: until then the leader does not know how far its
-    /// predecessors had committed.
+    /// No round starts before an entry of this term has committed, because until then the leader's commit index may be
+    /// behind its predecessor's.
     mutating func sendRound(_ effects: inout Effects) {
         guard reads.hasWaiting,
             commitIndex >= termStartIndex || settings.has(.readsBeforeOwnCommit)
@@ -39,7 +39,7 @@ extension RaftCore {
         for slot in peers.indices where peers[slot].isVoter || peers[slot].isOutgoing {
             sendHeartbeat(to: slot, reads.sequence, &effects)
         }
-        // A voter alone is its own quorum.
+        // A single voter is its own quorum.
         confirmReads(&effects)
     }
 

@@ -1,4 +1,4 @@
-/// The gate through which every message passes: whose term counts, and who must follow whom.
+/// The entry point for all messages, which checks each message's term before dispatching it.
 extension RaftCore {
     mutating func receive(
         _ envelope: Envelope,
@@ -8,7 +8,7 @@ extension RaftCore {
             effects.events.append(.messageIgnored(from: envelope.from, .misaddressed))
             return
         }
-        // A pre-vote speaks of a term that nobody has entered: it never raises anyone's.
+        // A pre-vote names a term that no node has entered yet, so it never raises the receiver's term.
         switch envelope.message {
         case .preVoteRequest(let request):
             answer(request, from: envelope.from, requestedTerm: envelope.term, &effects)
@@ -22,8 +22,8 @@ extension RaftCore {
             return
         case .voteRequest(let request)
         where envelope.term > term && !request.isForced && hasLiveLeader:
-            // Not even its term is taken: a node that lost touch must not depose a leader that the
-            // others still hear (thesis, section 4.2.3). Forced elections are the leader's own wish.
+            // Don't even adopt the term: a node that lost contact must not depose a leader that the others still reach
+            // (Raft thesis, section 4.2.3). Forced elections are exempt, as the leader requested them.
             refuseVote(to: envelope.from, &effects)
             return
         default:
@@ -65,14 +65,13 @@ extension RaftCore {
         case .snapshotReply(let reply):
             receive(reply, from: sender, &effects)
         case .preVoteRequest, .preVoteReply:
-            break  // answered at the gate
+            break  // already handled in `receive`
         }
     }
 
-    /// Tells whoever speaks for an old term which one it is.
+    /// Replies to a message from an older term, so that its sender learns the current term.
     ///
-    /// A leader that hears it steps down, and so a node stuck at a higher term gets back in (rule
-    /// 4).
+    /// An old leader steps down when it gets the reply, which lets a node with a higher term rejoin (rule 4).
     private mutating func answerStale(_ envelope: Envelope, _ effects: inout Effects) {
         switch envelope.message {
         case .voteRequest:
@@ -99,7 +98,7 @@ extension RaftCore {
         requestedTerm: Term,
         _ effects: inout Effects
     ) {
-        // In a term already entered the vote may be taken; a later one is free for everybody.
+        // In the current term this node may already have voted; in a later term its vote is still free.
         let isFree =
             requestedTerm > term
             || (requestedTerm == term
@@ -108,7 +107,7 @@ extension RaftCore {
             isFree && !hasLiveLeader
             && (request.last.isAtLeastAsUpToDate(as: log.last)
                 || settings.has(.votesForShorterLog))
-        // A refusal carries this node's own term, which an asker that lags behind adopts (rule 3).
+        // A refusal carries this node's own term, so that a requester with an older term adopts it (rule 3).
         let reply = Message.preVoteReply(PreVoteReply(isGranted: isGranted))
         effects.send.append(
             Envelope(
@@ -153,7 +152,7 @@ extension RaftCore {
         reply(.voteReply(VoteReply(isGranted: false)), to: candidate, &effects)
     }
 
-    /// Sends an answer that promises nothing, so it need not wait for the disk.
+    /// Sends a reply at once, without waiting for the disk; the reply must not promise that anything is durable.
     mutating func reply(_ message: Message, to receiver: NodeID, _ effects: inout Effects) {
         effects.send.append(Envelope(from: id, to: receiver, term: term, message: message))
     }

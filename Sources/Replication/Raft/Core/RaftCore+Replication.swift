@@ -1,7 +1,8 @@
-/// Sending the log to peers: in a pipeline, in batches, within limits.
+/// The leader's replication of its log to peers, pipelined, batched and flow-controlled.
 extension RaftCore {
-    /// Entries already copied out of the window in this flush: peers that stand at the same place
-    /// share one array, and the leader's own write shares it too.
+    /// A cache of the entry ranges copied out of the log window during one flush.
+    ///
+    /// Peers at the same index, and the leader's own log write, share one array.
     struct Slices {
         private var made: [[Entry]] = []
 
@@ -44,8 +45,8 @@ extension RaftCore {
             offerSnapshot(to: slot, &effects)
             return
         }
-        // Where the logs agree is asked without entries if those would have to be read from disk, or
-        // if the peer has no room for them.
+        // Probe with an empty append if the entries would have to be read from disk, or if the peer has no space for
+        // them.
         let isHeld =
             peer.next >= log.window.first && peer.next <= log.lastIndex && peer.freeBytes > 0
         let last = isHeld ? lastFitting(from: peer.next) : previous.index
@@ -81,7 +82,7 @@ extension RaftCore {
             )
         }
         guard peers[slot].needsAppend else { return }
-        // What is on its way may be lost, and by now be gone from the log too.
+        // The entries in flight may have been lost, and since compacted out of the log.
         guard let previous = position(before: peers[slot].next) else {
             offerSnapshot(to: slot, &effects)
             return
@@ -97,7 +98,7 @@ extension RaftCore {
         )
     }
 
-    /// The position before an index; nil if the log no longer reaches that far back.
+    /// Returns the position of the entry before `index`, or nil if that entry has been compacted away.
     private func position(before index: LogIndex) -> LogPosition? {
         log.term(at: index.previous).map { LogPosition(index: index.previous, term: $0) }
     }
@@ -125,11 +126,11 @@ extension RaftCore {
         return log.window.byteCount(from: first.index, through: last.index)
     }
 
-    /// Tells an idle peer of a commit, so that reads there are fresh.
+    /// Sends the new commit index to an idle peer, so that reads at that peer are fresh.
     ///
-    /// Where appends are on their way their answers lead to a next message, which will tell it for
-    /// nothing. That is too late for what takes long to apply: a peer that does so at the same time as
-    /// its leader doesn't miss the heartbeats.
+    /// A peer with appends in flight learns the commit index from the next message anyway. Large entries are the
+    /// exception, because they take long to apply: a peer that applies them at the same time as the leader doesn't
+    /// notice the gap in heartbeats.
     private mutating func noticeCommit(to slot: Int, _ effects: inout Effects) {
         let peer = peers[slot]
         let commit = min(peer.match, commitIndex)
@@ -145,7 +146,7 @@ extension RaftCore {
         let from = peers[slot].next
         peers[slot].loadingFrom = from
         let entriesMax = peers[slot].freeBytes > 0 ? limits.appendEntriesMax : 1
-        // Into the window: its beginning moves on meanwhile, and the peer would never get there.
+        // Load past the start of the in-memory window, which keeps advancing, or the peer would never reach it.
         let lastLoadable = max(log.window.first.previous, min(releasedIndex, storage.durableIndex))
         let through = min(lastLoadable, from.advanced(by: entriesMax - 1))
         effects.load.append(
@@ -158,7 +159,7 @@ extension RaftCore {
         )
     }
 
-    /// Sends what the driver read from the log store, if it is still what the peer waits for.
+    /// Sends a peer the entries that the driver read from disk, if the peer still needs them.
     mutating func entriesLoaded(
         _ loaded: LoadedEntries,
         _ effects: inout Effects
@@ -167,7 +168,7 @@ extension RaftCore {
             peers[slot].loadingFrom == loaded.from
         else { return }
         peers[slot].loadingFrom = nil
-        // A late acknowledgement may have overtaken the reading: the next flush asks for what follows.
+        // A late acknowledgement may have arrived during the disk read. The next flush then loads the right entries.
         guard peers[slot].next == loaded.from else { return }
         guard let last = loaded.entries.last, let previous = position(before: loaded.from) else {
             offerSnapshot(to: slot, &effects)

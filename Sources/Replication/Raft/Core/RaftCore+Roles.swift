@@ -1,4 +1,4 @@
-/// Changes of term, role and leader, each in one place so that none forgets what goes with it.
+/// Changes of term, role and leader, each made in a single function so that its side effects are never missed.
 extension RaftCore {
     /// Enters a higher term.
     ///
@@ -13,7 +13,7 @@ extension RaftCore {
         becomeFollower(&effects)
     }
 
-    /// Follows nobody yet, in the term that it is in and with the vote that it gave.
+    /// Becomes a follower with no known leader, and keeps the current term and vote.
     mutating func becomeFollower(_ effects: inout Effects) {
         if role != .follower {
             change(role: .follower, &effects)
@@ -27,13 +27,13 @@ extension RaftCore {
         ownVoteTicket = nil
     }
 
-    /// Stops leading without a higher term in sight.
+    /// Gives up leadership and becomes a follower in the same term.
     mutating func stepDown(_ reason: LeadershipLoss, _ effects: inout Effects) {
         loseLeadership(reason, &effects)
         becomeFollower(&effects)
     }
 
-    /// Everything that a leader owes an answer is answered, now.
+    /// Reports the loss of leadership, fails all waiting reads, and clears the leader's state.
     mutating func loseLeadership(_ reason: LeadershipLoss, _ effects: inout Effects) {
         effects.events.append(.leadershipLost(term: term, reason))
         reads.failAll(.leadershipLost, into: &effects.readOutcomes)
@@ -42,7 +42,7 @@ extension RaftCore {
         peers = []
     }
 
-    /// A message from the leader of this term arrived.
+    /// Records that a message arrived from the leader of the current term, and resets the election timer.
     mutating func noteLeaderContact(
         from sender: NodeID,
         _ effects: inout Effects
@@ -56,7 +56,7 @@ extension RaftCore {
         electionElapsedTicks = 0
     }
 
-    /// Whether a leader was heard of within the minimum election timeout; a leader hears itself.
+    /// Whether this node leads, owes a lease, or has had a message from its leader within the minimum election timeout.
     var hasLiveLeader: Bool {
         if role == .leader || owesLease { return true }
         guard leader != nil, let leaderLastSeenAt else { return false }
@@ -78,7 +78,7 @@ extension RaftCore {
 
     mutating func change(hardState new: HardState) {
         guard hardState != new else { return }
-        // What was promised to the leader of an earlier term, or held against it, ends with that term.
+        // A pending acknowledgement and a verdict of lateness both concern the previous term's leader.
         if new.term != term {
             pendingAck = nil
             leaderIsLate(false)
@@ -88,7 +88,7 @@ extension RaftCore {
         hardStateTicket = nextTicket
     }
 
-    /// What the active configuration says of this node, and on a leader of its peers.
+    /// Updates this node's voter flags, and on a leader the list of peers, from the active configuration.
     mutating func refreshMembership() {
         let configuration = log.activeConfiguration.configuration
         isOwnVoter = configuration.voters.contains(id)

@@ -1,13 +1,13 @@
-/// Snapshots in place of entries that the log no longer has: offers, and what becomes of them.
+/// Sends a snapshot to a peer that needs entries which the leader has compacted away.
 ///
 ///     leader    peer lacks entries ─▶ takeSnapshots … snapshotTaken ─▶ offer ──▶ … reply ─▶ probe
 ///     follower  offer ─▶ fetches … snapshotFetched ─▶ PersistBatch.install … storageDone ─▶ reply
 ///
-/// The state itself travels beside the core; here it has only a position and a configuration.
+/// The driver transfers the snapshot's data. The core knows only its position and configuration.
 extension RaftCore {
     // MARK: - The leader's part
 
-    /// Stops sending entries to a peer and has a copy of the state taken for it.
+    /// Stops sending entries to a peer, and requests a snapshot for it from the driver.
     mutating func offerSnapshot(to slot: Int, _ effects: inout Effects) {
         let mode = peers[slot].mode
         peers[slot].awaitSnapshot(now: now)
@@ -25,8 +25,8 @@ extension RaftCore {
         guard role == .leader, let slot = slot(of: taken.peer),
             peers[slot].mode == .snapshot || peers[slot].wantsSnapshot
         else { return }
-        // A copy from before the log's beginning would leave a gap; the peer's silence, or its next
-        // heartbeat, leads to another one.
+        // A snapshot older than the start of the log would leave a gap, so drop it. `offerSnapshotAgain` requests a
+        // newer one later.
         guard taken.last.index <= commitIndex, log.term(at: taken.last.index) == taken.last.term
         else { return }
         let offer = SnapshotOffer(last: taken.last, configuration: taken.configuration)
@@ -42,8 +42,9 @@ extension RaftCore {
         if catchUp?.node == peer { catchUp?.lastProgressAt = now }
     }
 
-    /// A peer that lives but hasn't got on with what it was offered is offered it again (rule 23),
-    /// or another copy if that one is of no more use.
+    /// Repeats the snapshot offer to a live peer that has made no progress with it for an election timeout (rule 23).
+    ///
+    /// If the log has been compacted past the offered snapshot, a new snapshot is requested instead.
     mutating func offerSnapshotAgain(to slot: Int, _ effects: inout Effects) {
         guard peers[slot].needsAppend,
             peers[slot].offeredAt.distance(to: now) >= settings.electionTicks
@@ -71,13 +72,13 @@ extension RaftCore {
             return
         }
         let freeBytes = UInt64(clamping: peers[slot].freeBytes)
-        // How far its state machine is by now, its next answer to a heartbeat tells.
+        // Keep the old applied index; the peer's next heartbeat reply updates it.
         receive(
             .accepted(match: reply.match, freeBytes: freeBytes, applied: peers[slot].applied),
             from: sender,
             &effects
         )
-        // It took what it was offered, which by now is less than where the log begins.
+        // The peer installed the offered snapshot, but the log has since been compacted past it.
         if peers[slot].mode == .snapshot, let offer = peers[slot].offered,
             reply.match >= offer.last.index
         {
@@ -85,9 +86,9 @@ extension RaftCore {
         }
     }
 
-    /// The log must not be compacted beyond this.
+    /// The highest index through which the log may be compacted without cutting off a live peer (rule 24).
     ///
-    /// A peer that lives still needs what follows it (rule 24); nil if nobody does.
+    /// It is nil if this node is not the leader, or if no live peer needs the log.
     public var neededByPeers: LogIndex? {
         guard role == .leader else { return nil }
         return
@@ -101,10 +102,10 @@ extension RaftCore {
 
     // MARK: - The follower's part
 
-    /// Answers an offer of a state that this node's own log already reaches; fetches any other.
+    /// Starts fetching an offered snapshot, or replies at once if this node's log already covers it.
     ///
-    /// At or below commit there is nothing to take; where the log has the very position, everything
-    /// up to it is the leader's, and committed (rule 12).
+    /// A snapshot at or below the commit index brings nothing new. If the log has the snapshot's exact position, all
+    /// entries up to there match the leader's and are committed (rule 12).
     mutating func receive(
         _ offer: SnapshotOffer,
         from leader: NodeID,
@@ -122,7 +123,7 @@ extension RaftCore {
             effects.events.append(.messageIgnored(from: leader, .entriesOutOfOrder))
             return
         }
-        // What is half here is worth more than what is a little newer, until it is given up.
+        // Finishing the snapshot that is partly fetched is cheaper than starting on a slightly newer one.
         if let fetching, fetching.leader == leader, fetching.last.index < last.index,
             fetching.term == term
         {
@@ -141,7 +142,8 @@ extension RaftCore {
 
     mutating func snapshotFetched(_ position: LogPosition, _ effects: inout Effects) {
         guard let fetch = fetching, fetch.last == position else { return }
-        // The disk can keep what follows a position only once it has that; the next offer finds the copy here.
+        // The log on disk can keep the entries after this position only once the position itself has been written. Fail
+        // for now; the next offer finds the snapshot already downloaded.
         guard position.index < staged.from || log.term(at: position.index) != position.term
         else { return snapshotFetchFailed(position, &effects) }
         fetching = nil
@@ -159,7 +161,7 @@ extension RaftCore {
         reply(.snapshotReply(answer), to: fetch.leader, &effects)
     }
 
-    /// Lets the log begin after the snapshot; the exchange itself is the next write's first part.
+    /// Restarts the log after the snapshot's position, and stages the install as the first step of the next write.
     private mutating func install(_ fetch: Fetching, _ effects: inout Effects) {
         let position = fetch.last
         let active = log.activeConfiguration
@@ -213,21 +215,23 @@ extension RaftCore {
         )
     }
 
-    /// Whether a copy can stand for a lost state: what was applied, and shown, is never taken back.
+    /// Whether this node has lost its state and a snapshot at this position may replace it.
+    ///
+    /// The snapshot must include everything applied so far, because clients may have seen those results.
     private func isRestored(by offered: LogPosition) -> Bool {
         lacksState && offered.index >= appliedIndex
     }
 
-    /// Whether the exchange for a snapshot is on its way to the disk.
+    /// Whether a write that installs a snapshot is still in flight.
     var isInstalling: Bool { installTicket.map { !storage.isDone($0) } ?? false }
 }
 
-/// A state that is being brought here.
+/// A snapshot that this node is fetching from the leader.
 struct Fetching: Sendable {
     let leader: NodeID
     let last: LogPosition
     let configuration: LoggedConfiguration
-    /// The term in which it was offered.
+    /// The term in which the snapshot was offered.
     let term: Term
 
     var request: SnapshotFetch {

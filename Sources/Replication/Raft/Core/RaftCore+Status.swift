@@ -1,5 +1,5 @@
 extension RaftCore {
-    /// A view of the core at this moment; complete only right after `flush`.
+    /// The core's current status, which is up to date only right after `flush`.
     public var status: Status {
         Status(
             id: id,
@@ -32,15 +32,15 @@ extension RaftCore {
         )
     }
 
-    /// The log is durable up to here.
+    /// The index up to which this node's log is durable.
     public var durableIndex: LogIndex { storage.durableIndex }
 
-    /// Whether a follower has missed two heartbeats in a row, and has heard nothing else of its leader either.
+    /// Whether this node is a follower that has received nothing from its leader for two heartbeat intervals.
     public var isLeaderSilent: Bool {
         role == .follower && electionElapsedTicks > 2 * settings.heartbeatTicks
     }
 
-    /// What a leader knows of its peers, by name; empty on others.
+    /// The replication status of each peer, sorted by name; empty unless this node is the leader.
     public var peerStatuses: [PeerStatus] {
         peers.map { peer in
             PeerStatus(
@@ -54,13 +54,15 @@ extension RaftCore {
         }
     }
 
-    /// The configuration in force at the applied index, which a copy of the state carries.
+    /// The configuration in force at the applied index, which is the one that a snapshot carries.
     public var appliedConfiguration: LoggedConfiguration { log.configurations[0] }
 
-    /// The term of an entry, durable or not; nil outside the log, whose snapshot's position is inside.
+    /// Returns the term of an entry, durable or not, or nil if the index is outside the log.
+    ///
+    /// The position just before the log's first entry counts as inside.
     public func term(at index: LogIndex) -> Term? { log.term(at: index) }
 
-    /// An entry that is in memory, durable or not; nil outside the log and before the window.
+    /// Returns the entry at an index, durable or not, or nil if that entry is not in memory.
     public func entry(at index: LogIndex) -> Entry? {
         index >= log.window.first && index < log.window.end ? log.window[index] : nil
     }

@@ -1,12 +1,7 @@
 extension RaftCore {
-    /// Takes one input.
+    /// Processes one input and appends to `effects`, which are complete only after `flush`.
     ///
-    /// What it leads to is complete in `effects` only after `flush`.
-    ///
-    /// - Parameters:
-    ///   - input: What happened.
-    ///   - effects: Appended to.
-    /// - Throws: `FatalViolation` if the node must stop; it is in `effects.halt` too.
+    /// Throws `FatalViolation` if the node must stop, and also records it in `effects.halt`.
     public mutating func step(
         _ input: Input,
         into effects: inout Effects
@@ -116,7 +111,7 @@ extension RaftCore {
         }
     }
 
-    /// Stops for good: nothing that relies on this node's disk may leave any more (rule 17).
+    /// Stops the core permanently, and drops all pending writes and messages since they rely on the disk (rule 17).
     mutating func halt(_ violation: FatalViolation, _ effects: inout Effects) {
         halted = violation
         if role == .leader { loseLeadership(.halted, &effects) }

@@ -1,10 +1,11 @@
-/// What depends on the disk: promises that wait for it, and a disk that does not answer.
+/// The core's dealings with the disk: messages that wait for a write, and detection of a stalled disk.
 extension RaftCore {
     /// The ticket of the write that the next flush will issue.
     var nextTicket: Ticket { storage.lastIssued.next }
 
-    /// Sends a message that relies on the hard state, and on the log up to an index, when both are
-    /// durable: at once if they are (rule 1).
+    /// Sends a message once the hard state, and the log through `index`, are durable (rule 1).
+    ///
+    /// If both are already durable, the message is sent at once.
     mutating func sendDurably(
         _ envelope: Envelope,
         logThrough index: LogIndex = 0,
@@ -31,10 +32,10 @@ extension RaftCore {
         }
     }
 
-    /// Notices a disk that has not finished a write for an election timeout (rule 18).
+    /// Detects a disk that has not finished a write for an election timeout (rule 18).
     ///
-    /// Ticks never wait for the disk, so such a leader could go on for ever while it stores nothing. It leaves
-    /// the place to others, and keeps out of the next elections, which it would win only to be stuck again.
+    /// Ticks never wait for the disk, so a leader could otherwise lead for ever while storing nothing. Instead it gives
+    /// up leadership and skips the next elections, which it would win only to stall again.
     mutating func watchStorage(_ effects: inout Effects) {
         slowDiskDetector.tick(
             commit: commitIndex,

@@ -1,4 +1,4 @@
-/// Handing leadership over on purpose (thesis, section 3.10; rule 16).
+/// Deliberate leadership transfer (Raft thesis, section 3.10; rule 16).
 extension RaftCore {
     mutating func startTransfer(
         to wanted: NodeID?,
@@ -13,8 +13,8 @@ extension RaftCore {
     private mutating func beginTransfer(to wanted: NodeID?) -> TransferOutcome {
         guard role == .leader else { return .refused(.notLeader(hint: leader)) }
         if let transfer { return .refused(.transferring(to: transfer.target)) }
-        // The best target needs the least catching up; with equals, the first by name. Who isn't fit to
-        // lead is taken only where there is nobody else.
+        // Choose the voter that needs the least catching up, and break ties by name. A voter that is not fit to lead is
+        // chosen only if there is no other.
         var candidates = peers.filter { $0.isVoter && (wanted == nil || $0.id == wanted) }
         let fit = candidates.filter(isFit)
         if !fit.isEmpty { candidates = fit }
@@ -25,9 +25,10 @@ extension RaftCore {
         return .started(target: target.id)
     }
 
-    /// Proposals have stopped, so the target catches up with a fixed end, which the order names.
+    /// Sends `TimeoutNow` to the transfer's target once the target has the whole log and all of it is committed.
     ///
-    /// Its word alone commits nothing; of what isn't committed when leadership ends nobody learns the outcome.
+    /// Proposals are stopped during a transfer, so the end of the log is fixed. The transfer waits for the commit
+    /// because clients never learn the outcome of entries that are uncommitted when leadership ends.
     mutating func offerTransferIfCaughtUp(_ effects: inout Effects) {
         guard let current = transfer, !current.isOffered, commitIndex == log.lastIndex,
             let slot = slot(of: current.target), peers[slot].match == log.lastIndex,

@@ -1,99 +1,95 @@
 import Bytes
 
-/// One node's part in Raft, as a pure state machine: inputs in, effects out, nothing else.
+/// One node's Raft logic, as a pure state machine that turns inputs into effects.
 ///
-/// The driver steps every input that has gathered, then calls `flush` once, then acts on the
-/// effects. What many inputs ask for thus becomes one write, one append per peer and one round of
-/// heartbeats: that is where the throughput comes from.
+/// The driver calls `step` for every queued input, calls `flush` once, and then carries out the effects. Many inputs
+/// thus share one write, one append per peer and one round of heartbeats, which is the source of the throughput.
 ///
 ///     drain ─▶ step, step, step … ─▶ flush ─▶ persist ∥ send ─▶ storageDone ─▶ release sendAfter
 ///
-/// The core halts for good when a proof is broken or a write fails; `step` then throws for ever.
+/// The core halts permanently when a safety invariant is broken or a write fails; after that `step` always throws.
 public struct RaftCore: Sendable {
     let settings: RaftConfiguration
     var random: SplitMix64
     var now: Tick = 0
     var halted: FatalViolation?
 
-    // What must be on disk before others may rely on it.
+    // Persistent state, which must be durable before other nodes may rely on it.
     var hardState: HardState
     var log: CoreLog
     var storage: StorageQueue
-    /// What the next write will contain.
+    /// The changes that the next log write will contain.
     var staged: Staged
-    /// The write that made the hard state durable, or will.
+    /// The ticket of the write, finished or not, that contains the current hard state.
     var hardStateTicket: Ticket = 0
 
-    // What the node believes about its cluster.
-    /// What it is in its term.
+    // This node's view of the cluster.
+    /// This node's role in the current term.
     public internal(set) var role = Role.follower
-    /// Who leads in its term, as far as it knows.
+    /// The leader of the current term, if this node knows it.
     public internal(set) var leader: NodeID?
-    /// When the leader was heard of; nil once that is too long ago to respect it.
+    /// When the leader's last message arrived; nil if that leader is no reason to refuse votes any more.
     var leaderLastSeenAt: Tick?
-    /// What the leader says arrives late, so that hearing it means little.
+    /// Whether the leader's messages arrive with a long delay, so that they don't prove that it is working.
     var isLeaderLate = false
     var lateElectionAt: Tick?
-    /// Until then the others are taken to be busy.
+    /// The tick until which other nodes are assumed to be busy, so that their silence is not held against them.
     var silenceCountsFrom = Tick(0)
     var electionElapsedTicks = 0
     var electionDeadlineTicks = 0
-    /// No campaign before this moment: the disk was stalled (rule 18).
+    /// The tick before which this node must not campaign, because its disk stalled recently (rule 18).
     var holdOffUntil: Tick = 0
     var isStorageStalled = false
     var slowDiskDetector = SlowDiskDetector()
-    /// The state machine can't apply what it is given.
+    /// Whether the state machine is currently unable to apply entries.
     var isApplyBlocked = false
-    /// It has lost its contents, and waits for a copy (rule 28).
+    /// Whether the state machine has lost its contents and waits for a snapshot (rule 28).
     var lacksState = false
-    /// Until then others should lead: it was so a while ago, and may be again.
+    /// The tick until which this node avoids leading, because its state machine was recently unable to apply entries.
     var unfitUntil: Tick = 0
-    /// Elections that it left to others since it last heard of a leader.
+    /// The number of elections that this unfit node has skipped since its last contact with a leader.
     var electionsLeft = 0
-    /// Answers to this node's own pre-vote or election, in the order they came.
+    /// The replies to this node's own pre-vote or election, in order of arrival.
     var ballots: [Ballot] = []
-    /// The write that makes the vote for itself durable; it counts only then.
+    /// The write that makes this node's vote for itself durable; the vote counts only after that write.
     var ownVoteTicket: Ticket?
-    /// An acknowledgement that the next flush will send, one for all appends of a drain.
+    /// The acknowledgement that the next flush will send, which covers all appends since the last flush.
     var pendingAck: (to: NodeID, match: LogIndex)?
-    /// A state that is being brought here in place of the log (rule 26: no campaign meanwhile).
+    /// The snapshot that is being fetched, if any; the node does not campaign meanwhile (rule 26).
     var fetching: Fetching?
-    /// The write that exchanges the state machine's contents.
+    /// The ticket of the write that installs a snapshot in the state machine.
     var installTicket: Ticket?
-    /// With leases: no vote before this moment, nor a pre-vote, but in an ordered election.
+    /// If leases are on, the tick before which this node grants no vote or pre-vote, except in a forced election.
     var leaseOwedUntil: Tick = 0
 
-    // How far the log is settled.
+    // The progress of committing and applying.
     var commitIndex: LogIndex
-    /// Handed to the driver for applying up to here.
+    /// The last index that was passed to the driver to be applied.
     var handedOutIndex: LogIndex
     var appliedIndex: LogIndex
 
-    // What only a leader has.
+    // State that mostly the leader uses.
     var peers: [Progress] = []
     var isOwnVoter = false
     var isOwnOutgoing = false
-    /// The no-op that opened the term: reads and counting begin with its commit.
+    /// The index of the leader's first entry in this term; reads wait until that entry has committed.
     var termStartIndex: LogIndex = 0
     var heartbeatElapsedTicks = 0
-    /// Something happened that may move the commit index or confirm a round of reads.
+    /// Whether the next flush must recompute the commit index, because an input may have advanced it.
     var mustRecount = false
     var reads = ReadQueue()
     var transfer: Transfer?
-    /// Leadership isn't handed over for want of fitness before this moment: the last attempt failed.
+    /// The tick before which an unfit leader does not retry transferring its leadership.
     var handOverAfter: Tick = 0
-    /// An order to campaign left in this term, and may arrive at any time.
+    /// Whether this leader has sent `TimeoutNow` in this term; that message may still arrive at any time.
     var hasOfferedTransfer = false
     var catchUp: CatchUp?
     var leaseRounds = LeaseRounds()
 
-    /// A core that starts from what its disk holds.
+    /// Creates a core from the state found on disk.
     ///
-    /// - Parameters:
-    ///   - configuration: Who it is, its timers and limits.
-    ///   - state: What the log store and the state machine hold.
-    ///   - seed: Decides election deadlines; nodes should differ.
-    /// - Throws: `RestoreError` if the state contradicts itself.
+    /// `seed` determines the random election deadlines, and should differ between nodes. Throws `RestoreError` if the
+    /// state or the settings are inconsistent.
     public init(
         _ configuration: RaftConfiguration,
         restoring state: RestoredState,
@@ -110,37 +106,36 @@ public struct RaftCore: Sendable {
         commitIndex = state.appliedIndex
         handedOutIndex = state.appliedIndex
         appliedIndex = state.appliedIndex
-        // A leader may rely on what this node heard in its last life.
+        // A leader's lease may depend on a heartbeat that this node answered before it restarted.
         leaseOwedUntil = now.advanced(by: settings.electionTicks)
         refreshMembership()
         restartElectionTimer()
     }
 
-    /// The node's name.
     public var id: NodeID { settings.id }
 
     var term: Term { hardState.term }
     var limits: Limits { settings.limits }
 }
 
-/// What changed since the last write was issued.
+/// The changes to persistent state since the last log write was issued.
 struct Staged: Sendable {
     var hasHardState = false
     var install: SnapshotInstall?
     var truncateFrom: LogIndex?
-    /// Entries from here on are in no write yet.
+    /// The first index that is not yet part of any write.
     var from: LogIndex
 
     init(from index: LogIndex) { from = index }
 }
 
-/// One node's answer in a pre-vote or an election.
+/// One voter's reply in a pre-vote or an election.
 struct Ballot: Sendable {
     let voter: NodeID
     let isGranted: Bool
 }
 
-/// Leadership on its way to another node.
+/// A leadership transfer in progress.
 struct Transfer: Sendable {
     let target: NodeID
     let startedAt: Tick

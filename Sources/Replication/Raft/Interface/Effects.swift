@@ -1,42 +1,38 @@
-/// What the driver has to do: a buffer that it keeps, lets the core append to, and clears.
+/// The actions that the driver must carry out, in a reusable buffer that the core appends to and the driver clears.
 ///
-/// The order between the lists does not matter; inside each it does.
+/// Order matters within each list, but not between the lists.
 public struct Effects: Sendable {
-    /// Writes for the log store, to be done in this order, each reported by `Input.storageDone`.
+    /// Writes to the log on disk, which the driver performs in order and reports with `Input.storageDone`.
     public var persist: [PersistBatch] = []
-    /// Messages that may leave now, even while a write of the same drain is under way.
+    /// Messages that may be sent at once, even while a write from the same flush is in flight.
     public var send: [Envelope] = []
-    /// Messages that may leave only once their ticket is durable: votes and acknowledgements.
+    /// Votes and acknowledgements, which may be sent only once the write with their ticket is durable.
     public var sendAfter: [DeferredEnvelope] = []
-    /// Committed ranges for the state machine, contiguous from the applied index.
+    /// The committed ranges to apply, contiguous from the applied index.
     ///
-    /// It may store no state beyond ``RaftCore/durableIndex``: a crash would leave a position that the log lacks.
+    /// The state machine must not persist state beyond ``RaftCore/durableIndex``. After a crash it would otherwise be
+    /// ahead of the log.
     public var apply: [CommittedRange] = []
-    /// Answers to proposals.
     public var proposalOutcomes: [ProposalOutcome] = []
-    /// Answers to reads.
     public var readOutcomes: [ReadOutcome] = []
-    /// Answers to requests for a transfer of leadership.
     public var transferOutcomes: [TransferOutcome] = []
-    /// Answers to changes of members.
     public var membershipOutcomes: [MembershipOutcome] = []
-    /// Peers that need entries which the log no longer has: a copy of the state is wanted for each
-    /// (`Input.snapshotTaken`).
+    /// The peers that need a snapshot; the driver takes one for each and reports it with `Input.snapshotTaken`.
     public var takeSnapshots: [NodeID] = []
-    /// States to be fetched from a leader, answered by `Input.snapshotFetched` or
-    /// `snapshotFetchFailed`; the last one counts.
-    public var fetches: [SnapshotFetch] = []
-    /// Entries that the core needs for lagging peers, from one that it no longer holds in memory.
-    public var load: [LoadRequest] = []
-    /// Facts for metrics and logs, and for whoever waits on leadership.
-    public var events: [Event] = []
-    /// Why the node must stop, if it must.
+    /// Snapshots to fetch from the leader, of which only the last request counts.
     ///
-    /// Then nothing of `persist`, `send` or `sendAfter` is left,
-    /// and deferred messages of earlier drains must not leave either.
+    /// The driver replies with `Input.snapshotFetched` or `Input.snapshotFetchFailed`.
+    public var fetches: [SnapshotFetch] = []
+    /// Requests to read entries from disk, for lagging peers that need entries which are not in memory.
+    public var load: [LoadRequest] = []
+    /// Notable events, for metrics, logs and code that waits for a change of leadership.
+    public var events: [Event] = []
+    /// The reason why the node must stop, or nil.
+    ///
+    /// If it is set, `persist`, `send` and `sendAfter` are empty, and the driver must also drop the deferred messages
+    /// of earlier flushes.
     public var halt: FatalViolation?
 
-    /// An empty buffer.
     public init() {}
 
     /// Empties the lists and keeps their memory.
@@ -57,29 +53,27 @@ public struct Effects: Sendable {
     }
 }
 
-/// A message that waits for a write.
+/// A message that may be sent only after a log write is durable.
 public struct DeferredEnvelope: Hashable, Sendable {
     /// The write that must be durable first.
     public var ticket: Ticket
-    /// What leaves then.
+    /// The message to send once the write is durable.
     public var envelope: Envelope
 
-    /// A message that leaves with its ticket.
     public init(ticket: Ticket, envelope: Envelope) {
         self.ticket = ticket
         self.envelope = envelope
     }
 }
 
-/// A stretch of committed log to apply.
+/// A range of committed entries to apply.
 public struct CommittedRange: Hashable, Sendable {
     /// The first index to apply.
     public var first: LogIndex
     public var last: LogIndex
-    /// All entries of the stretch, or none if memory no longer holds them: then read the log store.
+    /// All entries of the range, or an empty array if they are not in memory and must be read from disk.
     public var entries: [Entry]
 
-    /// A stretch with its entries, if they are in memory.
     public init(first: LogIndex, last: LogIndex, entries: [Entry]) {
         self.first = first
         self.last = last
@@ -87,16 +81,16 @@ public struct CommittedRange: Hashable, Sendable {
     }
 }
 
-/// Asks the driver for entries out of the log store; answered by `Input.entriesLoaded`.
+/// A request for the driver to read entries from the log on disk, and to reply with `Input.entriesLoaded`.
 @frozen
 public struct LoadRequest: Hashable, Sendable {
-    /// For whom; comes back in the answer.
+    /// The peer that needs the entries; the driver repeats it in its reply.
     public var peer: NodeID
-    /// The first index wanted.
+    /// The first index to read.
     public var from: LogIndex
-    /// The last index wanted.
+    /// The last index to read.
     public var through: LogIndex
-    /// Stop before the payloads exceed this, but load one entry at least.
+    /// The maximum total size of the payloads to read; the first entry is always read, whatever its size.
     public var payloadBytesMax: Int
 
     public init(peer: NodeID, from: LogIndex, through: LogIndex, payloadBytesMax: Int) {
@@ -107,13 +101,13 @@ public struct LoadRequest: Hashable, Sendable {
     }
 }
 
-/// Asks the driver to bring a state from the leader, to the side of its own.
+/// A request for the driver to download a snapshot from the leader, without replacing the current state yet.
 public struct SnapshotFetch: Hashable, Sendable {
-    /// Who offers it.
+    /// The leader that offers the snapshot.
     public var leader: NodeID
-    /// The last position that the state includes.
+    /// The position of the last entry that the snapshot includes.
     public var last: LogPosition
-    /// The configuration in force there.
+    /// The configuration in force at the snapshot's position.
     public var configuration: LoggedConfiguration
 
     public init(leader: NodeID, last: LogPosition, configuration: LoggedConfiguration) {

@@ -1,40 +1,40 @@
-/// A proof is broken or the disk failed: the node must stop and not say another word.
+/// A broken safety invariant or a disk failure, after which the node must stop and send no more messages.
 public enum FatalViolation: Error, Hashable, Sendable {
-    /// A write failed; whether it is on disk can no longer be known (rule 17).
+    /// A log write failed, so the contents of the disk are unknown (rule 17).
     case storageFailed(Ticket)
-    /// A leader's log differs below this node's commit index (rule 7).
+    /// A leader's log conflicts with an entry that this node has committed (rule 7).
     case truncationBelowCommit(LogIndex, commit: LogIndex)
     /// Two nodes lead in one term.
     case twoLeaders(term: Term, NodeID, NodeID)
-    /// An entry says that it is a configuration and is none.
+    /// A configuration entry's payload can't be decoded.
     case unreadableConfiguration(LogIndex)
-    /// The driver reported what cannot be, for instance a ticket that was never issued.
+    /// The driver reported something impossible, such as the completion of a ticket that was never issued.
     case driverContract(DriverFault)
 }
 
-/// How the driver broke its contract with the core.
+/// The ways in which the driver can break its contract with the Raft core.
 public enum DriverFault: Hashable, Sendable {
-    /// A ticket completed that was never issued.
+    /// The driver completed a ticket that the core never issued.
     case ticketNeverIssued(Ticket)
-    /// More was applied than was handed out.
+    /// The driver applied entries that the core had not passed to it.
     case appliedTooMuch(LogIndex)
-    /// More was compacted than was applied.
+    /// The driver compacted entries that had not been applied.
     case compactedTooMuch(LogIndex)
-    /// Loaded entries that are not those of the log.
+    /// The driver loaded entries whose indexes or terms don't match the log.
     case loadedForeignEntries(LogIndex)
 }
 
 /// The state found on disk contradicts itself; the node must not start with it.
 public enum RestoreError: Error, Hashable, Sendable {
-    /// The tail's entries do not follow each other up to the last index, or their terms fall.
+    /// The entries of `RestoredState.tail` are not contiguous up to the last index, or their terms decrease.
     case tailBroken(LogIndex)
-    /// The term of some entry is not known, or terms fall.
+    /// The term of some entry is unknown, or the terms decrease.
     case termsBroken(LogIndex)
-    /// The state machine is beyond the log, or before its beginning.
+    /// The applied index is past the end of the log, or before its start.
     case appliedOutsideLog(LogIndex)
     /// The durable term is lower than that of the last entry.
     case termBehindLog(Term)
-    /// An entry says that it is a configuration and is none, or configurations are out of order.
+    /// A configuration entry can't be decoded, or the configurations are out of order.
     case unreadableConfiguration(LogIndex)
     /// The settings contradict each other.
     case badSettings

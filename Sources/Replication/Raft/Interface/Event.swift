@@ -1,55 +1,57 @@
-/// A fact worth a metric, a log line or an alarm; rare, never one per request.
+/// A notable occurrence in the core, for metrics, logs or alarms; events are rare, never one per request.
 public enum Event: Hashable, Sendable {
-    /// The node changed what it is doing.
+    /// The node took a new role.
     case roleChanged(Role, term: Term)
-    /// Another leader is known, or none.
+    /// The known leader changed; nil means that no leader is known.
     case leaderChanged(NodeID?, term: Term)
-    /// The node stopped leading: what is not committed has an unknown outcome.
+    /// The node stopped leading, so the outcome of its uncommitted entries is unknown.
     case leadershipLost(term: Term, LeadershipLoss)
     /// The node gave its vote to another one.
     case voted(NodeID, term: Term)
-    /// Uncommitted entries from here on were replaced by a leader's.
+    /// Uncommitted entries from this index on were replaced by the leader's.
     case truncated(from: LogIndex)
-    /// Another configuration became active: it was appended, or a later one truncated.
+    /// The active configuration changed, because a new one was appended or the latest one was truncated.
     case configurationActivated(LoggedConfiguration)
-    /// A leader sends to a peer in another mode.
+    /// The leader switched a peer to another `ReplicationMode`.
     case peerModeChanged(NodeID, ReplicationMode)
-    /// The oldest write is older than an election timeout (rule 18), or no longer.
+    /// The oldest unfinished write became older than an election timeout (true), or the disk recovered (false); rule
+    /// 18.
     case storageStalled(Bool)
-    /// The node's state machine can't apply, or its log has stalled, so it hands leadership to a sound one.
+    /// The leader's state machine can't apply entries or its disk has stalled, so it transfers leadership to a healthy
+    /// node.
     case handingOver(to: NodeID)
     /// Leadership was offered to the target, which now campaigns.
     case transferOffered(to: NodeID)
-    /// The target did not take over within an election timeout; proposals are open again.
+    /// The target did not take over within an election timeout, so the leader accepts proposals again.
     case transferAbandoned(to: NodeID)
-    /// A learner that was to become a voter stays one: it could not catch up.
+    /// A learner could not catch up, so its promotion was cancelled and it stays a learner.
     case membershipGaveUp(NodeID, GiveUpReason)
-    /// The state machine's contents are exchanged for a snapshot of this position.
+    /// The state machine's contents are being replaced by a snapshot at this position.
     case snapshotInstalling(LogPosition)
-    /// A peer sent what no correct peer sends; it was ignored.
+    /// A peer sent an invalid message, which was ignored.
     case messageIgnored(from: NodeID, MessageFault)
 }
 
-/// Why a node stopped leading.
+/// The reason why a node stopped leading.
 public enum LeadershipLoss: Hashable, Sendable {
     /// Another node is at a higher term.
     case higherTerm
-    /// No quorum was heard of within an election timeout.
+    /// No quorum answered the leader within an election timeout.
     case quorumSilent
-    /// Its own disk has not finished a write within an election timeout.
+    /// The leader's own disk did not finish a write within an election timeout.
     case storageStalled
-    /// The cluster's configuration no longer gives it a vote (rule 10).
+    /// The leader is not a voter in the committed configuration (rule 10).
     case removed
-    /// Its own disk failed, or a proof was found broken.
+    /// The leader halted, because its disk failed or a safety invariant was broken.
     case halted
 }
 
-/// What was wrong with a message.
+/// The reason why a peer's message was ignored.
 public enum MessageFault: Hashable, Sendable {
-    /// It was addressed to somebody else.
+    /// The message was addressed to another node.
     case misaddressed
-    /// Its entries do not follow each other, or are of a later term than their sender.
+    /// The message's entries are not contiguous, or have a later term than their sender.
     case entriesOutOfOrder
-    /// It acknowledges entries that were never sent.
+    /// The message acknowledges entries that were never sent.
     case acknowledgedTooMuch
 }

@@ -1,79 +1,77 @@
-/// Everything that can happen to a core.
+/// An input to `RaftCore`: a tick, a message, a request, or a report from the driver.
 public enum Input: Sendable {
     /// The clock moved by one tick.
     case tick
     /// A message arrived.
     case received(Envelope)
-    /// A long message of a peer's is arriving, and has got further by a good piece.
+    /// Another chunk of a long, still incomplete message has arrived from this peer.
     case arriving(from: NodeID)
-    /// Commands to be replicated; answered at once by a `ProposalOutcome`.
+    /// Commands to replicate; the core replies at once with a `ProposalOutcome`.
     case propose(Proposal)
-    /// A linearizable read; answered by a `ReadOutcome`, later if it must be confirmed.
+    /// A linearizable read; the core replies with a `ReadOutcome`, after a heartbeat round if one is needed.
     case read(ReadToken)
-    /// Leadership shall go to this node, or to the best one if nil; answered by a
-    /// `TransferOutcome`.
+    /// A request to transfer leadership to this node, or to the best voter if nil; the reply is a `TransferOutcome`.
     case transferLeadership(to: NodeID?)
-    /// A change of members; answered at once by a `MembershipOutcome`.
+    /// A membership change; the core replies at once with a `MembershipOutcome`.
     case changeMembership(MembershipRequest)
     /// The write with this ticket, and every earlier one, is durable.
     case storageDone(Ticket)
-    /// The write with this ticket failed: the store is poisoned for good (rule 17).
+    /// The write with this ticket failed, so the log on disk can never be trusted again (rule 17).
     case storageFailed(Ticket)
-    /// Entries that a `LoadRequest` asked for; none of them if the log no longer has them.
+    /// The entries that the driver read for a `LoadRequest`; empty if they have been compacted away.
     case entriesLoaded(LoadedEntries)
-    /// The state machine has applied the log up to here.
+    /// The state machine has applied the log through this index.
     case applied(through: LogIndex)
-    /// The state machine can't apply what it is given, or soon won't be able to (true); or it can again.
+    /// The state machine can't apply entries, or soon won't be able to (true), or has recovered (false).
     case applyBlocked(Bool)
-    /// The state machine has lost its contents: nothing is handed out until a copy has taken their place.
+    /// The state machine has lost its contents, so the core passes it no entries until a snapshot is installed.
     case stateLost
-    /// A peer says that of its own; a leader offers it a copy, and goes on sending it entries.
+    /// A peer reports that it has lost its state; the leader offers it a snapshot and keeps sending it entries.
     case snapshotWanted(peer: NodeID)
-    /// The leader answers what it is asked long after it was asked, or can't be asked (true), or in time again.
+    /// The leader has become very slow to reply or unreachable (true), or replies promptly again (false).
     case leaderLate(Bool)
-    /// The others have work that has just kept this node for so many ticks. For as many more, up to ten election
-    /// timeouts, their silence starts no election and ends no leadership.
+    /// This node was just busy for `ticks` with work that the other nodes must do too.
+    ///
+    /// For the same time again, up to ten election timeouts, their silence starts no election and deposes no leader.
     case othersBusy(ticks: Int)
-    /// The log store has dropped the entries up to here, all of them applied.
+    /// The log on disk has dropped the entries through this index, all of which were applied.
     case compacted(through: LogIndex)
-    /// A copy of the state for a peer named in `Effects.takeSnapshots`.
+    /// The driver has taken a snapshot for a peer named in `Effects.takeSnapshots`.
     case snapshotTaken(SnapshotTaken)
-    /// A peer fetches the state that it was offered: it is alive and gets on (rule 23).
+    /// A peer has fetched more of the snapshot that it was offered, so it is alive and making progress (rule 23).
     case snapshotProgress(peer: NodeID)
-    /// The state of an `Effects.fetches` is here, whole, verified and durable, beside the present one.
+    /// The snapshot requested in `Effects.fetches` is downloaded, verified and durable, but not yet installed.
     case snapshotFetched(LogPosition)
-    /// That state can't be had; the leader must offer another.
+    /// The snapshot at this position can't be fetched, so the leader must offer another.
     case snapshotFetchFailed(LogPosition)
-    /// The connection to a peer broke, so what was sent there lately may be lost.
+    /// The connection to a peer broke, so recent messages to that peer may be lost.
     case peerUnreachable(NodeID)
-    /// Moves the core by hand, as scenario scripts do.
+    /// Triggers an election step directly, for scenario scripts and tests.
     case manual(ManualStep)
 }
 
-/// Ways to move a core that no clock and no message would take; for scripts and tests.
+/// The election steps that scripts and tests can trigger directly, without waiting for ticks or messages.
 public enum ManualStep: Sendable {
     /// The election timer fires: a pre-vote begins, unless the node leads.
     case electionTimeout
     /// A real election begins at once, as if the leader had ordered it.
     case campaign
-    /// An election timeout has passed without a leader; no timer fires.
+    /// The node treats its leader as silent for an election timeout, but its election timer does not fire.
     case leaderContactLapsed
 }
 
-/// The caller's name for a proposal; the core only hands it back.
+/// The caller's identifier for a proposal, which the core returns unchanged in the outcome.
 @frozen
 public struct ProposalToken: RawRepresentable, Hashable, Sendable {
-    /// The bare number.
     public var rawValue: UInt64
 
     @inlinable
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// The caller's name for a read; the core only hands it back.
+/// The caller's identifier for a read, which the core returns unchanged in the outcome.
 @frozen
 public struct ReadToken: RawRepresentable, Hashable, Sendable {
-    /// The bare number.
     public var rawValue: UInt64
 
     @inlinable
@@ -82,12 +80,10 @@ public struct ReadToken: RawRepresentable, Hashable, Sendable {
 
 /// A batch of commands that are accepted or refused together.
 public struct Proposal: Sendable {
-    /// Comes back in the outcome.
     public var token: ProposalToken
     /// The commands, each of which becomes one entry.
     public var payloads: [[UInt8]]
 
-    /// A proposal of some commands.
     public init(token: ProposalToken, payloads: [[UInt8]]) {
         self.token = token
         self.payloads = payloads
@@ -98,9 +94,9 @@ public struct Proposal: Sendable {
 public struct LoadedEntries: Sendable {
     /// The peer named in the request.
     public var peer: NodeID
-    /// The first index asked for.
+    /// The first index that was requested.
     public var from: LogIndex
-    /// Contiguous entries from there on; empty if the log no longer has them.
+    /// Contiguous entries starting at `from`; empty if they have been compacted away.
     public var entries: [Entry]
 
     public init(peer: NodeID, from: LogIndex, entries: [Entry]) {
@@ -110,13 +106,13 @@ public struct LoadedEntries: Sendable {
     }
 }
 
-/// The driver's answer to a peer in `Effects.takeSnapshots`: a copy of the state is at hand.
+/// The driver's report that it has taken a snapshot for a peer in `Effects.takeSnapshots`.
 public struct SnapshotTaken: Sendable {
-    /// The peer it was taken for.
+    /// The peer that the snapshot was taken for.
     public var peer: NodeID
-    /// The last position that the state includes.
+    /// The position of the last entry that the snapshot includes.
     public var last: LogPosition
-    /// The configuration in force there.
+    /// The configuration in force at the snapshot's position.
     public var configuration: LoggedConfiguration
 
     public init(peer: NodeID, last: LogPosition, configuration: LoggedConfiguration) {

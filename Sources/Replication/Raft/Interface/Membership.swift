@@ -1,46 +1,42 @@
-/// The caller's name for a change of members; the core only hands it back.
+/// The caller's identifier for a membership change, which the core returns unchanged in the outcome.
 @frozen
 public struct MembershipToken: RawRepresentable, Hashable, Sendable {
-    /// The bare number.
     public var rawValue: UInt64
 
     @inlinable
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// What an admin wants changed.
+/// A membership change that an operator requests.
 public enum MembershipChange: Hashable, Sendable {
-    /// A new node: a learner first, then, unless it is to stay one, a voter as soon as it has caught
-    /// up. The address may be empty where the transport needs none.
+    /// Adds a node as a learner and, unless `asLearner` is set, promotes it to voter once it has caught up.
     ///
-    /// For a learner that does not answer, another address replaces the recorded one.
+    /// The address may be empty if the transport needs none. If the node is already a learner that does not answer, the
+    /// new address replaces the recorded one.
     case add(NodeID, address: String, asLearner: Bool)
-    /// A member goes, and its name is retired unless it has provably never taken part.
+    /// Removes a member, and retires its name unless the member has provably never taken part.
     case remove(NodeID)
-    /// A learner becomes a voter as soon as it has caught up.
+    /// Makes a learner a voter as soon as it has caught up.
     case promote(NodeID)
-    /// A voter becomes a learner.
+    /// Makes a voter a learner.
     case demote(NodeID)
-    /// A new node or a learner takes a voter's place in one step, as soon as it has caught up.
+    /// Replaces a voter with a new node or a learner in one step, as soon as the replacement has caught up.
     case replace(NodeID, with: NodeID, address: String)
-    /// Entries may hold what this level brings. The caller knows that each member understands it.
+    /// Raises the cluster's feature version; the caller must have checked that every member supports it.
     case raise(level: UInt8)
-    /// Exactly these, by joint consensus, with no catching up first: for scripts and tests.
+    /// Sets exactly these members by joint consensus, without waiting for any to catch up; for scripts and tests.
     case exactly(voters: [NodeID], learners: [NodeID])
 }
 
-/// A change with what it presumes.
+/// A membership change, with an optional precondition on the current configuration.
 public struct MembershipRequest: Hashable, Sendable {
-    /// Comes back in the outcome.
     public var token: MembershipToken
-    /// What is wanted.
     public var change: MembershipChange
-    /// The index of the active configuration that the caller has seen.
+    /// The index of the active configuration as the caller last saw it.
     ///
-    /// If it is another one by now, nothing is changed. Nil takes any.
+    /// If the active configuration has changed since, the request is refused. Nil skips this check.
     public var expecting: LogIndex?
 
-    /// A change, perhaps on a condition.
     public init(token: MembershipToken, change: MembershipChange, expecting: LogIndex? = nil) {
         self.token = token
         self.change = change
@@ -48,60 +44,57 @@ public struct MembershipRequest: Hashable, Sendable {
     }
 }
 
-/// What became of a change at once; how it goes on is seen in the active configuration.
+/// The immediate result of a membership request; its further progress shows in the active configuration.
 public struct MembershipOutcome: Hashable, Sendable {
-    /// Which change.
     public var token: MembershipToken
     public var result: MembershipResult
 
-    /// An outcome for a token.
     public init(token: MembershipToken, result: MembershipResult) {
         self.token = token
         self.result = result
     }
 }
 
-/// A configuration entry was appended, or nothing changed.
+/// Whether a membership request led to a configuration entry or was refused.
 public enum MembershipResult: Hashable, Sendable {
-    /// The first step is in the log here.
+    /// The change's first configuration entry was appended at this position.
     case accepted(LogPosition)
     /// Nothing was appended.
     case refused(MembershipRefusal)
 }
 
-/// Why nothing was appended.
+/// The reason why a membership change was refused.
 public enum MembershipRefusal: Hashable, Sendable {
-    /// This node does not lead; perhaps that one does.
+    /// This node is not the leader; `hint` is the leader that it knows of.
     case notLeader(hint: NodeID?)
-    /// Leadership is on its way to another node.
+    /// Leadership is being transferred to another node.
     case transferring(to: NodeID)
     /// No entry of the leader's own term has committed yet (rule 8).
     case termNotOpen
-    /// The configuration at this index is not committed, or joint, or somebody is joining (rule 8).
+    /// The configuration at this index is uncommitted, is joint, or has a joining node (rule 8).
     case changeInProgress(LogIndex)
     /// The active configuration is at this index, not at the one expected.
     case configurationMoved(to: LogIndex)
-    /// Not a member.
+    /// The node is not a member, or is not a voter where the change needs one.
     case unknownNode(NodeID)
-    /// A member already, or already what it was to become.
+    /// The node is already a member, or already has the requested role.
     case alreadySo(NodeID)
-    /// A name that was a member's once (rule 19: identifiers are never used twice).
+    /// The name belonged to a removed member, and names are never reused (rule 19).
     case retired(NodeID)
-    /// Nobody would have a vote.
+    /// The change would leave no voter.
     case lastVoter
-    /// Too few of the voters-to-be were heard of lately: the cluster could not commit any more.
+    /// Too few of the new voters were seen recently, so the cluster could not commit after the change.
     case quorumAtRisk(live: Int, of: Int)
-    /// An address that is none.
+    /// The address is not valid.
     case badAddress
-    /// More voters or members than allowed.
+    /// The change would exceed the maximum number of voters, members or retired names.
     case tooMany
 }
 
-/// Why a learner was not promoted after all; it stays a learner.
+/// The reason why a learner's promotion was cancelled; the node stays a learner.
 public enum GiveUpReason: UInt8, Hashable, Sendable {
-    /// It did not catch up within an election timeout in any of ten rounds.
+    /// The learner finished none of ten catch-up rounds within an election timeout.
     case tooSlow = 0
-    /// It was silent for ten election timeouts, or made no progress for a hundred, or, with a copy of the
-    /// state on its way, for a thousand.
+    /// The learner was silent for 10 election timeouts, or made no progress for 100 (1,000 while it needs a snapshot).
     case noProgress = 1
 }

@@ -1,58 +1,57 @@
-/// What became of a proposal at once; whether it commits is seen in `Effects.apply`.
+/// The immediate result of a proposal; whether its entries commit shows later in `Effects.apply`.
 public struct ProposalOutcome: Hashable, Sendable {
     public var token: ProposalToken
     public var result: ProposalResult
 
-    /// An outcome for a token.
     public init(token: ProposalToken, result: ProposalResult) {
         self.token = token
         self.result = result
     }
 }
 
-/// Accepted into the leader's log, or refused without a trace.
+/// Whether a proposal was appended to the leader's log, or refused with no effect.
 public enum ProposalResult: Hashable, Sendable {
-    /// The commands are in the log from `first` on, one index each, all in its term. They are
-    /// committed exactly if an entry of that term is applied at their index; after
-    /// `Event.leadershipLost` whether that will happen is unknown.
+    /// The commands were appended at consecutive indexes from `first`, all in the term of `first`.
+    ///
+    /// A command has committed if and only if an entry of that term is applied at its index. After
+    /// `Event.leadershipLost` the outcome is unknown.
     case accepted(first: LogPosition, count: Int)
     /// Nothing was appended.
     case refused(ProposalRefusal)
 }
 
-/// Why nothing was appended.
+/// The reason why a proposal was refused.
 public enum ProposalRefusal: Hashable, Sendable {
-    /// This node does not lead; perhaps that one does.
+    /// This node is not the leader; `hint` is the leader that it knows of.
     case notLeader(hint: NodeID?)
-    /// The quota of uncommitted bytes is used up.
+    /// The proposal would exceed `Limits.uncommittedBytesMax`.
     case overloaded
-    /// Leadership is on its way to another node.
+    /// Leadership is being transferred to another node.
     case transferring(to: NodeID)
 }
 
-/// What became of a linearizable read.
+/// The result of a linearizable read request, with the caller's token.
 public struct ReadOutcome: Hashable, Sendable {
     public var token: ReadToken
     public var result: ReadResult
 
-    /// An outcome for a token.
     public init(token: ReadToken, result: ReadResult) {
         self.token = token
         self.result = result
     }
 }
 
-/// A confirmed index, or a failure said aloud.
+/// A confirmed read index, or the reason why there is none.
 public enum ReadResult: Hashable, Sendable {
-    /// A state that has applied this index has everything acknowledged before the read began.
+    /// The read index: a state that has applied it includes every write acknowledged before the read began.
     case confirmed(LogIndex)
-    /// No index can be given.
+    /// The core could not confirm a read index.
     case failed(ReadIndexFailure)
 }
 
-/// Why a read has no index.
+/// The reason why no read index could be confirmed.
 public enum ReadIndexFailure: Hashable, Sendable {
-    /// This node did not lead when asked; perhaps that one does.
+    /// This node was not the leader when the read arrived; `hint` is the leader that it knows of.
     case notLeader(hint: NodeID?)
     /// This node stopped leading before the round was confirmed.
     case leadershipLost
@@ -62,18 +61,18 @@ public enum ReadIndexFailure: Hashable, Sendable {
 
 /// Whether a transfer of leadership began.
 public enum TransferOutcome: Hashable, Sendable {
-    /// Proposals are stopped and the target is being caught up. Events tell the rest.
+    /// The leader has stopped accepting proposals and is catching the target up; an `Event` reports the result.
     case started(target: NodeID)
-    /// Nothing changed.
+    /// The transfer was refused, and nothing changed.
     case refused(TransferRefusal)
 }
 
-/// Why no transfer began.
+/// The reason why a leadership transfer was refused.
 public enum TransferRefusal: Hashable, Sendable {
-    /// This node does not lead; perhaps that one does.
+    /// This node is not the leader; `hint` is the leader that it knows of.
     case notLeader(hint: NodeID?)
     /// The target is not another voter of the active configuration.
     case notAnotherVoter
-    /// A transfer is under way already.
+    /// Another transfer is already in progress.
     case transferring(to: NodeID)
 }

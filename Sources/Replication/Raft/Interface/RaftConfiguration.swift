@@ -1,25 +1,24 @@
-/// The settings of one core: who it is, its timers, its limits.
+/// The settings of one `RaftCore`: its node's name, its timers and its limits.
 public struct RaftConfiguration: Hashable, Sendable {
-    /// The node's name.
     public var id: NodeID
-    /// The minimum election timeout: with a leader heard of since, pre-votes are refused.
+    /// The minimum election timeout; a node refuses pre-votes for this long after a message from its leader.
     public var electionTicks: Int
-    /// A leader sends a heartbeat so often.
+    /// The interval between the leader's heartbeats.
     public var heartbeatTicks: Int
-    /// An election deadline is drawn from here each time a timer starts; a single value fixes it.
+    /// The range from which each election deadline is drawn at random; a single value makes the deadline fixed.
     public var electionDeadlineTicks: ClosedRange<Int>
-    /// Bounds on memory and on what is on its way.
+    /// The limits on memory use and on data in flight.
     public var limits: Limits
-    /// Reads without a round, on trust in clocks; off unless given (rule 15).
+    /// Enables lease reads, which skip the quorum round but rely on clock rates; nil disables them (rule 15).
     public var lease: Lease?
     /// The identity that this node gives the ledger if it writes the log's first entry (rule 30).
     public var proposedLedger: LedgerID?
     #if KNOWN_BUGS
-    /// The mistake that a test has switched on.
+    /// The bug that a test has switched on.
     public var knownBug: KnownBug?
     #endif
 
-    /// Settings with the usual relation: deadlines lie between one and two election timeouts.
+    /// Creates settings whose election deadlines by default lie between one and two election timeouts.
     public init(
         id: NodeID,
         electionTicks: Int = 10,
@@ -45,52 +44,51 @@ public struct RaftConfiguration: Hashable, Sendable {
     }
 }
 
-/// A leader's right to answer reads by itself for a while after a confirmed round.
+/// The settings for leases, which let a leader confirm reads alone for a while after a quorum has answered it.
 ///
-/// Every voter of the cluster must have it on, since each keeps its vote to itself for an election
-/// timeout after it heard of a leader, and after a start.
+/// Leases must be enabled on every voter. Each voter then grants no vote for an election timeout after a message from
+/// the leader, and after it starts.
 public struct Lease: Hashable, Sendable {
-    /// How far a clock's rate may be off, in thousandths; the lease is shortened by it.
+    /// The maximum error of any clock's rate, in thousandths; the lease is shortened to allow for it.
     public var driftPerMille: Int
 
-    /// A lease that stays true while no clock is off by more.
     public init(driftPerMille: Int) { self.driftPerMille = driftPerMille }
 }
 
 /// Bounds on everything that could grow in a core.
 public struct Limits: Hashable, Sendable {
     public var appendEntriesMax = 4096
-    /// Payload bytes in one append; a single larger entry still goes.
+    /// The maximum payload bytes in one append; a single larger entry is still sent.
     public var appendBytesMax = 1 << 20
-    /// Appends on their way to one peer.
+    /// The maximum number of appends in flight to one peer.
     public var inFlightAppendsMax = 64
-    /// Payload bytes on their way to one peer.
+    /// The maximum payload bytes in flight to one peer.
     public var inFlightBytesMax = 8 << 20
-    /// Payload bytes that a leader has appended and not yet committed; beyond, proposals are refused.
+    /// The maximum payload bytes that a leader may have uncommitted; proposals beyond that are refused.
     public var uncommittedBytesMax = 64 << 20
-    /// Entries kept in memory once durable and applied; so few that their memory is still in the
-    /// processor's cache when it is used again.
+    /// The maximum number of entries cached in memory once they are durable and applied.
+    ///
+    /// The limit is low so that their memory is still in the CPU cache when it is reused.
     public var windowEntriesMax = 8_192
-    /// Payload bytes kept in memory once durable and applied.
+    /// The maximum payload bytes cached in memory once their entries are durable and applied.
     public var windowBytesMax = 32 << 20
-    /// Payload bytes that a follower keeps in memory before they are durable and applied; of an
-    /// append that does not fit it takes a prefix (rule 25).
+    /// The maximum payload bytes that a follower holds in memory before they are durable and applied.
+    ///
+    /// If an append does not fit, the follower accepts only its first entries (rule 25).
     public var unsettledBytesMax = 64 << 20
-    /// Entries that a peer may have and not have applied when it gets its vote or leadership; a state
-    /// machine takes some milliseconds for them.
+    /// The maximum number of entries that a peer may have left to apply when it becomes a voter or the leader.
+    ///
+    /// A state machine applies this many in a few milliseconds.
     public var unappliedEntriesMax = 4096
-    /// Voters of a configuration.
     public var votersMax = 9
-    /// Members of a configuration.
     public var membersMax = 64
-    /// Retired names that a configuration carries.
+    /// The maximum number of retired node names in a configuration.
     public var retiredMax = 4096
-    /// Rounds of catching up until a learner's promotion is given up.
+    /// The number of catch-up rounds after which a learner's promotion is cancelled.
     public var catchUpRoundsMax = 10
-    /// Reads that wait for a confirmation.
+    /// The maximum number of reads that may wait for a quorum's confirmation.
     public var readsWaitingMax = 65_536
 
-    /// The default limits.
     public init() {}
 
     /// Whether every limit allows some progress.

@@ -1,87 +1,83 @@
-/// What a node is doing in its term.
+/// A node's Raft role in the current term.
 @frozen
 public enum Role: UInt8, Hashable, Sendable {
     /// Follows a leader, or waits for one.
     case follower = 0
-    /// Asks whether an election could be won.
+    /// Requests pre-votes, to find out whether it could win an election.
     case preCandidate = 1
-    /// Asks for votes.
+    /// Requests votes in a real election.
     case candidate = 2
-    /// Leads.
+    /// Accepts proposals and replicates them to the other nodes.
     case leader = 3
 }
 
-/// A view of a core at one moment.
+/// The state of a `RaftCore` at one moment.
 public struct Status: Hashable, Sendable {
     public var id: NodeID
-    /// What it is doing.
     public var role: Role
     public var term: Term
-    /// Its vote in that term.
+    /// The candidate that the node voted for in the current term.
     public var vote: NodeID?
-    /// The leader it knows in that term: itself if it leads.
+    /// The leader of the current term, if known; the node itself if it leads.
     public var leader: NodeID?
-    /// The end of its log, durable or not.
+    /// The position of the last log entry, durable or not.
     public var last: LogPosition
-    /// The position before its log's first entry.
+    /// The position just before the log's first entry.
     public var snapshot: LogPosition
-    /// Its log is durable up to here.
+    /// The index up to which the node's log is durable.
     public var durableIndex: LogIndex
-    /// It knows the log to be committed up to here.
+    /// The index up to which the node knows the log to be committed.
     public var commitIndex: LogIndex
-    /// Its state machine has applied the log up to here.
+    /// The index up to which the state machine has applied the log.
     public var appliedIndex: LogIndex
     /// The active configuration: the last one in the log.
     public var configuration: LoggedConfiguration
-    /// The oldest unfinished write is so many ticks old; zero if none is unfinished.
+    /// The age of the oldest unfinished log write in ticks, or 0 if no write is in flight.
     public var oldestWriteAgeTicks: Int
     /// Bytes that a leader has appended and not yet committed.
     public var uncommittedBytes: Int
-    /// How far the learner that is to become a voter has come; known to a leader only.
+    /// The progress of the learner that is waiting for promotion; only the leader knows it.
     public var catchUp: CatchUpStatus?
-    /// To whom leadership is being handed.
+    /// The target of the leadership transfer in progress.
     public var transferTarget: NodeID?
-    /// Why it halted, if it did.
+    /// The reason why the core halted, if it did.
     public var halt: FatalViolation?
 }
 
-/// A learner's way to its promotion.
+/// The progress of a learner that is catching up before its promotion.
 public struct CatchUpStatus: Hashable, Sendable {
-    /// The learner.
     public var node: NodeID
-    /// The round it is in, from 1.
+    /// The number of the current catch-up round, starting at 1.
     public var round: Int
-    /// Where the round ends.
+    /// The index that the learner must reach to finish the current round.
     public var target: LogIndex
-    /// How far the learner's log agrees with the leader's.
+    /// The index up to which the learner's log matches the leader's.
     public var match: LogIndex
-    /// How far its state machine was when it last said so.
+    /// The applied index that the learner last reported.
     public var applied: LogIndex
 }
 
-/// What a leader knows of one peer.
+/// The leader's view of one peer's replication progress.
 public struct PeerStatus: Hashable, Sendable {
-    /// The peer.
     public var id: NodeID
-    /// How entries are sent to it.
     public var mode: ReplicationMode
-    /// Its log agrees with the leader's, durably, up to here.
+    /// The index up to which the peer's durable log matches the leader's.
     public var match: LogIndex
     /// The next entry to send.
     public var next: LogIndex
-    /// Appends on their way.
+    /// The number of appends sent to the peer and not yet acknowledged.
     public var inFlightAppends: Int
-    /// So many ticks have passed since a message came from it.
+    /// The number of ticks since the peer's last message.
     public var silentTicks: Int
 }
 
-/// How a leader sends entries to a peer.
+/// The mode in which a leader sends entries to a peer.
 @frozen
 public enum ReplicationMode: UInt8, Hashable, Sendable {
-    /// One append at a time, until it is known where the logs agree.
+    /// The leader sends one append at a time, until it finds where the peer's log matches its own.
     case probe = 0
-    /// Appends follow each other without waiting, within limits.
+    /// The leader pipelines appends without waiting for replies, up to the in-flight limits.
     case replicate = 1
-    /// The peer needs entries that are gone; nothing is sent until it has a snapshot.
+    /// The peer needs entries that were compacted away, so it gets no appends until it has installed a snapshot.
     case snapshot = 2
 }

@@ -1,4 +1,4 @@
-/// How the log comes back after a restart; everything found on disk is checked first.
+/// Rebuilds the log after a restart, checking that the state found on disk is consistent.
 extension CoreLog {
     init(restoring state: RestoredState) throws(RestoreError) {
         let tailFirst = state.tail.first?.index ?? state.lastIndex.next

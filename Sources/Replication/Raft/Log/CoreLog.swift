@@ -1,12 +1,8 @@
-/// The log as the core sees it: terms of everything, entries of the newest stretch, configurations.
-///
-/// Invariant: the window ends where the terms end, and begins after the snapshot's position.
+/// The core's in-memory view of the log: the term of every entry, the newest entries, and the configurations.
 struct CoreLog: Sendable {
     private(set) var terms: TermRuns
     private(set) var window: LogWindow
-    /// The base configuration, then those in the log, by rising index.
-    ///
-    /// Never empty.
+    /// The base configuration followed by those in the log, in index order; never empty.
     private(set) var configurations: [LoggedConfiguration]
 
     var last: LogPosition { terms.last }
@@ -22,7 +18,7 @@ struct CoreLog: Sendable {
         return configurations[configurations.count - 1]
     }
 
-    /// A known mistake, and how far it believes itself applied.
+    /// Enables `KnownBug.activatesConfigurationOnApply`, which uses `settledIndex` as the applied index.
     var activatesOnApply = false
     var settledIndex: LogIndex = 0
 
@@ -42,7 +38,7 @@ struct CoreLog: Sendable {
         window.append(entry)
     }
 
-    /// Appends commands in one term, made into entries on the way.
+    /// Appends one command entry for each payload, all in the given term.
     mutating func append(commands payloads: [[UInt8]], term: Term) {
         var index = lastIndex.next
         for payload in payloads {
@@ -68,9 +64,10 @@ struct CoreLog: Sendable {
         window.drop(before: index.next)
     }
 
-    /// Begins after a snapshot's position, with the configuration in force there (rules 11 and 12).
+    /// Restarts the log after a snapshot's position, with the snapshot's configuration (rules 11 and 12).
     ///
-    /// Only a log that holds the very position keeps what follows it, configurations included.
+    /// Later entries and configurations are kept only if `keepsSuffix` is set, which requires that the log has that
+    /// exact position.
     mutating func install(
         _ position: LogPosition,
         _ configuration: LoggedConfiguration,
@@ -92,13 +89,13 @@ struct CoreLog: Sendable {
         while window.count > limits.windowEntriesMax || window.byteCount > limits.windowBytesMax,
             window.first <= index
         {
-            // Several at a time, so that trimming is rare; few, since answers wait for it.
+            // Drop several entries at a time so that trimming is rare, but not many, because answers wait for it.
             let step = min(max(1, window.count / 8), 64)
             window.drop(before: min(index.next, window.first.advanced(by: step)))
         }
     }
 
-    /// Forgets configurations that can no longer be rolled back to.
+    /// Drops the configurations that an applied one has superseded, since no truncation can bring them back.
     mutating func settleConfigurations(through index: LogIndex) {
         settledIndex = index
         var superseded = 0

@@ -1,10 +1,10 @@
-/// The newest entries of the log, in memory, contiguous up to its end.
+/// The newest entries of the log, held in memory and contiguous up to the log's end.
 ///
-/// A ring, so that dropping entries takes time by their number, and never by that of those that stay.
+/// It is a ring buffer, so the cost of dropping entries does not depend on how many remain.
 struct LogWindow: Sendable {
     private struct Slot {
         var entry: Entry?
-        /// The payload bytes of all that were appended before it.
+        /// The total payload bytes of all entries appended before this slot's entry.
         var start = 0
     }
 
@@ -12,7 +12,7 @@ struct LogWindow: Sendable {
     private(set) var first: LogIndex
     /// The index after the last entry held.
     private(set) var end: LogIndex
-    /// A power of two of them, and more than are held: the slot of `end` has its `start` already.
+    /// The ring, whose size is a power of two and exceeds `count`, so that the slot for `end` already has its `start`.
     private var slots = [Slot](repeating: Slot(), count: 8)
 
     /// An empty window whose first entry will have this index.
@@ -57,23 +57,23 @@ struct LogWindow: Sendable {
     /// Forgets everything; the next entry will have this index.
     mutating func removeAll(next index: LogIndex) { self = LogWindow(first: index) }
 
-    /// The entries from one index through another, both of which are held.
+    /// Returns the entries from `low` through `high`, both of which must be in the window.
     func entries(from low: LogIndex, through high: LogIndex) -> [Entry] {
         guard low <= high else { return [] }
         return (0..<low.distance(to: high.next)).map { self[low.advanced(by: $0)] }
     }
 
-    /// The payload bytes from one index through another, both of which are held.
+    /// Returns the total payload bytes from `low` through `high`, both of which must be in the window.
     func byteCount(from low: LogIndex, through high: LogIndex) -> Int {
         low <= high ? slots[slot(high.next)].start - slots[slot(low)].start : 0
     }
 
-    /// The last index of a message that starts at `low` and keeps to both limits; one entry at least.
+    /// Returns the last index of the longest run from `low` that fits both limits; the run has at least one entry.
     func lastFitting(from low: LogIndex, entriesMax: Int, bytesMax: Int) -> LogIndex {
         var lower = low
         var upper = low.advanced(by: min(low.distance(to: end), entriesMax) - 1)
         if byteCount(from: low, through: upper) <= bytesMax { return upper }
-        // The answer is in [lower, upper), and sums rise: so halve.
+        // Binary search: the result is in [lower, upper), and the byte count grows with the index.
         while lower.next < upper {
             let middle = lower.advanced(by: lower.distance(to: upper) / 2)
             let fits = byteCount(from: low, through: middle) <= bytesMax

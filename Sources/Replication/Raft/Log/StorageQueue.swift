@@ -1,7 +1,7 @@
-/// The writes on their way to the disk, and what they will have made durable.
+/// Tracks the log writes in flight, and the index that each will make durable.
 ///
-/// Invariant: tickets rise; `through` of each is what the log will durably hold once its write is
-/// done, *less what was overwritten since*. That subtraction is rule 13:
+/// Invariant: tickets increase, and each write's `through` is the last index that will be durable once it completes,
+/// *excluding entries that were truncated since it was issued*. That exclusion is rule 13:
 ///
 ///     ticket 1 writes 5@2       → through 5
 ///     5@2 is truncated          → through 4
@@ -34,7 +34,7 @@ struct StorageQueue: Sendable {
         return lastIssued
     }
 
-    /// Entries from the index on are no longer those that earlier writes wrote.
+    /// Records that the log was truncated at `index`, so that earlier writes don't make later indexes durable.
     mutating func truncate(from index: LogIndex) {
         durableIndex = min(durableIndex, index.previous)
         for slot in writes.indices {
@@ -42,10 +42,10 @@ struct StorageQueue: Sendable {
         }
     }
 
-    /// Nothing that earlier writes wrote is the log any more.
+    /// Records that the whole log was discarded, so that earlier writes make no index durable.
     mutating func forgetEntries() { truncate(from: 1) }
 
-    /// Completes the ticket and, the store being first-in first-out, every earlier one.
+    /// Completes the write with this ticket and all earlier writes, since writes finish in order.
     mutating func complete(_ ticket: Ticket) throws(FatalViolation) {
         guard ticket <= lastIssued else { throw .driverContract(.ticketNeverIssued(ticket)) }
         while let write = writes.first, write.ticket <= ticket {

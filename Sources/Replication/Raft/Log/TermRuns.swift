@@ -1,9 +1,9 @@
-/// The term of every entry in the log, in as many words as there were leaders.
+/// The term of every log entry, run-length encoded with one run for each term.
 ///
-/// With it the core can check any position, find where two logs part, and name the position before
-/// any append, without the entries themselves.
+/// It lets the core check any position, find where two logs diverge, and build any append's previous position, without
+/// loading the entries.
 ///
-/// Invariant: runs rise strictly in both index and term; all lie within `snapshot.index + 1 … last`.
+/// Invariant: runs increase strictly in both index and term, and all lie within `snapshot.index + 1 … last`.
 struct TermRuns: Sendable {
     /// The position before the log's first entry.
     private(set) var snapshot: LogPosition
@@ -28,7 +28,7 @@ struct TermRuns: Sendable {
             return index == snapshot.index ? snapshot.term : nil
         }
         guard index <= lastIndex else { return nil }
-        // Questions are about the end of the log far more often than not.
+        // Search backwards, because most lookups are near the end of the log.
         return runs.last { $0.first <= index }?.term
     }
 
@@ -46,7 +46,7 @@ struct TermRuns: Sendable {
         lastIndex = min(lastIndex, index.previous)
     }
 
-    /// Moves the log's beginning up to an index inside it.
+    /// Drops the terms of the entries through `index`, which becomes the position before the log's first entry.
     mutating func compact(through index: LogIndex) {
         guard index > snapshot.index, let term = term(at: index) else { return }
         snapshot = LogPosition(index: index, term: term)
@@ -60,14 +60,13 @@ struct TermRuns: Sendable {
         }
     }
 
-    /// The last position at or before another one whose term is not above that one's.
+    /// Returns the last position in this log whose index and term are both at most those of `position`.
     ///
-    /// Two logs that differ at a position can agree at most up to here, so a probe may jump to it
-    /// past whole terms.
+    /// Two logs that differ at `position` can match at most up to the result, so a probe can skip whole terms:
     ///
-    ///     leader    1 1 1 3 3 3 3       probe at 7@3
-    ///     follower  1 1 1 2 2 2 2 2     answers 7@2, and the leader then knows that it can
-    ///                                   only agree up to 3@1: one round trip, not four
+    ///     leader    1 1 1 3 3 3 3       probes at 7@3
+    ///     follower  1 1 1 2 2 2 2 2     replies 7@2, so the leader knows that the logs match
+    ///                                   at most up to 3@1: one round trip instead of four
     func lastPosition(notAbove position: LogPosition) -> LogPosition {
         var end = min(position.index, lastIndex)
         guard end > snapshot.index else { return end == snapshot.index ? snapshot : .zero }

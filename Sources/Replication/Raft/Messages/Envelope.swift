@@ -1,18 +1,13 @@
-/// A message with its addresses and the term it speaks for.
+/// A Raft message with its sender, receiver and term.
 ///
-/// `term` is the sender's own, with one exception: a pre-vote request carries the term it asks
-/// for, and so does a reply that grants it.
+/// `term` is the sender's current term, with one exception: a pre-vote request, and a reply that grants it, carry the
+/// term in which the requester wants to campaign.
 public struct Envelope: Hashable, Sendable {
-    /// Who sends.
     public var from: NodeID
-    /// Who shall receive.
     public var to: NodeID
-    /// The term that the message speaks for.
     public var term: Term
-    /// What it says.
     public var message: Message
 
-    /// A message ready to be sent.
     public init(from: NodeID, to: NodeID, term: Term, message: Message) {
         self.from = from
         self.to = to
@@ -21,28 +16,28 @@ public struct Envelope: Hashable, Sendable {
     }
 }
 
-/// Everything that one node's core may say to another's.
+/// A Raft message from one node's core to another's.
 public enum Message: Hashable, Sendable {
-    /// "Would you vote for me?", asked before the term is raised.
+    /// Checks whether the receiver would grant its vote, before the sender raises its term.
     case preVoteRequest(PreVoteRequest)
-    /// The answer to it.
+    /// Grants or refuses a pre-vote.
     case preVoteReply(PreVoteReply)
-    /// "Vote for me."
+    /// Requests the receiver's vote in a real election.
     case voteRequest(VoteRequest)
-    /// The answer to it.
+    /// Grants or refuses a vote.
     case voteReply(VoteReply)
     /// Entries from the leader.
     case append(Append)
-    /// How they were received.
+    /// Accepts or rejects an append.
     case appendReply(AppendReply)
-    /// The leader lives, and how far the log is committed.
+    /// Shows that the leader is alive, and carries the commit index.
     case heartbeat(Heartbeat)
-    /// The follower heard it.
+    /// Confirms that the follower received a heartbeat.
     case heartbeatReply(HeartbeatReply)
-    /// The leader hands over: campaign at once.
+    /// Transfers leadership by ordering the receiver to campaign at once.
     case timeoutNow(TimeoutNow)
-    /// The leader offers a snapshot in place of entries that it no longer has.
+    /// Offers a snapshot in place of entries that the leader has compacted away.
     case snapshot(SnapshotOffer)
-    /// What became of it.
+    /// Reports whether the offered snapshot was installed.
     case snapshotReply(SnapshotReply)
 }

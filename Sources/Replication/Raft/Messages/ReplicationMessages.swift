@@ -1,8 +1,8 @@
-/// Entries to append after a position that the receiver must have; none of them only asks.
+/// Raft's AppendEntries request; with no entries, it only checks that the receiver's log has `previous`.
 public struct Append: Hashable, Sendable {
     /// The position right before the first entry.
     public var previous: LogPosition
-    /// The leader's commit index; the receiver believes it up to what this message verifies.
+    /// The leader's commit index, which the receiver adopts only up to the last entry that this message verifies.
     public var commit: LogIndex
     /// Contiguous entries, from `previous.index + 1`.
     public var entries: [Entry]
@@ -14,27 +14,27 @@ public struct Append: Hashable, Sendable {
     }
 }
 
-/// Tells the leader how an append went.
+/// A follower's reply to an `Append`.
 @frozen
 public enum AppendReply: Hashable, Sendable {
-    /// Everything up to here agrees with the leader's log and is durable; `freeBytes` is how many bytes
-    /// of payload the follower can take beyond what it has not settled yet (rule 25), `applied` how
-    /// far its state machine was.
-    case accepted(match: LogIndex, freeBytes: UInt64, applied: LogIndex)
-    /// The log differs at the position before the entries.
+    /// The follower's log matches the leader's and is durable through `match`.
     ///
-    /// `previous` is that position's index as it was sent; `hint` is the last position of the
-    /// follower's log at or before it whose term is not above the one sent, so that a whole
-    /// conflicting term is skipped by one round trip.
+    /// `freeBytes` is how many more payload bytes the follower can accept (rule 25), and `applied` is its applied
+    /// index.
+    case accepted(match: LogIndex, freeBytes: UInt64, applied: LogIndex)
+    /// The follower's log does not have the append's previous position.
+    ///
+    /// `previous` repeats that position's index. `hint` is the follower's last position whose index and term are at
+    /// most those sent, which lets the leader skip a whole conflicting term in one round trip.
     case rejected(previous: LogIndex, hint: LogPosition)
 }
 
-/// Says that the leader lives.
+/// The leader's periodic message that it is alive.
 @frozen
 public struct Heartbeat: Hashable, Sendable {
-    /// The commit index, but never more than the receiver is known to have.
+    /// The leader's commit index, capped at the last index that the receiver has acknowledged.
     public var commit: LogIndex
-    /// The leader's newest read round in this term; zero asks for no reply (a commit notice).
+    /// The number of the leader's latest read round in this term; 0 means that no reply is wanted.
     public var sequence: UInt64
 
     public init(commit: LogIndex, sequence: UInt64) {
@@ -43,41 +43,39 @@ public struct Heartbeat: Hashable, Sendable {
     }
 }
 
-/// Says that the follower still follows, as of the round named.
+/// A follower's confirmation that it still accepted the leader when the given round's heartbeat arrived.
 @frozen
 public struct HeartbeatReply: Hashable, Sendable {
     /// The sequence of the heartbeat that is answered.
     public var sequence: UInt64
-    /// How far the follower's state machine is.
+    /// The follower's applied index.
     public var applied: LogIndex
 
-    /// A reply to that round.
     public init(sequence: UInt64, applied: LogIndex) {
         self.sequence = sequence
         self.applied = applied
     }
 }
 
-/// Offers a state in place of entries that the leader has dropped; the transport carries the state.
+/// Offers a snapshot in place of entries that the leader has compacted away; the data is transferred separately.
 public struct SnapshotOffer: Hashable, Sendable {
-    /// The last position that the state includes.
+    /// The position of the last entry that the snapshot includes.
     public var last: LogPosition
-    /// The configuration in force there.
+    /// The configuration in force at the snapshot's position.
     public var configuration: LoggedConfiguration
 
-    /// An offer of the state at a position.
     public init(last: LogPosition, configuration: LoggedConfiguration) {
         self.last = last
         self.configuration = configuration
     }
 }
 
-/// Tells the leader what became of an offer.
+/// A follower's reply to a `SnapshotOffer`.
 @frozen
 public struct SnapshotReply: Hashable, Sendable {
-    /// Everything up to here agrees with the leader's log and is durable.
+    /// The index up to which the follower's log is durable and matches the leader's.
     public var match: LogIndex
-    /// Whether the state was taken (or not needed); otherwise it must be offered anew.
+    /// Whether the snapshot was installed or not needed; if false, the leader must make a new offer.
     public var isInstalled: Bool
 
     public init(match: LogIndex, isInstalled: Bool) {

@@ -1,45 +1,45 @@
-/// What a leader knows of one peer, and how it sends entries there.
+/// The leader's replication state for one peer.
 ///
 ///               heartbeat reply, ack            gap, unreachable
 ///      probe ────────────────────────▶ replicate ──────────────▶ probe
-///        └──────────── entries gone ────────▶ snapshot ── caught up ──▶ probe
+///        └──────── entries compacted ───────▶ snapshot ── caught up ──▶ probe
 ///
 /// Invariant: `match < next`; in `replicate`, everything in `match + 1 ..< next` is in flight.
 struct Progress: Sendable {
     let id: NodeID
-    /// It has lost its state, and is owed the next copy whatever its log has.
+    /// Whether the peer has lost its state, and so needs the next snapshot even if its log is complete.
     var wantsSnapshot = false
     var isVoter: Bool
     var isOutgoing: Bool
     private(set) var mode = ReplicationMode.probe
-    /// The peer's log agrees with ours, durably, up to here.
+    /// The index up to which the peer's durable log matches the leader's.
     private(set) var match: LogIndex = 0
-    /// How far its state machine was when it last said so; a restart may set it back.
+    /// The applied index that the peer last reported, which can decrease after the peer restarts.
     var applied: LogIndex = 0
     /// The next entry to send.
     private(set) var next: LogIndex
-    /// In `probe`: one append is on its way, and the next waits for an answer.
+    /// Whether a probe is in flight, so that the next append must wait for the peer's reply.
     private(set) var isPaused = false
     private(set) var inFlight = InFlight()
-    /// Entries for it are being read from the log store, from here on.
+    /// The first index of the entries that are being read from disk for this peer, if any.
     var loadingFrom: LogIndex?
-    /// The peer showed that it lives but lacks something: ask, even with nothing new to send.
+    /// Whether to send an append even without new entries, because the peer is alive but behind.
     var needsAppend = false
-    /// The commit index that it has been told.
+    /// The highest commit index that was sent to the peer.
     var sentCommit: LogIndex = 0
-    /// When a message of this term came from it.
+    /// When the peer's last message of the current term arrived.
     var lastSeenAt: Tick { didSet { hasAnswered = true } }
-    /// Whether any message of this term came from it; until then `lastSeenAt` is only a starting point.
+    /// Whether the peer has sent any message in this term; until it has, `lastSeenAt` is only an initial value.
     private(set) var hasAnswered = false
-    /// Whether this leader added it in the current term, and it has been a learner ever since.
+    /// Whether this leader added the peer in the current term, and the peer has been a learner ever since.
     var isNewLearner = false
-    /// The newest round of heartbeats that it answered.
+    /// The latest heartbeat round that the peer has answered.
     var answeredSequence: UInt64 = 0
-    /// What was offered to it, while in `snapshot`; nil while a copy is being taken.
+    /// The snapshot offered to the peer in `snapshot` mode; nil while the snapshot is still being taken.
     private(set) var offered: SnapshotOffer?
-    /// When it was offered, or last seen to be getting on with it.
+    /// When the snapshot was offered, or when the peer last made progress fetching it.
     private(set) var offeredAt: Tick = 0
-    /// The payload bytes that it said it can take.
+    /// The number of payload bytes that the peer last reported it can accept.
     var freeBytes = Int.max
 
     init(id: NodeID, next: LogIndex, now: Tick) {
@@ -50,7 +50,7 @@ struct Progress: Sendable {
         lastSeenAt = now
     }
 
-    /// The peer has acknowledged everything up to an index; tells whether that was news.
+    /// Records the peer's acknowledgement of all entries through `index`, and returns whether `match` advanced.
     mutating func acknowledge(_ index: LogIndex, firstAvailable: LogIndex) -> Bool {
         isPaused = false
         inFlight.release(through: index)
@@ -70,10 +70,10 @@ struct Progress: Sendable {
         return hasAdvanced
     }
 
-    /// An append after `previous` was refused.
+    /// Handles the peer's rejection of the append after `previous`, and returns whether a new probe begins.
     ///
-    /// Refusals of a pipeline arrive in a row; the first one starts a probe, and the rest are about
-    /// positions that are no longer asked about.
+    /// Pipelined appends are rejected one after another. The first rejection starts a probe, and the others are ignored
+    /// as stale.
     mutating func refuse(previous: LogIndex, retryFrom index: LogIndex) -> Bool {
         switch mode {
         case .replicate where previous > match, .probe where next.previous == previous:
@@ -85,7 +85,7 @@ struct Progress: Sendable {
         }
     }
 
-    /// An append ending with an index was sent.
+    /// Records that an append ending at `index` was sent.
     mutating func sent(through index: LogIndex, byteCount: Int) {
         needsAppend = false
         switch mode {
@@ -100,7 +100,7 @@ struct Progress: Sendable {
         }
     }
 
-    /// Starts over, one append at a time.
+    /// Switches to `probe` mode, which sends one append at a time starting at `index`.
     mutating func probe(from index: LogIndex) {
         mode = .probe
         next = max(index, match.next)
@@ -123,34 +123,34 @@ struct Progress: Sendable {
         offeredAt = now
     }
 
-    /// It couldn't have what it was offered.
+    /// Forgets the snapshot offer, after the peer failed to fetch that snapshot.
     mutating func withdrawOffer() { offered = nil }
 
-    /// It fetches what it was offered: it is given more time.
+    /// Restarts the snapshot timeout, because the peer has made progress fetching.
     mutating func advanceSnapshot(now: Tick) { offeredAt = now }
 
     mutating func resume() { isPaused = false }
 
-    /// Whether its state machine is at an index, or near enough to be there in a moment.
+    /// Returns whether the peer's state machine has reached `index`, or is close enough to reach it in a moment.
     ///
-    /// Who has the log but not the state can lead, and would answer nobody until it had applied what it
-    /// has: after it got a copy of the state that may be seconds of work.
+    /// A node with a full log but a lagging state machine could lead, but would answer no client until it caught up.
+    /// After a snapshot install that can take seconds.
     func hasApplied(_ index: LogIndex, _ limits: Limits) -> Bool {
-        // What a peer says may be any number, so nothing is added to it.
+        // Don't add to `applied`: a peer may report any number, so the sum could overflow.
         applied >= index || applied.distance(to: index) <= limits.unappliedEntriesMax
     }
 
-    /// Whether nothing more may be on its way: by count, by bytes, or for lack of room there.
+    /// Returns whether no more appends may be sent, because of the in-flight limits or the peer's free space.
     ///
-    /// One append is let through whatever the room. The peer may be full of the very entries that come
-    /// next, written by an older leader: they cost it nothing, but without being sent them it would
-    /// never learn that they are ours too, and never settle them.
+    /// One append is always allowed, even if the peer reports no space. Its memory may be full of exactly the next
+    /// entries, written by an earlier leader. Until it receives them again it can't learn that they match, so it would
+    /// never commit and release them.
     func isFull(_ limits: Limits) -> Bool {
         inFlight.isFull(limits) || !inFlight.isEmpty && inFlight.byteCount >= freeBytes
     }
 }
 
-/// The appends on their way to a peer, first in, first out, with their payload bytes.
+/// A queue of the unacknowledged appends to one peer, with their payload sizes.
 struct InFlight: Sendable {
     private struct Item: Sendable {
         let last: LogIndex

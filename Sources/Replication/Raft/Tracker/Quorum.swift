@@ -1,21 +1,20 @@
-/// The arithmetic of majorities, of one set of voters or of two that must agree (thesis, 4.3).
+/// Majority calculations for one set of voters, or for the two sets of a joint configuration (Raft thesis, 4.3).
 ///
-/// Everything is recomputed from scratch each time it is asked: a running count is what goes wrong
-/// when a configuration changes under it (rule 6).
+/// Each result is computed from scratch, because a running count goes wrong when the configuration changes (rule 6).
 package enum Quorum {
-    /// How an election stands.
+    /// The current result of an election.
     package enum Election: Hashable, Sendable {
-        /// A majority of each set said yes.
+        /// A majority of each voter set granted its vote.
         case won
-        /// In some set a majority can no longer be reached.
+        /// So many voters of one set refused that a majority is impossible.
         case lost
-        /// Votes are missing.
+        /// The election is undecided until more votes arrive.
         case pending
     }
 
-    /// The highest value that a majority of each set has reached; nil if both sets are empty.
+    /// Returns the highest value that a majority of each set has reached.
     ///
-    /// An empty set has no opinion, so the other one decides; it never decides alone.
+    /// An empty set is ignored; if both sets are empty, the result is nil.
     package static func reached<Value: Comparable>(
         voters: [Value],
         outgoing: [Value]
@@ -27,7 +26,7 @@ package enum Quorum {
         }
     }
 
-    /// How an election stands, given each voter's answer or nil; lost if both sets are empty.
+    /// Returns an election's result from each voter's reply, where nil means none yet; with no voters it is lost.
     package static func election(voters: [Bool?], outgoing: [Bool?]) -> Election {
         switch (election(in: voters), election(in: outgoing)) {
         case (.lost?, _), (_, .lost?): .lost

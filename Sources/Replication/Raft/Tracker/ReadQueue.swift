@@ -1,7 +1,7 @@
-/// Linearizable reads on a leader: gathered, sent out in rounds, confirmed by a quorum.
+/// The leader's queue of linearizable reads, which are batched into heartbeat rounds that a quorum confirms.
 ///
-/// A round's name is its sequence, made here; callers' tokens are never compared with anything that
-/// comes from the network (rule 14).
+/// A round is identified by a sequence number that this queue assigns. Callers' tokens are never compared with anything
+/// from the network (rule 14).
 struct ReadQueue: Sendable {
     private struct Round: Sendable {
         let sequence: UInt64
@@ -9,13 +9,11 @@ struct ReadQueue: Sendable {
         let tokens: [ReadToken]
     }
 
-    /// The newest round begun.
-    ///
-    /// Heartbeats carry it; it never repeats in the life of a core.
+    /// The number of the latest round, which heartbeats carry; a core never uses a number twice.
     private(set) var sequence: UInt64 = 1
     private var rounds: [Round] = []
     private var waiting: [ReadToken] = []
-    /// How many reads have no answer yet.
+    /// The number of reads that are not yet confirmed or failed.
     private(set) var count = 0
 
     var hasWaiting: Bool { !waiting.isEmpty }
@@ -26,14 +24,14 @@ struct ReadQueue: Sendable {
         count += 1
     }
 
-    /// Everything that waits shares a new round, which promises the commit index of this moment.
+    /// Starts a round for all waiting reads, with the current commit index as their read index.
     mutating func beginRound(at commit: LogIndex) {
         sequence += 1
         rounds.append(Round(sequence: sequence, index: commit, tokens: waiting))
         waiting.removeAll(keepingCapacity: true)
     }
 
-    /// A quorum has answered rounds up to this one.
+    /// Confirms the reads of all rounds through `sequence`, which a quorum has answered.
     mutating func confirm(through sequence: UInt64, into outcomes: inout [ReadOutcome]) {
         var confirmed = 0
         for round in rounds where round.sequence <= sequence {
@@ -46,7 +44,7 @@ struct ReadQueue: Sendable {
         rounds.removeFirst(confirmed)
     }
 
-    /// Fails every read that has no answer, aloud.
+    /// Reports a failure for every read that is waiting or in an unconfirmed round.
     mutating func failAll(_ failure: ReadIndexFailure, into outcomes: inout [ReadOutcome]) {
         for round in rounds {
             for token in round.tokens {

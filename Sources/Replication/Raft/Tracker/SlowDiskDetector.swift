@@ -4,9 +4,9 @@
 /// turns being ahead. Nodes that are too few to commit cannot elect a leader either, because a vote needs a disk write.
 struct SlowDiskDetector: Sendable {
     private var commit: LogIndex = 0
-    /// For so long entries have waited and none was committed.
+    /// The number of consecutive ticks in which entries were pending and none committed.
     private var waitedTicks = 0
-    /// For so long the others have been ahead without such a wait being long.
+    /// The number of consecutive ticks in which the commit index was ahead of this node's disk and commits were prompt.
     private var aheadTicks = 0
     private(set) var isDiskSlow = false
 

@@ -1,34 +1,34 @@
-/// Who belongs to the cluster, and whose votes and acknowledgements decide.
+/// The cluster's membership: its voters and learners.
 ///
-/// While `outgoing` is not empty the configuration is *joint* (thesis, section 4.3): every decision
-/// needs a majority of `voters` and one of `outgoing`.
+/// While `outgoing` is not empty the configuration is *joint* (Raft thesis, section 4.3): every decision needs a
+/// majority of `voters` and a majority of `outgoing`.
 ///
-/// Invariant: each list is sorted and free of repeats; a learner is in neither voter list, and
-/// `learnersNext` is a subset of `outgoing`; who is joining is a learner, and whom it replaces a
-/// voter; addresses are of members, and nobody retired is a member.
+/// Invariants: each list is sorted and has no duplicates; a learner is in neither voter list; `learnersNext` is a
+/// subset of `outgoing`; the joining node is a learner and the node that it replaces is a voter; only members have
+/// addresses; and no retired name is a member.
 public struct Configuration: Hashable, Sendable {
-    /// The voters; while joint, the incoming ones.
+    /// The voters; in a joint configuration, the new set of voters.
     public internal(set) var voters: [NodeID]
-    /// While joint, the voters of the configuration that is being left; otherwise empty.
+    /// In a joint configuration, the old set of voters; otherwise empty.
     public internal(set) var outgoing: [NodeID]
-    /// Nodes that receive the log and decide nothing.
+    /// The nodes that receive the log but don't count towards any quorum.
     public internal(set) var learners: [NodeID]
     /// Outgoing voters that become learners when the joint configuration is left.
     public internal(set) var learnersNext: [NodeID]
-    /// The learner that is to become a voter once it has caught up: whoever leads sees to it.
+    /// The learner that the leader will promote to voter once it has caught up.
     public internal(set) var joining: Joining?
-    /// Names that were members' once, and never will be again.
+    /// The names of removed members, which can never be used again.
     public internal(set) var retired: [NodeID]
-    /// Where members are found, as far as the log says so.
+    /// The network addresses of those members whose address is recorded in the log.
     public internal(set) var addresses: [MemberAddress]
-    /// What entries may hold: each member understands this level and those below it, and so must whoever joins.
+    /// The cluster's feature version, which every member and every node that joins must support.
     public internal(set) var level: UInt8
     /// The identity of the ledger.
     ///
     /// The log's first entry sets it, and every later configuration keeps it.
     public internal(set) var ledger = LedgerID.legacy
 
-    /// Sorts the lists and drops repeats; nil unless the invariant holds.
+    /// Creates a configuration with sorted, deduplicated lists; returns nil if the invariants don't hold.
     public init?(
         voters: [NodeID],
         outgoing: [NodeID] = [],
@@ -65,7 +65,7 @@ public struct Configuration: Hashable, Sendable {
     /// No members: the configuration of a spare node, which waits to be added.
     public static let empty = Self()
 
-    /// Whether two sets of voters decide together.
+    /// Whether decisions need a majority of both the old and the new voters.
     public var isJoint: Bool { !outgoing.isEmpty }
 
     /// Whether the node's vote counts in either set.
@@ -77,7 +77,7 @@ public struct Configuration: Hashable, Sendable {
     /// Every node that receives the log, sorted.
     public var members: [NodeID] { Self.normalised(voters + outgoing + learners) }
 
-    /// Where the member is found; nil if the log doesn't say.
+    /// Returns the member's address, or nil if the log records none.
     public func address(of id: NodeID) -> String? { addresses.first { $0.id == id }?.text }
 
     private var isConsistent: Bool {
@@ -100,31 +100,28 @@ public struct Configuration: Hashable, Sendable {
     }
 }
 
-/// A learner on its way to a vote.
+/// A learner that will be promoted to voter once it has caught up.
 public struct Joining: Hashable, Sendable {
-    /// The learner.
     public var node: NodeID
-    /// The voter that leaves in the same step.
+    /// The voter that is removed in the same step as the promotion, if any.
     public var replacing: NodeID?
 
-    /// A learner that will be a voter, perhaps in another one's place.
     public init(node: NodeID, replacing: NodeID? = nil) {
         self.node = node
         self.replacing = replacing
     }
 }
 
-/// Where the transport finds a member; the core carries the text and never reads it.
+/// A member's network address, which the Raft core stores but never interprets.
 public struct MemberAddress: Hashable, Sendable {
-    /// The longest text allowed, in bytes.
+    /// The maximum length of an address, in bytes.
     public static let byteCountMax = 255
 
-    /// The member.
     public var id: NodeID
-    /// 1 to 255 printable ASCII characters without spaces.
+    /// The address, as 1 to 255 printable ASCII characters without spaces.
     public let text: String
 
-    /// Takes a text if it is one.
+    /// Returns nil unless `text` is 1 to 255 printable ASCII characters without spaces.
     public init?(id: NodeID, text: String) {
         guard (1...Self.byteCountMax).contains(text.utf8.count),
             text.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
@@ -134,14 +131,12 @@ public struct MemberAddress: Hashable, Sendable {
     }
 }
 
-/// A configuration and the index of the entry that carries it (zero: given, not logged).
+/// A configuration with the index of the log entry that carries it.
 public struct LoggedConfiguration: Hashable, Sendable {
-    /// Where the log has it.
+    /// The index of the configuration's entry; 0 for the initial configuration, which is not in the log.
     public var index: LogIndex
-    /// Who belongs to the cluster from there on.
     public var configuration: Configuration
 
-    /// A configuration with its place.
     public init(index: LogIndex, configuration: Configuration) {
         self.index = index
         self.configuration = configuration

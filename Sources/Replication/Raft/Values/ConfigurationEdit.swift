@@ -1,43 +1,41 @@
-/// One step of a change of members.
+/// A change to one node's role in a configuration.
 public struct ConfigurationEdit: Hashable, Sendable {
-    /// What the node shall be.
+    /// The role that the node has after the edit.
     public enum Kind: Hashable, Sendable {
-        /// A voter, whatever it is now.
+        /// Makes the node a voter, whatever its current role.
         case voter
-        /// A learner, whatever it is now.
+        /// Makes the node a learner, whatever its current role.
         case learner
-        /// No member.
+        /// Removes the node from the cluster.
         case remove
     }
 
-    /// What the node shall be.
     public var kind: Kind
     public var node: NodeID
 
-    /// An edit of one node.
     public init(_ kind: Kind, _ node: NodeID) {
         self.kind = kind
         self.node = node
     }
 }
 
-/// Why a configuration can't be changed like this.
+/// The reason why edits can't be applied to a configuration.
 public enum ConfigurationError: Error, Hashable, Sendable {
-    /// Nobody would have a vote.
+    /// The configuration would have no voters.
     case noVoters
-    /// It is joint already, and must be left first.
+    /// The configuration is already joint, and that change must finish first.
     case joint
-    /// It isn't joint, so there is nothing to leave.
+    /// The configuration is not joint, so there is no joint state to leave.
     case notJoint
-    /// Only one voter may come or go without a joint configuration.
+    /// More than one voter would be added or removed, which needs a joint configuration.
     case tooManyVoters
 }
 
-/// The arithmetic of changes of members, as pure functions (thesis, chapter 4).
+/// Pure functions that compute the next configuration of a membership change (Raft thesis, chapter 4).
 extension Configuration {
-    /// The joint configuration in which the edits, taken from left to right, are coming in.
+    /// Returns the joint configuration whose new voters result from applying the edits in order.
     ///
-    /// - Throws: `ConfigurationError`, if joint already or without voters on either side.
+    /// Throws if this configuration is already joint, or if the old or the new set of voters is empty.
     public func entering(
         _ edits: [ConfigurationEdit]
     ) throws(ConfigurationError) -> Configuration {
@@ -50,8 +48,10 @@ extension Configuration {
         return result
     }
 
-    /// The configuration with the edits applied at once: one voter at most comes or goes, since then
-    /// any majority of the old voters meets any majority of the new ones.
+    /// Returns the configuration with the edits applied directly, without a joint step.
+    ///
+    /// At most one voter may be added or removed, so that any majority of the old voters overlaps any majority of the
+    /// new.
     public func changedSimply(
         _ edits: [ConfigurationEdit]
     ) throws(ConfigurationError) -> Configuration {
@@ -65,7 +65,7 @@ extension Configuration {
         return result
     }
 
-    /// What follows a joint configuration: the incoming voters decide alone.
+    /// Returns the configuration that follows this joint one, in which only the new voters count.
     public func leaving() throws(ConfigurationError) -> Configuration {
         guard isJoint else { throw .notJoint }
         var result = self
@@ -87,7 +87,7 @@ extension Configuration {
                 break
             case .learner:
                 remove(node)
-                // An outgoing voter decides until the joint configuration is left.
+                // An outgoing voter keeps its vote until the joint configuration ends.
                 if outgoing.contains(node) {
                     learnersNext = Self.normalised(learnersNext + [node])
                 } else {
@@ -106,7 +106,7 @@ extension Configuration {
         learnersNext.removeAll { $0 == node }
     }
 
-    /// Whoever is no member any more has retired; what is said of members is said of no one else.
+    /// Retires the names of removed members, drops their addresses, and clears `joining` if it is not valid any more.
     private mutating func tidy(after old: Configuration) {
         let removed = old.members.filter { !isMember($0) }
         retired = Self.normalised(retired + removed).filter { !isMember($0) }

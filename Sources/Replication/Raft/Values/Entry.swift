@@ -1,17 +1,17 @@
-/// What an entry's payload means.
+/// The type of a log entry's payload.
 ///
-/// An open set: a kind that this version does not know passes through codec and log unchanged, and
-/// only applying it stops the node (rule 21).
+/// The set of kinds is open: an unknown kind passes through the codec and the log unchanged, and halts the node only
+/// when it is applied (rule 21).
 @frozen
 public struct EntryKind: RawRepresentable, Hashable, Sendable {
     /// The kind's number on disk and on the wire.
     public var rawValue: UInt8
 
-    /// Wraps a number; every number is a kind, if perhaps an unknown one.
+    /// Wraps any number, including that of a kind which this release does not know.
     @inlinable
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// Nothing, with an empty payload: opens a leader's term.
+    /// An entry with an empty payload, which a new leader appends to start its term.
     public static let noop = Self(rawValue: 0)
     /// A command for the state machine.
     public static let command = Self(rawValue: 1)
@@ -22,13 +22,11 @@ public struct EntryKind: RawRepresentable, Hashable, Sendable {
 /// One entry of the replicated log.
 @frozen
 public struct Entry: Hashable, Sendable {
-    /// The term of the leader that made it.
+    /// The term of the leader that created the entry.
     public var term: Term
-    /// Its place in the log.
     public var index: LogIndex
-    /// What the payload means.
     public var kind: EntryKind
-    /// The bytes, which the core never looks into (except a configuration's).
+    /// The entry's data, which is opaque to the Raft core unless it is a configuration.
     public var payload: [UInt8]
 
     @inlinable
@@ -39,9 +37,8 @@ public struct Entry: Hashable, Sendable {
         self.payload = payload
     }
 
-    /// So many bytes of payload may take tens of milliseconds to apply, in which a node says and hears nothing.
+    /// The size from which a payload may take tens of milliseconds to apply, during which the node handles no messages.
     public static let longPayloadBytes = 64 << 10
 
-    /// Index and term together.
     @inlinable public var position: LogPosition { LogPosition(index: index, term: term) }
 }

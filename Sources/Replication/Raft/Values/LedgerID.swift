@@ -14,7 +14,7 @@ public struct LedgerID: Hashable, Sendable, CustomStringConvertible {
         self.low = low
     }
 
-    /// Reads 32 lower-case hexadecimal digits; nil for anything else.
+    /// Parses 32 lower-case hexadecimal digits; returns nil for any other text.
     public init?(_ text: some StringProtocol) {
         guard text.utf8.count == 32, text.utf8.allSatisfy("0123456789abcdef".utf8.contains),
             let high = UInt64(text.prefix(16), radix: 16),

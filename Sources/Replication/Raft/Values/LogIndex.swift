@@ -1,9 +1,8 @@
-/// The place of an entry in the log.
+/// The number of an entry in the log.
 ///
-/// The first entry has index 1; zero is the place before it.
+/// The first entry has index 1, and 0 stands for the position before it.
 @frozen
 public struct LogIndex: Counter {
-    /// The bare number, for codecs and metrics.
     public var rawValue: UInt64
 
     @inlinable

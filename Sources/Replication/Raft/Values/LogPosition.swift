@@ -1,28 +1,25 @@
-/// An index with the term of the entry there: enough to tell two logs apart.
+/// An entry's index and term, which together identify the entry across all nodes' logs.
 @frozen
 public struct LogPosition: Hashable, Sendable, CustomStringConvertible {
-    /// The entry's index.
     public var index: LogIndex
-    /// The entry's term.
     public var term: Term
 
-    /// A position; `zero` is the one before the first entry.
     @inlinable
     public init(index: LogIndex, term: Term) {
         self.index = index
         self.term = term
     }
 
-    /// The place before the first entry of an empty log.
+    /// The position before the very first entry of a log.
     public static let zero = Self(index: 0, term: 0)
 
-    /// Written `INDEX@TERM`, as scenario scripts do.
+    /// The position as `INDEX@TERM`, the notation of scenario scripts.
     public var description: String { "\(index)@\(term)" }
 
-    /// Whether a log that ends here has everything that a log ending at `other` may have committed.
+    /// Returns whether a log that ends at this position is at least as up to date as one that ends at `other`.
     ///
-    /// The election restriction of the Raft thesis, section 3.6.1: the later last term wins, and
-    /// with equal terms the longer log.
+    /// This is the election restriction (Raft thesis, section 3.6.1): the later last term wins, and with equal terms
+    /// the longer log wins.
     @inlinable
     public func isAtLeastAsUpToDate(as other: Self) -> Bool {
         term != other.term ? term > other.term : index >= other.index

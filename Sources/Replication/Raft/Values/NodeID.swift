@@ -1,13 +1,12 @@
-/// The name of a node, unique in its cluster for ever: 1 to 64 printable ASCII characters.
+/// A node's name, 1 to 64 printable ASCII characters, which is unique in its cluster and never reused.
 @frozen
 public struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
     /// The longest name allowed, in bytes.
     public static let byteCountMax = 64
 
-    /// The name itself.
     public let name: String
 
-    /// Takes a name if it is one: 1 to 64 characters from `!` to `~`, so without spaces.
+    /// Returns nil unless `name` is 1 to 64 printable ASCII characters without spaces.
     public init?(_ name: String) {
         guard (1...Self.byteCountMax).contains(name.utf8.count),
             name.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
@@ -15,20 +14,17 @@ public struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
         self.name = name
     }
 
-    /// The name.
     public var description: String { name }
 
-    /// Whether the left name sorts before the right one, byte by byte.
     @inlinable
     public static func < (left: Self, right: Self) -> Bool { left.name < right.name }
 
-    /// Whether both are the same name.
     @inlinable
     public static func == (left: Self, right: Self) -> Bool { left.name == right.name }
 }
 
 extension NodeID: ExpressibleByStringLiteral {
-    /// Takes a name from source code; one that is not a name is a programmer's error.
+    /// Creates a name from a literal, and traps if the literal is not a valid name.
     public init(stringLiteral value: String) {
         guard let id = NodeID(value) else {
             preconditionFailure("not a node's name: \(value)")

@@ -1,17 +1,16 @@
-/// One atomic write: after a crash all of it is in the log store, or nothing of it.
+/// One atomic write to the log on disk: after a crash, either all of it is there or none of it.
 ///
-/// Batches are written in the order of their tickets. Inside one the order is: the installation of
-/// a snapshot, hard state, truncation, entries.
+/// Batches are written in ticket order. Within a batch the order is: snapshot install, hard state, truncation, entries.
 public struct PersistBatch: Hashable, Sendable {
     /// The number under which the driver reports completion (`Input.storageDone`).
     public var ticket: Ticket
-    /// A fetched state that takes the place of the present one, and of the log up to there.
+    /// A fetched snapshot that replaces the state machine's contents and the log up to its position.
     public var install: SnapshotInstall?
     /// The new term and vote, if they changed.
     public var hardState: HardState?
-    /// Every entry at or after this index is to be dropped, before `entries` are appended.
+    /// The index from which all entries are dropped before `entries` are appended.
     public var truncateFrom: LogIndex?
-    /// Entries to append, contiguous, the first one right after the log's remaining end.
+    /// Contiguous entries to append, starting right after the end of the log as truncated.
     public var entries: [Entry]
 
     public init(
@@ -29,18 +28,17 @@ public struct PersistBatch: Hashable, Sendable {
     }
 }
 
-/// The exchange of the state machine's contents for a fetched snapshot.
+/// An instruction to replace the state machine's contents with a fetched snapshot.
 ///
-/// Nothing may be applied to the old contents from the moment that the batch is issued.
+/// Once the batch with this instruction is issued, nothing more may be applied to the old contents.
 public struct SnapshotInstall: Hashable, Sendable {
-    /// The last position that the state includes; the log begins after it.
+    /// The position of the last entry that the snapshot includes; the log restarts after it.
     public var last: LogPosition
-    /// The configuration in force there.
+    /// The configuration in force at the snapshot's position.
     public var configuration: LoggedConfiguration
-    /// Whether the log's entries after that position stay.
+    /// Whether the log keeps its entries after the snapshot's position.
     ///
-    /// They do if the log holds the position itself, from which they follow (rule 12); otherwise the
-    /// whole log goes.
+    /// It does if it contains that exact position (rule 12); otherwise the whole log is discarded.
     public var keepsSuffix: Bool
 
     public init(last: LogPosition, configuration: LoggedConfiguration, keepsSuffix: Bool) {

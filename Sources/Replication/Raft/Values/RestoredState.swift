@@ -1,23 +1,22 @@
-/// What a node finds on its own disk when it starts.
+/// The Raft state that a node reads from its disk at startup.
 public struct RestoredState: Hashable, Sendable {
-    /// Term and vote as last written.
+    /// The term and vote as last written.
     public var hardState: HardState
-    /// The log begins after this position: a snapshot's or a compaction's, zero if there was none.
+    /// The position just before the log's first entry, set by a snapshot or a compaction; zero if there was neither.
     public var snapshot: LogPosition
     /// The last configuration at or below `appliedIndex`, or the one the cluster began with.
     public var configuration: LoggedConfiguration
-    /// Configurations that the log has after that one, by rising index; those inside `tail` may be
-    /// left out.
+    /// The configurations in the log after `configuration`, in index order; those within `tail` may be omitted.
     public var laterConfigurations: [LoggedConfiguration]
-    /// The terms of all entries after `snapshot`, by rising index; those of `tail` may be left out.
+    /// The terms of all entries after `snapshot`, in index order; those of `tail` may be omitted.
     public var termRuns: [TermRun]
     /// The log's last index; `snapshot.index` if it is empty.
     public var lastIndex: LogIndex
-    /// The log's last entries, as many as the driver cares to load, ending with `lastIndex`.
+    /// Any number of the log's last entries, ending at `lastIndex`.
     ///
-    /// The core asks for others when it needs them.
+    /// The core requests earlier entries when it needs them.
     public var tail: [Entry]
-    /// How far the state machine has applied the log; commit starts there.
+    /// The index up to which the state machine has applied the log, which is also the initial commit index.
     public var appliedIndex: LogIndex
 
     public init(
@@ -40,14 +39,9 @@ public struct RestoredState: Hashable, Sendable {
         self.appliedIndex = appliedIndex
     }
 
-    /// A state whose whole log is in memory.
+    /// Creates a state whose whole log is `entries`, which follow the position `snapshot`.
     ///
-    /// - Parameters:
-    ///   - configuration: The configuration given at the start, in force at `snapshot`.
-    ///   - hardState: Term and vote as last written.
-    ///   - snapshot: The position before the first of `entries`.
-    ///   - entries: The log.
-    ///   - appliedIndex: The state machine's position; the snapshot's if nil.
+    /// `configuration` is the one in force at `snapshot`, and `appliedIndex` defaults to the snapshot's index.
     public init(
         configuration: Configuration,
         hardState: HardState = HardState(),

@@ -1,9 +1,8 @@
-/// A Raft term: the logical clock of leadership, at most one leader in each.
+/// A Raft term, which has at most one leader.
 ///
-/// Zero is the term of a node that has heard of nothing yet; no entry has it.
+/// A new node starts in term 0, and no entry has that term.
 @frozen
 public struct Term: Counter {
-    /// The bare number, for codecs and metrics.
     public var rawValue: UInt64
 
     @inlinable

@@ -1,9 +1,8 @@
-/// A moment of the core's own clock, which moves only by `Input.tick`.
+/// A time on the Raft core's logical clock, which advances only with `Input.tick`.
 ///
-/// How long a tick lasts is the driver's choice; the core counts them and nothing else.
+/// The driver decides how long a tick lasts; the core only counts ticks.
 @frozen
 public struct Tick: Counter {
-    /// The bare number, for codecs and metrics.
     public var rawValue: UInt64
 
     @inlinable

@@ -1,9 +1,8 @@
-/// The number of one atomic write to the log store.
+/// The sequence number of one atomic write to the log on disk.
 ///
-/// Tickets are issued in order and complete in order; zero is complete from the start.
+/// Tickets are issued and completed in order, and ticket 0 counts as complete from the start.
 @frozen
 public struct Ticket: Counter {
-    /// The bare number, for codecs and metrics.
     public var rawValue: UInt64
 
     @inlinable
