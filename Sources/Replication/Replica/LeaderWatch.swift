@@ -1,27 +1,28 @@
 import Raft
 
-/// How long the leader takes to answer, by the questions that are asked of it for freshness all the time.
+/// Detects a late leader, from how long it takes to answer the read-index requests that a follower sends continually.
 ///
-/// One that can't be reached is late at once, so that nobody waits out an election timeout for a process that has ended.
+/// An unreachable leader counts as late at once, so that the cluster doesn't wait a whole election timeout for a
+/// process that has exited.
 struct LeaderWatch {
     private var leader: NodeID?
     private var term: Term = 0
-    /// The newest question that it has answered was asked then, and the log ended there.
+    /// When the latest request that the leader has answered was sent; `lastIndex` is the log's end at that reply.
     private var answeredAsOf = NodeInstant(nanoseconds: 0)
     private var lastIndex: LogIndex = 0
-    /// How often the way to it has failed since then.
+    /// The number of connection failures since the leader's last reply.
     private var failures = 0
-    /// When consensus was told that the leader is late; nil while it isn't.
+    /// When the leader was last reported to the Raft core as late; nil while it is not late.
     private var reportedAt: NodeInstant?
     private var checkedAt = NodeInstant(nanoseconds: 0)
 
-    /// So many entries in that time come through no poor line: the leader answers late since it is busy.
+    /// If this many entries have arrived since the last reply, the link is fine and the leader is merely busy.
     private static let busyEntries = 100
-    /// A connection that broke, and the attempt at the next: the first alone may be anybody's fault.
+    /// The failures after which the leader counts as unreachable: one broken connection, then one failed reconnect.
     private static let failuresMax = 2
-    /// Looks come with every tick; for so long without one this node was away, and asked nothing.
+    /// Checks run on every tick, so a gap this long means that this node was paused and sent no requests.
     private static let absenceNanoseconds: UInt64 = 100_000_000
-    /// What can't be changed is asked for again so often.
+    /// The interval at which a leader that stays late is reported again.
     private static let repeatNanoseconds: UInt64 = 10_000_000_000
 
     mutating func answered(requestedAt: NodeInstant, last: LogIndex) {
@@ -31,7 +32,7 @@ struct LeaderWatch {
         failures = 0
     }
 
-    /// Time that questions or answers spend behind a long message says nothing against the leader.
+    /// Excuses the leader for time that requests or replies spent queued behind a long message.
     mutating func waitedForLink(with peer: NodeID, until now: NodeInstant) {
         if peer == leader { answeredAsOf = max(answeredAsOf, now) }
     }
@@ -40,7 +41,7 @@ struct LeaderWatch {
         if peer == leader { failures += 1 }
     }
 
-    /// Gives what consensus is to be told now, if anything: whether the leader is late.
+    /// Returns whether the leader is late if the Raft core must be informed of that now, or else nil.
     mutating func check(_ status: Status, timeout: UInt64, at now: NodeInstant) -> Bool? {
         let absence = now.nanoseconds(since: checkedAt)
         checkedAt = now

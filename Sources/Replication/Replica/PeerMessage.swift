@@ -1,35 +1,35 @@
 import Raft
 
-/// What nodes say to each other beside Raft's own messages.
+/// A message between nodes that is not part of Raft itself.
 public enum PeerMessage: Equatable, Sendable {
-    /// A request that reached a follower; whoever gets it passes it on no further.
+    /// A client's command that a follower forwards to the leader; it is never forwarded a second time.
     case forward(id: UInt64, entry: [UInt8])
-    /// What became of it.
+    /// The leader's result for a forwarded command.
     case forwardReply(id: UInt64, ForwardResult)
-    /// "Up to where must I have applied, to have everything acknowledged before now?"
+    /// Requests a read index: the index that the sender must apply to include every write acknowledged so far.
     case readIndexQuery(id: UInt64)
-    /// The leader's answer after a quorum round; nil when it can't say.
+    /// The read index that the leader confirmed with a quorum, or nil if it could not confirm one.
     case readIndexReply(id: UInt64, index: LogIndex?)
-    /// What an admin asked of a follower; forwarded once.
+    /// An admin request that a follower forwards to the leader; it is never forwarded a second time.
     case admin(id: UInt64, AdminRequest)
     case adminReply(id: UInt64, AdminResult)
-    /// "Give me the state that you offered at this position, from this byte on."
+    /// Requests the chunk at `offset` of the snapshot that was offered at this position.
     case snapshotRequest(LogPosition, offset: UInt64)
-    /// A piece of it.
+    /// One chunk of the snapshot at this position.
     case snapshotChunk(LogPosition, SnapshotChunk)
-    /// It isn't there any more.
+    /// The sender has deleted the requested snapshot.
     case snapshotGone(LogPosition)
-    /// "What does your wall clock show?"
+    /// Requests the receiver's wall-clock time.
     case clockQuery(id: UInt64)
-    /// Microseconds since the Unix epoch.
+    /// The sender's wall-clock time, in microseconds since the Unix epoch.
     case clockReply(id: UInt64, wallMicroseconds: UInt64)
-    /// "My state is damaged: I need a copy that has this much."
+    /// The sender's database is damaged, and it needs a snapshot that includes at least this index.
     case snapshotWanted(atLeast: LogIndex)
 
-    /// The versions of the messages that a node understands; two nodes speak the highest that both know.
+    /// The peer protocol versions that this release supports; two nodes use the highest that both support.
     public static let versions: ClosedRange<UInt16> = 1...15
 
-    /// The version that brought this message.
+    /// The protocol version that introduced this message.
     public var version: UInt16 {
         switch self {
         case .clockQuery, .clockReply: 2
@@ -40,15 +40,15 @@ public enum PeerMessage: Equatable, Sendable {
     }
 }
 
-/// A piece of a copy of the state.
+/// One chunk of a snapshot that is being transferred.
 public struct SnapshotChunk: Equatable, Sendable {
-    /// Where it begins.
+    /// The byte offset of this chunk within the snapshot.
     public var offset: UInt64
-    /// How long the whole is.
+    /// The size of the whole snapshot.
     public var totalBytes: UInt64
-    /// The checksum of the whole, made and checked by the disks' side.
+    /// The checksum of the whole snapshot, which the drivers compute and verify.
     public var totalChecksum: UInt64
-    /// The piece's own.
+    /// The checksum of this chunk's bytes.
     public var checksum: UInt32
     public var bytes: [UInt8]
 
@@ -66,11 +66,11 @@ public struct SnapshotChunk: Equatable, Sendable {
         self.bytes = bytes
     }
 
-    /// The byte after its last.
+    /// The offset just past this chunk's last byte.
     public var end: UInt64 { offset + UInt64(bytes.count) }
 }
 
-/// What a leader did with a forwarded request.
+/// The leader's result for a command that a follower forwarded.
 public enum ForwardResult: Equatable, Sendable {
     /// The state machine's encoded output.
     case answered([UInt8])
@@ -83,18 +83,17 @@ public enum ForwardResult: Equatable, Sendable {
     case unknown
 }
 
-/// A peer sent bytes that are no ``PeerMessage``.
+/// The reason why bytes from a peer are not a valid ``PeerMessage``.
 public enum PeerMessageError: Error, Equatable {
     case truncated
     case unknownKind(UInt8)
     case trailingBytes
-    /// A field that says what can't be.
+    /// A field has an impossible value.
     case badField
 }
 
-/// The frames' payloads: a kind byte, the id, then the rest as is. Integers are little-endian.
+/// The encoding of a `PeerMessage`: a kind byte, an 8-byte id, then the kind's own fields, with little-endian integers.
 extension PeerMessage {
-    /// Appends the message's encoding.
     public func encode(into bytes: inout [UInt8]) {
         switch self {
         case .forward(let id, let entry):
@@ -121,7 +120,7 @@ extension PeerMessage {
             Self.header(3, id, into: &bytes)
         case .readIndexReply(let id, let index):
             Self.header(4, id, into: &bytes)
-            // 0 is no index: an own-term entry has been committed before any read is confirmed.
+            // 0 stands for nil. No read index is 0, because a leader commits an entry before it confirms any read.
             Self.append(index?.rawValue ?? 0, into: &bytes)
         case .admin(let id, let request):
             Self.header(5, id, into: &bytes)
@@ -193,7 +192,7 @@ extension PeerMessage {
         }
     }
 
-    /// Of these the id is the position's index, and its term comes next.
+    /// Decodes a snapshot message, whose id field holds the position's index and whose body starts with its term.
     private init(
         snapshot kind: UInt8,
         _ index: UInt64,
@@ -218,7 +217,7 @@ extension PeerMessage {
                 checksum: UInt32(truncatingIfNeeded: fields[4]),
                 bytes: Self.copy(tail)
             )
-            // The whole has the piece, so that nobody adds numbers that overflow.
+            // The chunk must lie within the snapshot, so that later arithmetic on offsets can't overflow.
             guard chunk.totalBytes <= .max >> 2, chunk.offset <= chunk.totalBytes,
                 UInt64(chunk.bytes.count) <= chunk.totalBytes - chunk.offset
             else { throw .badField }

@@ -2,35 +2,36 @@ import Bytes
 import DequeModule
 import Raft
 
-/// A whole node as a synchronous state machine: consensus, the write scheduler, forwarding, read
-/// rounds, freshness, and a ``StateMachine`` that is applied in memory.
+/// A node's whole replication logic as a synchronous state machine.
 ///
-/// No clock, disk, thread or socket: inputs in, effects out, time as data. The driver steps every
-/// input of a turn and then calls ``replicate(now:wallMicroseconds:proposalMin:isConnected:into:)`` and ``conclude(now:applying:into:)``
-/// once, so that whatever came together becomes one log write and one message a peer.
+/// It combines Raft, the write scheduler, forwarding to the leader, read rounds, the staleness bound, and a
+/// ``StateMachine`` that is applied in memory.
+///
+/// It has no clock, disk, thread or socket: it takes inputs and returns effects, with time as data. In each *turn* the
+/// driver calls `step` for every input, and then calls `replicate` and `conclude` once. So inputs that arrive together
+/// share one log write and one message per peer.
 ///
 /// Invariants:
-/// - `pending` is ascending and without gaps in its indices within a term; each request in it is
-///   answered exactly once: by the entry applied at its index, or as unknown when leadership ends
-///   before it is committed, or this node can't apply it.
-/// - a request that was forwarded goes nowhere else, unless that leader says that it hasn't taken it.
-/// - the machine's position never passes what consensus handed out as committed.
+/// - `pending` is in index order, with no gaps within a term. Each request in it is answered exactly once: by the entry
+///   applied at its index, or as unknown if leadership ends before it commits or this node can't apply it.
+/// - A forwarded request is never sent to another node, unless the leader replies that it did not accept it.
+/// - The state machine never gets ahead of the entries that Raft has reported as committed.
 public struct ReplicaCore<Machine: StateMachine> {
-    /// Who asked for an entry.
+    /// The requester of a log entry, to whom its result goes.
     enum Origin {
         /// A command of a ``Write``, with its chunk in the ``BulkWindow`` if it is bulk.
         case local(SubmitToken, offset: Int, chunk: Int?)
         case peer(NodeID, id: UInt64)
-        /// The node itself: a tick.
+        /// The node itself proposed the entry, as a tick that only advances the time.
         case none
     }
 
     struct QueuedRequest {
         var origin: Origin
         var entry: [UInt8]
-        /// When its client has gone.
+        /// The time after which the client is not waiting for the result any more.
         var deadline: NodeInstant
-        /// When it is refused if it still waits here: for a leader, or for room.
+        /// The time at which the request is refused if it is still queued, for lack of a leader or of capacity.
         var waitsUntil: NodeInstant
     }
 
@@ -51,36 +52,37 @@ public struct ReplicaCore<Machine: StateMachine> {
     public var machine: Machine
 
     var scheduler: WriteScheduler
-    /// Commands that wait to be proposed or forwarded, and what they are charged.
+    /// The commands that wait to be proposed or forwarded; `queuedBytes` is their charge against the queue's limit.
     var queue = Deque<QueuedRequest>()
     var queuedBytes = 0
     var pending = Deque<PendingRequest>()
     var forwarded: [UInt64: ForwardedRequest] = [:]
-    /// Keys of those that take long to cross a thin line; some may have been answered since the last tick.
+    /// The keys in `forwarded` of large requests, which are slow on a slow link; answered ones are removed on each
+    /// tick.
     var longForwarded: [UInt64] = []
     var awaitedAnswers = Deque<AwaitedAnswer>()
     var formerLeader = FormerLeader<QueuedRequest>()
     var lastForwardID: UInt64 = 0
     var lastProposal: UInt64 = 0
-    /// Between a proposal and its outcome, which the core gives in the same step.
+    /// The proposal that the Raft core is handling in the current step, with the origins of its commands.
     var proposing: (token: ProposalToken, origins: [Origin])?
     var lastTickAt = NodeInstant(nanoseconds: 0)
     var hasLostLeadership = false
     var nextForwardedCheck = NodeInstant(nanoseconds: 0)
 
-    /// Effects that wait for the end of the turn.
+    /// The results of writes, held back like the next two lists until the end of the turn.
     var verdicts: [WriteVerdict<Machine.Output>] = []
     var startedWrites: [SubmitToken] = []
     var peerMessages: [(to: NodeID, message: PeerMessage)] = []
     /// Messages that wait for a log write.
     var deferred = Deque<DeferredEnvelope>()
 
-    /// Committed and not yet applied: memory lacks the entries, or apply is paused.
+    /// The committed ranges not yet applied; a range waits if its entries are not in memory or applying is paused.
     var toApply = Deque<CommittedRange>()
     var isLoadingToApply = false
     var backpressure: Backpressure
     var applyWatch = ApplyWatch()
-    /// When the first turn since the last tick began that has applied anything.
+    /// When this node first applied entries since the last tick; nil if it has applied none.
     var applyBegunAt: NodeInstant?
     var leaderWatch = LeaderWatch()
     var applied: LogIndex
@@ -93,23 +95,25 @@ public struct ReplicaCore<Machine: StateMachine> {
     var freshness = StalenessProof()
     var admin = AdminRequests()
     var snapshots = SnapshotTraffic()
-    /// The exchange of the state that is under way.
+    /// The snapshot install in progress, if any.
     var installing: SnapshotInstall?
     var healing = Healing()
     public internal(set) var halted: ReplicaHalt?
-    /// What peers understood when they were last connected: the first order mustn't wait for a member that is down.
+    /// Each peer's protocol version when it was last connected.
+    ///
+    /// It is kept after a disconnect, so that a member that is down doesn't block raising the feature version.
     var versions: [NodeID: UInt16] = [:]
     var clocks: ClockComparison
-    /// Peers that wait to be told the time.
+    /// The peers' clock queries that have not been answered yet.
     var clockQueries: [(peer: NodeID, id: UInt64)] = []
     var logClock = LogClock()
-    /// What the last turn's entries were stamped with, or would have been.
+    /// The timestamp for entries proposed in the latest turn, in microseconds; it is computed on followers too.
     public internal(set) var stamp: UInt64 = 0
-    /// Whether this node led then, and knew enough of clocks and log to write that.
+    /// Whether in the latest turn this node was the leader, and sure enough of the time to stamp entries.
     var mayStamp = false
-    /// By how many microseconds the log's time was ahead of the time that counts, in the last turn.
+    /// The microseconds by which the log's time was ahead of the members' agreed time in the latest turn.
     public internal(set) var logTimeLead: UInt64 = 0
-    /// Peers' messages that could not be understood.
+    /// The number of messages from peers that could not be decoded.
     public var malformedMessages: UInt64 = 0
 
     public init(
@@ -132,8 +136,8 @@ public struct ReplicaCore<Machine: StateMachine> {
         appliedTerm = appliedIn
         sealedIndex = applied
         configuration = restored.configuration
-        // A peer may still answer what an earlier life of this node asked: numbers that no other
-        // life used keep such an answer from being taken for one to this life's question.
+        // A peer may still reply to a request from before this node restarted. Starting the ids at a random number
+        // keeps such a reply from being matched to a new request.
         var numbers = SplitMix64(seed: seed)
         let first = numbers.next()
         lastForwardID = first
@@ -149,29 +153,29 @@ public struct ReplicaCore<Machine: StateMachine> {
     public var requestsInFlight: Int {
         queue.count + pending.count + forwarded.count + formerLeader.takenBack.count
     }
-    /// What the writes in the scheduler are charged.
+    /// The bytes that the writes waiting in the scheduler count against its limit.
     public var waitingWriteBytes: Int { scheduler.waitingBytes }
     public var isApplyPaused: Bool { backpressure.isPaused }
     /// The feature version as of the applied position.
     public var featureVersion: UInt8 { configuration.configuration.level }
     public var clockVerdict: ClockComparison.Verdict { clocks.verdict }
 
-    /// When the core wants another turn even if no input comes; a time in the past means as soon as possible.
+    /// The time at which the driver should run another turn even without input; a time in the past means at once.
     public var nextTurn: NodeInstant? {
         let update = scheduler.window.nextUpdate
         guard hasMoreToApply else { return update }
         return min(backpressure.resumesAt, update ?? backpressure.resumesAt)
     }
 
-    /// Whether this node leads no more, and has yet to apply what it committed: followers wait for those answers.
+    /// Whether this node has stopped leading, but must still apply entries that it committed and send their answers.
     public var owesLastAnswers: Bool { !isLeader && !pending.isEmpty }
     public var completeAsOf: NodeInstant? { freshness.completeAsOf }
 
-    /// Whether this node leads and there is no other: then nothing is fresher than its state.
+    /// Whether this node is the leader and the only member, and is fully applied, so that no state can be fresher.
     ///
-    /// After a start it must have applied an entry of its own term first: before that its state may
-    /// lack what it acknowledged in its last life. A learner may have applied, and shown, what its
-    /// only voter has yet to apply.
+    /// After a restart it must first apply an entry of its own term, because until then its state may lack writes that
+    /// it acknowledged earlier. Learners count as members, since a learner may apply an entry before its only voter
+    /// does.
     public var isSoleAuthority: Bool {
         guard isLeader else { return false }
         let status = raft.status
@@ -182,7 +186,7 @@ public struct ReplicaCore<Machine: StateMachine> {
             && !configuration.isJoint
     }
 
-    /// Takes one input in; what it leads to comes out of the next turn.
+    /// Processes one input; its effects are returned by the next calls to `replicate` and `conclude`.
     public mutating func step(_ input: ReplicaInput, now: NodeInstant) {
         guard halted == nil else { return }
         switch input {
@@ -201,7 +205,7 @@ public struct ReplicaCore<Machine: StateMachine> {
         case .peer(let message, let sender):
             receive(message, from: sender, now: now)
         case .arriving(let peer, let isOfConsensus):
-            // Other messages may come on and on from a node that leads no more.
+            // Only Raft messages show that the sender still leads; a former leader may keep sending other messages.
             guard isOfConsensus || raft.role == .leader else { return }
             stepRaft(.arriving(from: peer))
             leaderWatch.waitedForLink(with: peer, until: now)
@@ -263,11 +267,13 @@ public struct ReplicaCore<Machine: StateMachine> {
         }
     }
 
-    /// The first half of a turn: proposes, forwards and confirms everything that can be.
+    /// Runs the first half of a turn, which proposes or forwards the queued writes and starts read rounds.
     ///
-    /// Where there is something to apply, it hands out the writes and messages of consensus already, so that
-    /// disk and peers work while this node applies. A leader leaves fewer requests than `proposalMin` in the queue.
-    /// A follower asks nothing of a leader that is silent or not connected: it would be lost, and the next one may be near.
+    /// If there are entries to apply, it already returns Raft's log writes and messages, so that the disk and the peers
+    /// work while this node applies.
+    ///
+    /// A leader proposes nothing while fewer than `proposalMin` requests are queued. A follower sends nothing to a
+    /// leader that is silent or disconnected, because the request would be lost and a new leader may be elected soon.
     public mutating func replicate(
         now: NodeInstant,
         wallMicroseconds: UInt64,
@@ -291,9 +297,10 @@ public struct ReplicaCore<Machine: StateMachine> {
         if hasMoreToApply { handOutConsensus(into: &effects) }
     }
 
-    /// The second half: applies what is committed, unless the driver puts that off, and says all that is left to do.
+    /// Runs the second half of a turn, which applies committed entries if `applying` is set and returns all other
+    /// effects.
     ///
-    /// `isCongested` says whether much waits for a peer's socket.
+    /// `isCongested` returns whether a lot of data is queued for a peer's socket.
     public mutating func conclude(
         now: NodeInstant,
         applying: Bool = true,
@@ -302,7 +309,7 @@ public struct ReplicaCore<Machine: StateMachine> {
         into effects: inout ReplicaEffects<Machine.Output>
     ) {
         if halted == nil {
-            // Applying can make consensus say more (what became applied), and an expiry due.
+            // Applying can give Raft more to do, and can make a tick due to expire holds.
             if applying { applyCommitted(now: now, isCongested: isCongested, until: isTimeUp) }
             recallAnswers(until: isTimeUp)
             noteLogTime(now: now)
@@ -345,7 +352,7 @@ public struct ReplicaCore<Machine: StateMachine> {
             case .leadershipLost:
                 hasLostLeadership = true
             case .leaderChanged(let leader, _):
-                // A new leader doesn't know what the old one was doing with these.
+                // The new leader knows nothing of the requests and rounds that were sent to the old one.
                 if !formerLeader.isAwaited { abandonForwarded(to: nil) }
                 abandonRounds { $0.leader != nil && $0.leader != leader }
             default:
@@ -387,7 +394,7 @@ public struct ReplicaCore<Machine: StateMachine> {
         swap(&effects.reads, &reads.verdicts)
         swap(&effects.admin, &admin.results)
         if let halted {
-            // Nothing may leave a node that halted, not even what was ready before (rule 17).
+            // A halted node must send and write nothing, not even effects that were ready before the halt (rule 17).
             raftEffects.removeAll()
             peerMessages.removeAll()
             effects.persist.removeAll()

@@ -1,10 +1,10 @@
 import Raft
 
-/// What the driver has to do after a turn: a buffer that it keeps and clears.
+/// The actions that the driver must carry out after a turn, in a buffer that the driver clears and reuses.
 public struct ReplicaEffects<Output: Equatable & Sendable>: Sendable {
     /// Writes for the log, in this order.
     public var persist: [PersistBatch] = []
-    /// Consensus messages that leave now.
+    /// The Raft messages to send now.
     public var send: [Envelope] = []
     public var peerMessages: [(to: NodeID, message: PeerMessage)] = []
     public var verdicts: [WriteVerdict<Output>] = []
@@ -12,23 +12,22 @@ public struct ReplicaEffects<Output: Equatable & Sendable>: Sendable {
     public var startedWrites: [SubmitToken] = []
     public var reads: [(ticket: ReadTicket, verdict: ReadVerdict)] = []
     public var admin: [(token: AdminToken, result: AdminResult)] = []
-    /// Peers that need a copy of the state: take one, or use one that is young enough.
+    /// The peers that need a snapshot; the driver takes a new one or reuses one that is recent enough.
     public var takeSnapshots: [NodeID] = []
-    /// Pieces of copies that peers have asked for.
+    /// The snapshot chunks to read for peers that requested them.
     public var readChunks: [ChunkRead] = []
-    /// A state is to be brought here, to the side of the present one; what is here of another is
-    /// of no more use.
+    /// A snapshot to start downloading beside the current database; any other partial download can be discarded.
     public var beginFetch: SnapshotFetch?
-    /// Pieces of it to be written.
+    /// The received snapshot chunks to write to disk.
     public var writeChunks: [(position: LogPosition, chunk: SnapshotChunk)] = []
-    /// Entries that a lagging peer needs out of the log.
+    /// The entries to read from the log on disk for lagging peers.
     public var load: [LoadRequest] = []
     /// Committed entries to be read out of the log, answered by ``ReplicaInput/entriesToApply``.
     public var loadToApply: ClosedRange<LogIndex>?
     public var events: [Event] = []
-    /// Why the node must stop, if it must.
+    /// The reason why the node must stop, or nil.
     ///
-    /// Then nothing else here may leave the process.
+    /// If it is set, the driver must not carry out any of the other effects.
     public var halt: ReplicaHalt?
 
     public init() {}
@@ -52,7 +51,7 @@ public struct ReplicaEffects<Output: Equatable & Sendable>: Sendable {
     }
 }
 
-/// A piece of the copy at a position, which is to be read for a peer.
+/// A request to read one chunk of the snapshot at `position`, to be sent to a peer.
 public struct ChunkRead: Sendable {
     public let peer: NodeID
     public let position: LogPosition

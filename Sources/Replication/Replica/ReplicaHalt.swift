@@ -1,19 +1,19 @@
 import Raft
 
-/// Why a node stops: going on could break a promise.
+/// The reason why a node stops, because continuing could break its guarantees.
 public enum ReplicaHalt: Error, Equatable, Sendable {
-    /// The consensus core found a proof broken, or the log's disk failed.
+    /// The Raft core found a safety invariant broken, or the log's disk failed.
     case consensus(FatalViolation)
-    /// The state or the log can't be read or written.
+    /// The database or the log can't be read or written.
     case state(String)
-    /// The state is not what was written, and no other node has brought a sound one.
+    /// The database is corrupt, and no other node has supplied an intact snapshot.
     case damage(String)
-    /// The state or the log can't be had for want of something that a new process may have.
+    /// The database or the log is unavailable for lack of a resource that a restarted process may get.
     case shortage(String)
-    /// The log holds an entry that this version doesn't understand (rule 21).
+    /// The log holds an entry that this release doesn't understand (rule 21).
     case unreadableEntry(LogIndex, String)
-    /// The log no longer has an entry that is committed and not applied.
+    /// A committed entry that has not been applied is missing from the log.
     case missingEntry(LogIndex)
-    /// A neighbour remembers more of this disk than it has (rule 27).
+    /// A peer remembers that this node's disk had more than it has now, so the disk was rolled back (rule 27).
     case wentBackInTime(String)
 }

@@ -1,60 +1,60 @@
 import Raft
 
-/// The driver's name for a write in flight; the core only hands it back.
+/// The driver's identifier for a write in flight, which the core returns unchanged with the results.
 public struct SubmitToken: RawRepresentable, Hashable, Sendable {
     public var rawValue: UInt64
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// The driver's name for a read that waits; the core only hands it back.
+/// The driver's identifier for a waiting read, which the core returns unchanged with the verdict.
 public struct ReadTicket: RawRepresentable, Hashable, Sendable {
     public var rawValue: UInt64
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// The driver's name for an admin's request; the core only hands it back.
+/// The driver's identifier for an admin request, which the core returns unchanged with the result.
 public struct AdminToken: RawRepresentable, Hashable, Sendable {
     public var rawValue: UInt64
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
 
-/// Everything that can happen to a replica.
+/// An input to `ReplicaCore`: a tick, a peer's message, a client's request, or a report from the driver.
 public enum ReplicaInput: Sendable {
     /// The clock moved by one tick.
     case tick
-    /// A message of a peer's consensus core.
+    /// A Raft message from a peer.
     case raft(Envelope)
-    /// What a peer says beside consensus.
+    /// A message from a peer that is not part of Raft.
     case peer(PeerMessage, from: NodeID)
-    /// A long message of either kind has got further by a good piece.
+    /// Another chunk of a long, still incomplete message has arrived; `isOfConsensus` is true for a Raft message.
     case arriving(from: NodeID, isOfConsensus: Bool)
     /// A peer is connected, and speaks this version of ``PeerMessage``.
     case peerConnected(NodeID, version: UInt16)
-    /// The connection to a peer broke: what was sent there lately may be lost.
+    /// The connection to a peer broke, so recent messages to that peer may be lost.
     case peerUnreachable(NodeID)
-    /// The connection from a peer broke: what it answered lately may be lost.
+    /// The connection from a peer broke, so that peer's recent replies may be lost.
     case peerInterrupted(NodeID)
     /// Commands that a client wants committed.
     case submit(Write)
-    /// The node can't take writes now, so those that the scheduler holds back are refused.
+    /// Refuses all writes that wait in the scheduler, because the node can't accept writes at the moment.
     case refuseWaiting(WriteRefusal)
     /// A read that must wait for a position or for a quorum round.
     case read(ReadTicket, ReadRequirement, deadline: NodeInstant)
-    /// What an admin wants; given up at `deadline`.
+    /// An operator's request, which is abandoned at `deadline`.
     case administer(AdminToken, AdminRequest, deadline: NodeInstant)
-    /// The answer to ``ReplicaEffects/takeSnapshots``: a copy of the state is at hand there.
+    /// The reply to ``ReplicaEffects/takeSnapshots``: a snapshot at this position is ready for the peer.
     case snapshotTaken(peer: NodeID, LogPosition, LoggedConfiguration)
-    /// The state is being copied for a peer, which takes a large one a while.
+    /// A snapshot for this peer is still being taken, which is slow for a large database.
     case snapshotBeingTaken(peer: NodeID)
-    /// The answer to ``ReplicaEffects/readChunks``; nil when that copy isn't there any more.
+    /// The reply to ``ReplicaEffects/readChunks``; the chunk is nil if that snapshot has been deleted.
     case chunkRead(peer: NodeID, LogPosition, SnapshotChunk?)
-    /// The answer to ``ReplicaEffects/beginFetch``: of that state so much is here already.
+    /// The reply to ``ReplicaEffects/beginFetch``: the first `offset` bytes of that snapshot are already on disk.
     case fetchBegun(LogPosition, offset: UInt64)
-    /// The answer to ``ReplicaEffects/writeChunks``: it is here up to `offset`.
+    /// The reply to ``ReplicaEffects/writeChunks``: the snapshot is written up to `offset`.
     case chunkWritten(LogPosition, offset: UInt64)
-    /// All of that state is here, verified and durable.
+    /// The snapshot at this position is fully downloaded, verified and durable.
     case fetchCompleted(LogPosition)
-    /// That state can't be had: it is damaged, foreign, or doesn't fit on the disk.
+    /// The snapshot can't be used: it is damaged, belongs to another cluster, or doesn't fit on the disk.
     case fetchFailed(LogPosition)
     /// The log write with this ticket, and all before it, is durable.
     case storageDone(Ticket)
@@ -63,29 +63,29 @@ public enum ReplicaInput: Sendable {
     case entriesLoaded(LoadedEntries)
     /// The answer to ``ReplicaEffects/loadToApply``.
     case entriesToApply([Entry])
-    /// The log has dropped its entries up to here.
+    /// The log on disk has dropped its entries through this index.
     case compacted(through: LogIndex)
-    /// The number of applied entries that the state machine's disk lacks, or their equivalent in bytes.
+    /// The number of applied entries not yet written to the database, or their size expressed as a number of entries.
     case backlog(Int)
-    /// A disk takes nothing (true), so that apply waits or will have to soon; or all do again.
+    /// A disk accepts no writes, so applying is or soon will be blocked (true), or all disks work again (false).
     case diskBlocked(Bool)
-    /// The state machine's disk doesn't hold what was written.
+    /// The database on disk is corrupt, for the given reason.
     case stateDamaged(String)
 }
 
-/// What a read waits for.
+/// The condition that must hold before a read may be answered.
 public enum ReadRequirement: Sendable {
-    /// The position is applied.
+    /// This index must be applied.
     case applied(LogIndex)
-    /// A quorum round that begins after now confirms an index, and that is applied.
+    /// A quorum round that starts after the read must confirm a read index, and that index must be applied.
     case quorumRound
 }
 
-/// What became of a read that waited.
+/// The outcome of a read's wait for its `ReadRequirement`.
 public enum ReadVerdict: Equatable, Sendable {
-    /// The state holds what was required; read it now.
+    /// The requirement is met, so the state can be read now.
     case ready
-    /// The deadline passed first.
+    /// The deadline passed before the requirement was met.
     case timedOut
     case overloaded
 }

@@ -1,6 +1,6 @@
 import Raft
 
-/// What a ``ReplicaCore`` replicates: deterministic state that changes only by applying log entries.
+/// The deterministic state that a ``ReplicaCore`` replicates, which changes only by applying log entries.
 ///
 /// Commands are opaque bytes to the replica. The first four functions are all that a machine needs; the others have
 /// defaults, and serve machines that keep time, prefetch, or give large replies.
@@ -20,21 +20,22 @@ public protocol StateMachine {
     static func encode(_ output: Output) -> [UInt8]
     static func decode(_ bytes: [UInt8]) -> Output?
 
-    /// For each feature version that this program can apply, the first peer protocol version that implies it.
+    /// For each feature version that this release can apply, the lowest peer protocol version that implies support for
+    /// it.
     static var peerVersions: [UInt16] { get }
 
     /// The time of the last applied command, in microseconds since the Unix epoch.
     var time: UInt64 { get }
-    /// Writes what the leader decides into a command that is about to be proposed.
+    /// Writes the leader's timestamp and the feature version into a command that is about to be proposed.
     func stamp(_ command: inout [UInt8], time: UInt64, featureVersion: UInt8)
     /// Returns a command that only advances the time, if something is due that no other command will handle.
     func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]?
 
-    /// Brackets a run of calls to ``apply(_:at:)``, which may then share a read transaction.
+    /// Starts a run of calls to ``apply(_:at:)``, which may share a read transaction until `endApplying`.
     mutating func beginApplying() throws(ReplicaHalt)
     mutating func endApplying()
 
-    /// The index of the entry that produced a reply, by which a follower notices that others write too.
+    /// Returns the index of the entry that produced a reply, from which a follower detects that other nodes write too.
     static func logIndex(of output: Output) -> LogIndex?
     /// A key by which a node that has applied the command can find its reply, so that the reply need not be sent.
     static func lookupKey(for output: Output, of command: [UInt8]) -> String?
@@ -44,7 +45,7 @@ public protocol StateMachine {
 /// The result of applying one entry.
 public struct ApplyResult<Output> {
     public var output: Output?
-    /// The open transaction must close exactly here, so that nodes can compare their state.
+    /// Whether the open transaction must end exactly at this entry, so that nodes can compare their state.
     public var isBoundary: Bool
 
     public init(output: Output? = nil, isBoundary: Bool = false) {
@@ -66,7 +67,7 @@ extension StateMachine {
         nil
     }
 
-    /// The first peer protocol version of programs that can apply entries of a feature version.
+    /// Returns the lowest peer protocol version of a release that can apply entries of this feature version.
     public static func peerVersion(of featureVersion: UInt8) -> UInt16 {
         Int(featureVersion) < peerVersions.count
             ? peerVersions[Int(featureVersion)] : PeerMessage.versions.upperBound

@@ -1,8 +1,7 @@
 import Bytes
 import Raft
 
-/// Admins' requests and their results between nodes: a kind, then texts with their length before
-/// them, numbers little-endian.
+/// The encoding of admin requests and results between nodes: a kind, length-prefixed strings and little-endian numbers.
 extension AdminRequest {
     public func encode(into bytes: inout [UInt8]) {
         switch self {
@@ -11,7 +10,7 @@ extension AdminRequest {
             bytes.appendText(target?.name ?? "")
         case .change(let change, let expecting):
             bytes.append(1)
-            // No configuration is at the highest number there is.
+            // `.max` stands for nil, since no configuration can have that index.
             bytes.appendNumber(expecting?.rawValue ?? .max)
             let (kind, texts) = change.parts
             bytes.append(kind)

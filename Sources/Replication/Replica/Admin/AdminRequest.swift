@@ -1,27 +1,27 @@
 import Raft
 
-/// What an admin asks of the cluster; any node takes it, and the leader decides.
+/// An operator's request to change the cluster, which any node accepts and the leader decides.
 public enum AdminRequest: Equatable, Sendable {
-    /// A change of members; with `expecting`, only if the active configuration is still that one.
+    /// Changes the membership; if `expecting` is set, only while the active configuration still has that index.
     case change(MembershipChange, expecting: LogIndex?)
-    /// Leadership shall go to this node, or to the best one.
+    /// Transfers leadership to this node, or to the best voter if nil.
     case transferLeadership(to: NodeID?)
 }
 
-/// What became of it at once; how it goes on is seen in the leader's status.
+/// The immediate result of an `AdminRequest`; its further progress shows in the leader's status.
 public enum AdminResult: Equatable, Sendable {
-    /// The first configuration of the change is in the leader's log here.
+    /// The leader appended the change's first configuration at this index.
     case accepted(LogIndex)
-    /// Leadership is on its way there.
+    /// The leader has started to transfer leadership to this node.
     case transferring(to: NodeID)
     case refused(AdminRefusal)
     /// Nothing was done. No leader is known, or it could not be reached.
     case noLeader
-    /// It may have been done: look at the status.
+    /// The request may or may not have taken effect; the cluster's status shows which.
     case unknown
 }
 
-/// Why the leader did nothing.
+/// The reason why the leader refused an `AdminRequest`.
 public struct AdminRefusal: Equatable, Sendable {
     public enum Reason: String, Sendable, CaseIterable {
         case changeInProgress = "CHANGE_IN_PROGRESS"
@@ -40,9 +40,9 @@ public struct AdminRefusal: Equatable, Sendable {
     }
 
     public var reason: Reason
-    /// For people: what is in the way, and what helps.
+    /// A message for the operator that says what is wrong and what to do.
     public var detail: String
-    /// Where the log has the configuration that is in the way, if one is.
+    /// The log index of the configuration that blocks the request, if there is one.
     public var configuration: LogIndex?
 
     public init(_ reason: Reason, _ detail: String, configuration: LogIndex? = nil) {

@@ -1,6 +1,6 @@
 import Raft
 
-/// Changes of members and of leadership: decided by the leader, asked of any node.
+/// The admin requests in progress at this node, which forwards them to the leader unless it leads itself.
 struct AdminRequests {
     enum Origin {
         case local(AdminToken)
@@ -13,11 +13,11 @@ struct AdminRequests {
         var deadline: NodeInstant
     }
 
-    /// Waits for a leader.
+    /// The requests that are waiting for a leader to be known.
     var waiting: [(token: AdminToken, request: AdminRequest, deadline: NodeInstant)] = []
     var forwarded: [UInt64: Forwarded] = [:]
     var lastID: UInt64 = 0
-    /// The request that the core is being asked for in this very step.
+    /// The origin of the request that the Raft core is deciding in the current step.
     var requesting: Origin?
     var results: [(token: AdminToken, result: AdminResult)] = []
 
@@ -37,7 +37,8 @@ extension ReplicaCore {
         admin.waiting.append((token, request, deadline))
     }
 
-    /// Asks the core on a leader, forwards on a follower, and otherwise goes on waiting.
+    /// Decides the waiting admin requests on a leader, or forwards them on a follower; without a leader they keep
+    /// waiting.
     mutating func settleAdmin(requesting leader: NodeID?, now: NodeInstant) {
         guard admin.count > 0 else { return }
         if isLeader {
@@ -49,7 +50,7 @@ extension ReplicaCore {
                 if case .change(.raise(let level), _) = entry.request,
                     let version = versions[leader], version < Machine.peerVersion(of: level)
                 {
-                    // It wouldn't know what it is asked.
+                    // The leader runs an older release, which could not decode this request.
                     admin.results.append((entry.token, .refused(.behind(leader))))
                     continue
                 }
@@ -66,7 +67,7 @@ extension ReplicaCore {
         expireAdmin(now: now)
     }
 
-    /// A peer forwarded it: it goes no further.
+    /// Handles an admin request that a peer forwarded, which is never forwarded a second time.
     mutating func receive(_ request: AdminRequest, id: UInt64, from peer: NodeID) {
         guard isLeader else {
             peerMessages.append((peer, .adminReply(id: id, .noLeader)))
@@ -81,7 +82,7 @@ extension ReplicaCore {
         admin.results.append((request.token, result))
     }
 
-    /// The core answers in the step that asks it.
+    /// Passes an admin request to the Raft core, which answers within the same step, and delivers the result.
     private mutating func decide(_ request: AdminRequest, for origin: AdminRequests.Origin) {
         admin.requesting = origin
         if case .change(.raise(let level), _) = request, let result = answer(toRaising: level) {
@@ -108,7 +109,9 @@ extension ReplicaCore {
         raftEffects.transferOutcomes.removeAll(keepingCapacity: true)
     }
 
-    /// Entries of a level may be written once each member is known to read them; nil: then the core is asked.
+    /// Returns the result of a request to raise the feature version, or nil if the Raft core should append the change.
+    ///
+    /// The version may be raised only when every member is known to support it.
     private func answer(toRaising level: UInt8) -> AdminResult? {
         let active = raft.status.configuration
         if active.configuration.level >= level, active.index <= raft.status.commitIndex {
@@ -137,7 +140,7 @@ extension ReplicaCore {
         }
     }
 
-    /// Whoever was asked won't answer any more.
+    /// Reports an unknown outcome for all admin requests forwarded to a peer whose reply can't arrive any more.
     mutating func abandonAdmin(to peer: NodeID) {
         let lost = admin.forwarded.filter { $0.value.leader == peer }
         for id in lost.keys.sorted() {
@@ -151,7 +154,7 @@ extension ReplicaCore {
             admin.results.append((entry.token, .noLeader))
         }
         admin.waiting.removeAll { $0.deadline <= now }
-        // One that leads no more still answers, and the election that a transfer begins may overtake its answer.
+        // Wait briefly for a former leader's reply, which can arrive after the election that its transfer started.
         let latest = now.advanced(byNanoseconds: settings.leaderAnswerNanoseconds)
         for (id, request) in admin.forwarded where request.leader != raft.leader {
             admin.forwarded[id]?.deadline = min(request.deadline, latest)

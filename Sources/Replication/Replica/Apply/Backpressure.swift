@@ -1,24 +1,25 @@
-/// Slows a replica down to the pace of its database, by one signal: the backlog of applied changes that it lacks.
+/// Slows a replica down to the pace of its database, based on the backlog of applied changes not yet written to it.
 ///
-/// | backlog, of the limit | effect |
+/// | backlog, as a share of the limit | effect |
 /// |---|---|
-/// | from a quarter to half | the bulk window closes, if others write |
-/// | from half | applying waits after each turn, and the longer the larger the backlog is |
-/// | all | applying pauses until the backlog has halved |
+/// | from a quarter to half | the window for bulk writes shrinks, if other clients are writing |
+/// | from half | applying waits after each turn, longer as the backlog grows |
+/// | at the limit | applying pauses until the backlog has halved |
 ///
-/// The waits keep a node away from the pause, during which every caller would stall.
+/// The short waits keep a node from reaching the full pause, which would stall every caller.
 struct Backpressure {
-    /// The wait for each entry at the limit, which grows evenly from half; it suits a database that takes 25,000 a second.
+    /// The wait per entry at the limit, rising linearly from half of it; this suits a database that writes 25,000 a
+    /// second.
     private static let microsecondsPerEntry = 40
-    /// A further wait that grows over the last eighth, for a database that takes seconds for a transaction.
+    /// An extra wait per entry that rises over the last eighth of the limit, for a database whose commits take seconds.
     private static let lastMicrosecondsPerEntry = 1_000
-    /// Far less than it takes for other nodes to conclude that this one can't apply.
+    /// The longest wait, which is far shorter than the timeout after which a node is considered unable to apply.
     private static let microsecondsMax = 200_000
 
     private let limit: Int
     private var backlog = 0
     private(set) var isPaused = false
-    /// Nothing is applied before this.
+    /// The time before which no more entries are applied.
     private(set) var resumesAt = NodeInstant(nanoseconds: 0)
 
     init(limit: Int) { self.limit = limit }
@@ -43,7 +44,7 @@ struct Backpressure {
         return window * min(max(2 * quarter - backlog, 0), quarter) / quarter
     }
 
-    /// Rises from zero to `value` over the last `1 / part` of the limit.
+    /// Scales `value` linearly from zero to its full size as the backlog crosses the last `1 / part` of the limit.
     private func ramp(_ value: Int, overLast part: Int) -> Int {
         let length = max(limit / part, 1)
         return value * min(max(backlog - limit + length, 0), length) / length

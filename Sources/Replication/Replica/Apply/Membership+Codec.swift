@@ -1,7 +1,7 @@
 import Raft
 
-/// A configuration and its place in the log, as the store keeps it beside the position: the index
-/// (eight bytes, little-endian), then the configuration's own encoding.
+/// The encoding in which the database stores a `LoggedConfiguration`: its index in 8 little-endian bytes, then the
+/// configuration.
 public enum Membership {
     public static func encode(_ logged: LoggedConfiguration) -> [UInt8] {
         var bytes: [UInt8] = []
@@ -12,7 +12,7 @@ public enum Membership {
         return bytes
     }
 
-    /// Nil when the bytes are not what ``encode(_:)`` wrote.
+    /// Returns nil if the bytes were not written by ``encode(_:)``.
     public static func decode(_ bytes: [UInt8]) -> LoggedConfiguration? {
         guard bytes.count > 8,
             let configuration = try? Configuration(payload: Array(bytes[8...]))

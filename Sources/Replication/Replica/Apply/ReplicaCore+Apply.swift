@@ -1,12 +1,12 @@
 import DequeModule
 import Raft
 
-/// The way of a committed entry into the state machine, and of its answer out.
+/// Applies committed entries to the state machine, and delivers their answers.
 extension ReplicaCore {
-    /// Applies what is committed and at hand, unless the state's disk lags too far behind.
+    /// Applies the committed entries that are in memory, unless the database lags too far behind.
     ///
-    /// One entry at least, and more until the driver's time is up: one may take a thousand times as long as another,
-    /// and a node is taken for dead while it does nothing else.
+    /// It applies at least one entry, and then continues until `isTimeUp`. The limit is a time and not a count because
+    /// one entry can take a thousand times as long as another, and peers take a node for dead while it is busy.
     mutating func applyCommitted(
         now: NodeInstant,
         isCongested: (NodeID) -> Bool,
@@ -22,7 +22,7 @@ extension ReplicaCore {
         defer { machine.endApplying() }
         let before = applied
         turn: while let entries = toApply.first?.entries, let first = entries.first?.index {
-            // An earlier turn, or a copy of the state, may have ended within the range.
+            // An earlier turn or an installed snapshot may already cover the start of this range.
             let done = first <= applied ? first.distance(to: applied.next) : 0
             for offset in min(done, entries.count)..<entries.count {
                 if applied > before, isTimeUp() { break turn }
@@ -39,7 +39,7 @@ extension ReplicaCore {
         freshness.applied(through: applied)
     }
 
-    /// Whether there is more to apply at once, and the next turn is to come soon.
+    /// Whether committed entries are ready to apply, in which case the driver should run another turn soon.
     public var hasMoreToApply: Bool {
         guard !isApplyPaused, !isInstalling, halted == nil, let range = toApply.first else {
             return false
@@ -47,7 +47,8 @@ extension ReplicaCore {
         return !range.entries.isEmpty
     }
 
-    /// Tells consensus when what is committed isn't applied, or soon won't be: others should lead then.
+    /// Reports to the Raft core when this node stops, or resumes, applying entries, so that it avoids leading
+    /// meanwhile.
     mutating func watchApply() {
         applyWatch.tick(applied: applied, hasMore: !toApply.isEmpty)
         let isBlocked = applyWatch.isBlocked(timeoutTicks: 2 * settings.raft.electionTicks)
@@ -56,7 +57,9 @@ extension ReplicaCore {
         stepRaft(.applyBlocked(isBlocked))
     }
 
-    /// All nodes apply an entry at the same time; where that takes long, a slower one is silent for longer than this one was.
+    /// Extends the Raft timeouts after a long apply.
+    ///
+    /// All nodes apply an entry at about the same time, so a slower node stays silent for longer than this one did.
     mutating func allowForLongApply(now: NodeInstant) {
         guard let begun = applyBegunAt.take() else { return }
         let ticks = Int(now.nanoseconds(since: begun) / settings.tickNanoseconds)
@@ -81,8 +84,10 @@ extension ReplicaCore {
         answerPending(at: entry, result.output, isCongested: isCongested)
     }
 
-    /// Answers the request whose entry this is; one that lost its place is unknown no more: it is
-    /// surely not there, but another with the same id may be, so its client asks again.
+    /// Answers the pending request that proposed this entry.
+    ///
+    /// A request whose entry was overwritten gets an unknown outcome, because another entry with the same request id
+    /// may still commit. Its client retries.
     private mutating func answerPending(
         at entry: Entry,
         _ answer: Machine.Output?,
@@ -104,7 +109,7 @@ extension ReplicaCore {
         }
     }
 
-    // MARK: - Entries that memory no longer holds
+    // MARK: - Loading entries from disk
 
     mutating func rangeToLoad() -> ClosedRange<LogIndex>? {
         guard !isLoadingToApply, !isApplyPaused, !isInstalling, let range = toApply.first,
@@ -135,15 +140,15 @@ extension ReplicaCore {
     }
 }
 
-/// Whether a replica gets on with applying.
+/// Detects that a replica has stopped applying committed entries.
 struct ApplyWatch {
-    /// What the driver says of the disks.
+    /// Whether the driver has reported that a disk problem blocks applying.
     var isDiskBlocked = false
     var isReportedBlocked = false
     private var applied: LogIndex = 0
     private var idleTicks = 0
 
-    /// Ticks with something to apply are counted for as long as nothing is.
+    /// Counts the consecutive ticks in which entries were waiting and none was applied.
     mutating func tick(applied: LogIndex, hasMore: Bool) {
         idleTicks = hasMore && applied == self.applied ? idleTicks + 1 : 0
         self.applied = applied

@@ -1,28 +1,29 @@
 import Raft
 
-/// What is applied goes to the state's disk in transactions, each once the log has it, too (rule 29).
+/// Groups applied entries into database transactions, each released once the local log has its entries durably (rule
+/// 29).
 extension ReplicaCore {
-    /// A closed transaction.
+    /// A database transaction that accepts no more entries and is waiting to be written.
     public struct Sealed {
         public let transaction: Machine.Transaction
         public let index: LogIndex
-        /// A boundary has closed it, whose digest is wanted.
+        /// Whether the transaction ends at a boundary entry, where a digest of the state must be computed.
         public let isBoundary: Bool
         public let completeAsOf: NodeInstant?
     }
 
-    /// How many entries were applied since the last transaction was closed.
+    /// The number of entries applied since the last transaction was sealed.
     public var unsealedEntries: Int { sealedIndex.distance(to: applied) }
 
-    /// How many entries are applied that only the disks of others have yet.
+    /// The number of applied entries that are durable on other nodes but not yet in this node's log.
     public var entriesAheadOfLog: Int { min(raft.durableIndex, applied).distance(to: applied) }
 
-    /// Every boundary up to here has been taken.
+    /// The index up to which the driver has collected every sealed transaction with `takeSealed`.
     public var takenThrough: LogIndex {
         sealed.first.map { LogIndex($0.index.rawValue - 1) } ?? applied
     }
 
-    /// Closes a transaction of the state's here, if anything was applied since the last.
+    /// Seals a database transaction at the applied index, if any entry was applied since the last one.
     public mutating func seal() {
         guard applied > sealedIndex else { return }
         seal(isBoundary: false)
@@ -44,7 +45,7 @@ extension ReplicaCore {
         )
     }
 
-    /// The closed transactions that may be written, in order.
+    /// Removes and returns, in order, the sealed transactions whose entries are durable in this node's log.
     public mutating func takeSealed() -> [Sealed] {
         let logged = settings.raft.has(.storesAheadOfLog) ? applied : raft.durableIndex
         let taken = Array(sealed.prefix { $0.index <= logged })

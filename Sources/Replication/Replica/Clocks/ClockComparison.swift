@@ -1,39 +1,38 @@
 import Raft
 
-/// By how many microseconds a wall clock is ahead of this node's monotonic clock.
+/// The number of microseconds by which a wall clock is ahead of this node's monotonic clock.
 public typealias ClockOffset = Int64
 
-/// The members' wall clocks, as one node compares them.
+/// Compares the members' wall clocks, to find an *agreed time* that no minority of wrong clocks can move.
 ///
-/// A peer tells its time when it is asked. It did so at some moment between the question and the answer, so
-/// that its offset is known as a range, which is as wide as the way there and back was long; it holds until
-/// somebody sets that clock, which shows a second later.
+/// The node queries each peer's time every second. The peer read its clock at some moment between query and reply, so
+/// its offset is known as a range as wide as the round trip.
 ///
-/// A time counts while more than half of the voters that tell theirs show it, within ``tolerance``. The middle one
-/// of all clocks is then a right one, however wrong the others are. Peers that tell nothing, since
-/// they are of an earlier version, have no say. With nobody to compare itself with, a node goes by its
-/// own clock, but a step that it makes must last for ``stepTimeout``.
+/// A time is agreed while more than half of the voters that report a time are within ``tolerance`` of it. The median
+/// clock is then a correct one, however wrong the others are. Peers of an older release report no time, and are
+/// ignored. A node with no other clock to compare uses its own, but accepts a jump only after it has lasted for
+/// ``stepTimeout``.
 public struct ClockComparison {
-    /// Clocks that differ by no more agree.
+    /// The largest difference at which two clocks still agree.
     public static let tolerance: ClockOffset = 1_000_000
-    /// For so long a lone clock must show its new time, until that is believed.
+    /// How long a jump of the clock must last before a node with no other clock to compare accepts it.
     static let stepTimeout: UInt64 = 60_000_000_000
-    /// A leader hears of a majority; whoever hasn't told its time by then never will.
+    /// How long a new leader waits for peers to report their time before it decides without them.
     static let silenceTimeout: UInt64 = 5_000_000_000
-    /// Monotonic clocks drift apart, so that an answer grows too old to say much.
+    /// The age at which a peer's clock reading is discarded, because monotonic clocks drift apart.
     static let answerAgeMax: UInt64 = 600_000_000_000
 
-    /// What the clocks come to.
+    /// The result of comparing the members' clocks.
     public struct Verdict: Equatable, Sendable {
-        /// The time that counts; nil where there is none.
+        /// The offset of the agreed time, or nil if no time is agreed.
         var shared: ClockOffset?
-        /// Whether that is what this node's own clock shows.
+        /// Whether this node's own clock shows the agreed time.
         var isOwnShared = false
-        /// By name.
+        /// The members whose clocks are wrong, sorted by name.
         public var wrong: [WrongClock] = []
-        /// Enough have told their time, and no majority agrees.
+        /// Whether enough voters have reported their time, but no majority of them agrees.
         public var isDisputed = false
-        /// The latest clock of a dispute.
+        /// While the time is disputed, the offset of the clock that is furthest ahead.
         var latest: ClockOffset?
     }
 
@@ -49,7 +48,7 @@ public struct ClockComparison {
     private var readings: [Reading] = []
     private var bornAt: NodeInstant?
     private var requestedAt: NodeInstant?
-    /// The term in which this node leads, and since when; nil while it doesn't.
+    /// The term in which this node leads and when it began to; nil if it is not the leader.
     private var lead: (term: Term, since: NodeInstant)?
 
     private var confirmedTerm: Term?
@@ -59,22 +58,24 @@ public struct ClockComparison {
     private var successorChosenAt: NodeInstant?
 
     private var own: ClockOffset = 0
-    /// When the own clock was last set; those of the others may have been set with it.
+    /// When this node's wall clock last jumped; older readings are suspect, as all clocks may have been set together.
     private var setAt = NodeInstant(nanoseconds: 0)
-    /// The time that counted last: the own clock without a step that hasn't lasted yet.
+    /// The offset of the last trusted time, which ignores a jump of this node's clock until the jump has lasted.
     private var steady: ClockOffset?
     private var step: (offset: ClockOffset, since: NodeInstant)?
 
     private(set) var verdict = Verdict()
-    /// The own clock as it was judged; nil when there is news.
+    /// This node's clock offset when `verdict` was computed; nil if the verdict must be recomputed.
     private var judged: ClockOffset?
 
     init(id: NodeID) { self.id = id }
 
-    // MARK: - Asking
+    // MARK: - Querying peers
 
-    /// Whether to ask again: each second, far more often while too few have told their time since the own
-    /// clock was set, and at once when that has happened or this node has begun to lead.
+    /// Returns whether it is time to query the peers' clocks again.
+    ///
+    /// Queries go out every second, or every 100 ms while no quorum has replied since this node's clock jumped. They go
+    /// out at once after such a jump, and when this node becomes leader.
     func isDue(leadingIn term: Term?, now: NodeInstant) -> Bool {
         if let term, term != lead?.term { return true }
         guard let requestedAt, requestedAt >= setAt else { return true }
@@ -82,7 +83,7 @@ public struct ClockComparison {
         return now.nanoseconds(since: requestedAt) >= pause
     }
 
-    /// The peers to be asked now.
+    /// Starts a round of clock queries, and returns the peers to query.
     mutating func beginQuery(
         _ configuration: Configuration,
         leadingIn term: Term?,
@@ -99,14 +100,14 @@ public struct ClockComparison {
         return members.filter { $0 != id }
     }
 
-    /// A peer's clock showed `wall` at some moment since it was asked.
+    /// Records that a peer's clock showed `wall` at some moment between `requestedAt` and `now`.
     mutating func record(
         from peer: NodeID,
         wall: UInt64,
         requestedAt: NodeInstant,
         now: NodeInstant
     ) {
-        // An answer that an earlier life of this node asked for says nothing to this one.
+        // Ignore a reply to a query that was sent before this node restarted.
         guard let bornAt, requestedAt >= bornAt, requestedAt <= now, members.contains(peer) else {
             return
         }
@@ -124,10 +125,10 @@ public struct ClockComparison {
         judged = nil
     }
 
-    /// The voter that should lead in this node's place, since its clock is right and this one's is wrong.
+    /// Returns a voter with a correct clock to transfer leadership to, if this node's clock is wrong.
     ///
-    /// Nobody at once: when all clocks are set together, each node sees its own move first. And nobody
-    /// twice in a minute, for writes wait while leadership is on its way.
+    /// The clock must have been wrong for three seconds, because when all clocks are set together, each node sees its
+    /// own jump first. A successor is chosen at most once a minute, because writes wait during a transfer.
     mutating func successor(now: NodeInstant) -> NodeID? {
         let isWrong = !verdict.isDisputed && verdict.wrong.contains { $0.node == id }
         wrongSince = isWrong ? wrongSince ?? now : nil
@@ -143,9 +144,9 @@ public struct ClockComparison {
         return successor?.node
     }
 
-    // MARK: - Judging
+    // MARK: - Finding the agreed time
 
-    /// The wall time that counts now, in microseconds; nil when there is none.
+    /// Returns the agreed wall time in microseconds, or nil if no time is agreed.
     mutating func time(wall: UInt64, now: NodeInstant) -> UInt64? {
         let shown = Self.offset(wall, now)
         if bornAt == nil {
@@ -155,21 +156,23 @@ public struct ClockComparison {
         }
         own = shown
         watchSteps(now)
-        // Who is judged already is judged again when its clock moved against the others.
+        // Recompute the verdict after new readings, or when this node's clock has moved by more than 10 ms.
         if judged.map({ abs($0 - own) > 10_000 }) ?? true {
             judged = own
             verdict = judge(now)
-            // Left alone, it goes on from what a majority showed, and doesn't leap back to before a step of all clocks.
+            // If the node loses its peers, it continues from the last agreed time instead of jumping back to an older
+            // one.
             steady = verdict.shared ?? steady
         }
         guard let shared = verdict.isOwnShared ? own : verdict.shared else { return nil }
         return UInt64(max(0, Self.microseconds(now) + shared))
     }
 
-    /// Where a new log begins while no time counts: by the latest clock.
+    /// Returns the time at which a new log starts while no time is agreed: that of the clock that is furthest ahead.
     ///
-    /// A log that began too early would leap once a majority agrees, and end what was held and forget what was answered
-    /// until then. One that is ahead is caught up with, and clocks that have lost their time show the past.
+    /// A log that started too early would jump forward once a majority agrees, expiring holds and stored answers. A log
+    /// that is ahead just slows down until real time catches up. Also, a clock that has lost its time usually shows the
+    /// past.
     func beginning(wall: UInt64, now: NodeInstant) -> UInt64 {
         guard let latest = verdict.latest else { return wall }
         return max(wall, UInt64(max(0, Self.microseconds(now) + latest)))
@@ -182,12 +185,12 @@ public struct ClockComparison {
         return !voters.isEmpty && 2 * known > voters.count
     }
 
-    /// Whether a leader may go by the verdict: a quorum has told its time since this node leads.
+    /// Returns whether this leader may use the verdict, which requires a quorum's clock readings since it became
+    /// leader.
     ///
-    /// What it was told before may be of clocks that have been set since, all of them together. And when all nodes start
-    /// together, it knows no more than where the log ended. Stamping by either, it would make the log's time leap a
-    /// moment later, and end the holds that were taken in between. Peers that tell nothing are of the first version, and
-    /// are waited for only once.
+    /// Earlier readings may predate a change of all clocks, and after a restart of all nodes the leader knows only the
+    /// log's last time. Stamping entries from either would make the log's time jump a moment later, and expire the
+    /// holds taken in between. Peers that never reply run the first protocol version, and are waited for only once.
     mutating func isConfirmed(now: NodeInstant) -> Bool {
         guard let lead else { return false }
         if confirmedTerm == lead.term { return true }
@@ -205,7 +208,7 @@ public struct ClockComparison {
         let peers = readings.filter { voters.contains($0.node) }.map(\.offset)
         guard !peers.isEmpty else { return judgeAlone() }
         let clocks = peers + [own...own]
-        // Of two in the middle the earlier one: time can be caught up with, and never taken back.
+        // Of two middle clocks choose the earlier, because the log's time can catch up but never go back.
         let middle = (clocks.count - 1) / 2
         let low = clocks.map(\.lowerBound).sorted()[middle]
         let high = clocks.map(\.upperBound).sorted()[middle]
@@ -260,7 +263,7 @@ public struct ClockComparison {
     }
 
     private static func offset(_ wall: UInt64, _ now: NodeInstant) -> ClockOffset {
-        // Whatever a peer says, sums of offsets don't overflow.
+        // Cap the value, so that sums of offsets can't overflow whatever time a peer reports.
         ClockOffset(min(wall, 1 << 60)) - microseconds(now)
     }
 

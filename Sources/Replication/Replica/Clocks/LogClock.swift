@@ -1,36 +1,35 @@
-/// The time that a leader stamps entries with: it never goes back, and runs on whatever wall clocks do.
+/// The time with which a leader stamps entries, which never goes back and keeps running whatever the wall clocks do.
 ///
-/// Apply makes a stamp that is too early `previous + 1`, so a clock that is set back would make the log's time
-/// stand still, and with it every hold, until that clock has caught up. So a leader goes on from where the
-/// log is:
+/// Applying an entry raises a stamp that is too early to `previous + 1`. So a wall clock that is set back would freeze
+/// the log's time, and with it the expiry of every hold, until that clock caught up. Instead, a leader continues from
+/// the log's time:
 ///
-/// - Where the time that counts (``ClockComparison``) is later, that is the log's at once. Time did pass
-///   while no node ran, and holds that ended meanwhile have ended.
-/// - Where it is earlier, the log is ahead, since a leader's clock was wrong once. Its time runs on at nine
-///   tenths of its pace until it is caught up with: three days come back in thirty. What lasts for some
-///   time is counted from the log's time to the log's time, so that holds and remembered answers last a
-///   ninth longer until then, never shorter, and stores' ages are told a tenth too small. Times of
-///   day in the journal are ahead, which the status says.
-/// - Where none counts, it runs on at its own pace.
+/// - If the agreed time (``ClockComparison``) is later, the log's time jumps to it. Real time passed while no node ran,
+///   and holds that were due meanwhile have expired.
+/// - If the agreed time is earlier, the log is ahead because some leader's clock was once wrong. The log's time then
+///   runs at 90% speed until real time catches up, so three days take thirty to correct. Durations are measured in the
+///   log's time, so meanwhile holds and stored answers last a ninth longer, never shorter, and the ages reported for
+///   stores are a tenth too small. Timestamps in the journal are ahead, which the status reports.
+/// - If no time is agreed, the log's time runs on at normal speed.
 ///
-/// Followers keep the same clock by what they apply, so that whoever leads next goes on from there. Only a
-/// start begins where the log ended: while its time is ahead, the time without any node is missing.
-/// Ages of a node's state have nothing to do with it: they are measured with monotonic clocks.
+/// Followers keep the same clock from the entries that they apply, so the next leader continues from it. After a
+/// restart the clock resumes at the log's last stamp, so a log that is ahead does not count the downtime. Staleness
+/// bounds don't depend on this clock; they use monotonic clocks.
 struct LogClock {
-    /// The log's time in microseconds, as of ``asOf``; 0 while nothing was ever stamped.
+    /// The log's time in microseconds at the instant ``asOf``; 0 until an entry has been stamped.
     private var time: UInt64 = 0
     private var asOf = NodeInstant(nanoseconds: 0)
     private var isSlowed = false
     private var lastApplied: UInt64 = 0
 
-    /// Whether an entry with a time was applied.
+    /// Whether an entry with a timestamp has been applied.
     var hasBegun: Bool { time > 0 }
 
-    /// The time now, in microseconds: `shared` is the time that counts, and `own` where a new log begins when
-    /// there is none.
+    /// Returns the log's current time in microseconds.
     ///
-    /// Only what a leader has confirmed moves the log's time on: followers may go by what was told of clocks that have
-    /// been set since, and would leap by it when they lead.
+    /// `shared` is the agreed time, and `own` is the time at which a new log starts if none is agreed. Only a confirmed
+    /// leader's reading moves the clock forward. A follower's readings may predate a change of the clocks, and would
+    /// make the time jump when it becomes leader.
     mutating func reading(
         now: NodeInstant,
         shared: UInt64?,
@@ -50,15 +49,15 @@ struct LogClock {
         return reached
     }
 
-    /// Entries were applied, the last one at this time.
+    /// Updates the clock from the timestamp of the last applied entry.
     mutating func applied(through logTime: UInt64, now: NodeInstant, isLeader: Bool) {
         guard logTime != lastApplied else { return }
         lastApplied = logTime
-        // A leader's own entries come back to it later than they were stamped.
+        // A leader applies its entries some time after it stamped them, so they must not set its clock back.
         if !isLeader || logTime > reached(now) { set(logTime, now) }
     }
 
-    /// By how many microseconds it is ahead of the time that counts.
+    /// Returns the microseconds by which the log's time is ahead of the agreed time, or 0 if it is not ahead.
     func lead(over shared: UInt64, now: NodeInstant) -> UInt64 {
         let reached = reached(now)
         return reached > shared ? reached - shared : 0

@@ -1,7 +1,7 @@
 /// A reading of a node's own monotonic clock, in nanoseconds.
 ///
-/// The clock counts time that the machine spent suspended: an age must not stand still with it.
-/// Readings of two nodes are never compared.
+/// The clock includes time during which the machine was suspended, so that staleness bounds keep growing. Readings of
+/// different nodes are never compared.
 public struct NodeInstant: Hashable, Comparable, Sendable {
     public let nanoseconds: UInt64
 
@@ -11,7 +11,7 @@ public struct NodeInstant: Hashable, Comparable, Sendable {
         left.nanoseconds < right.nanoseconds
     }
 
-    /// The nanoseconds from `earlier` to this reading; 0 when it is not earlier.
+    /// Returns the nanoseconds from `earlier` to this reading, or 0 if `earlier` is in fact later.
     public func nanoseconds(since earlier: NodeInstant) -> UInt64 {
         nanoseconds > earlier.nanoseconds ? nanoseconds - earlier.nanoseconds : 0
     }

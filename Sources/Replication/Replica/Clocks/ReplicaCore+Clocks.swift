@@ -1,8 +1,8 @@
 import Raft
 
-/// What a replica does with clocks.
+/// The replica's comparison of clocks with its peers, and its timestamps for log entries.
 extension ReplicaCore {
-    /// Asks and answers peers about the time, and finds what this turn's entries are stamped with.
+    /// Exchanges clock queries and replies with the peers, and computes the timestamp for this turn's entries.
     mutating func readClocks(wallMicroseconds: UInt64, now: NodeInstant) {
         for (peer, id) in clockQueries {
             peerMessages.append((peer, .clockReply(id: id, wallMicroseconds: wallMicroseconds)))
@@ -14,7 +14,7 @@ extension ReplicaCore {
         let shared = clocks.time(wall: wallMicroseconds, now: now)
         logTimeLead = shared.map { logClock.lead(over: $0, now: now) } ?? 0
         let isConfirmed = clocks.isConfirmed(now: now)
-        // A single clock may say where a log's time begins, but not in a log that has one further on.
+        // Without an agreed time, one clock may start the log's time only if no unapplied entry could have a stamp.
         let isTimeKnown = shared != nil || logClock.hasBegun || appliedIndex == status.last.index
         mayStamp = isConfirmed && isTimeKnown
         stamp = logClock.reading(
@@ -33,23 +33,23 @@ extension ReplicaCore {
             now: now
         )
         for peer in peers {
-            // The answer brings back when it was asked for.
+            // The reply repeats the id, which gives this node the time at which it sent the query.
             peerMessages.append((peer, .clockQuery(id: now.nanoseconds)))
         }
         if status.role == .leader, let successor = clocks.successor(now: now) {
             stepRaft(.transferLeadership(to: successor))
-            // No admin waits for the outcome.
+            // No operator requested this transfer, so discard its outcome.
             raftEffects.transferOutcomes.removeAll(keepingCapacity: true)
         }
     }
 
-    /// A peer asks for the time: it is told once this turn has it, and for its last question only.
+    /// Queues a peer's clock query for a reply in this turn, replacing any earlier query from that peer.
     mutating func receiveClockQuery(_ id: UInt64, from peer: NodeID) {
         clockQueries.removeAll { $0.peer == peer }
         clockQueries.append((peer, id))
     }
 
-    /// The log's time goes on from what was applied.
+    /// Updates the log clock from the timestamp of the last applied entry.
     mutating func noteLogTime(now: NodeInstant) {
         logClock.applied(
             through: machine.time,

@@ -1,9 +1,9 @@
 import Raft
 
-/// A member whose clock surely shows another time than the others do.
+/// A member whose clock definitely disagrees with the other members' clocks.
 public struct WrongClock: Equatable, Sendable {
     public var node: NodeID
-    /// By how much at least; below zero it is behind.
+    /// The minimum amount by which the clock is ahead; negative if it is behind.
     public var microsecondsAhead: Int64
 
     public init(node: NodeID, microsecondsAhead: Int64) {

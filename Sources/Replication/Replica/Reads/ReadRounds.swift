@@ -1,9 +1,9 @@
 import Raft
 
-/// Reads that wait: for a position to be applied, or for a quorum round to confirm one.
+/// The reads that are waiting, either for a quorum round to confirm a read index or for an index to be applied.
 ///
-/// Reads that came together share a round, and so do the peers' questions; a round without any is
-/// begun now and then for the certificate of freshness alone.
+/// Reads and peers' queries that arrive together share one round. If there are none, a round still starts periodically
+/// to renew the `StalenessProof`.
 struct ReadRounds {
     struct Waiting {
         var ticket: ReadTicket
@@ -17,20 +17,20 @@ struct ReadRounds {
 
     struct Round {
         var requestedAt: NodeInstant
-        /// The peer that was asked; nil for a leader's own round.
+        /// The leader that was queried; nil for a round that this node runs as leader.
         var leader: NodeID?
         var reads: [Waiting]
         var queries: [Query]
     }
 
-    /// Gathered for the next round.
+    /// The reads that will share the next round.
     var gathered: [Waiting] = []
     var queries: [Query] = []
-    /// On their way, by the id under which they were asked.
+    /// The rounds in flight, by id.
     var rounds: [UInt64: Round] = [:]
     var lastRound: UInt64 = 0
     var lastBegunAt: NodeInstant?
-    /// Confirmed or asked for by position, waiting for apply.
+    /// The reads whose index is known, and that wait for it to be applied.
     var waitingForApply: [(index: LogIndex, read: Waiting)] = []
     var verdicts: [(ticket: ReadTicket, verdict: ReadVerdict)] = []
 
@@ -99,7 +99,7 @@ struct ReadRounds {
 }
 
 extension ReplicaCore {
-    /// Begins a round for what has gathered, or for freshness alone when none began lately.
+    /// Starts a round for the waiting reads and queries, or just to renew the staleness bound if none started recently.
     mutating func beginReadRounds(requesting leader: NodeID?, now: NodeInstant) {
         let freshnessIsDue =
             reads.lastBegunAt.map { now.nanoseconds(since: $0) >= settings.freshnessNanoseconds }
@@ -145,8 +145,9 @@ extension ReplicaCore {
         raftEffects.readOutcomes.removeAll(keepingCapacity: true)
     }
 
-    /// A round is confirmed at `index`, or failed (nil): then its reads join the next one, and the
-    /// peers that asked are told.
+    /// Finishes a round, which was confirmed at `index` or has failed if `index` is nil.
+    ///
+    /// Peers' queries are answered either way, and the local reads of a failed round join the next one.
     mutating func finishRound(_ id: UInt64, from sender: NodeID?, index: LogIndex?) {
         guard let round = reads.rounds[id], round.leader == sender else { return }
         reads.rounds[id] = nil
@@ -169,7 +170,7 @@ extension ReplicaCore {
         reads.expire(now: now)
     }
 
-    /// No answer to them is waited for any more: their reads join the next round.
+    /// Fails the rounds that match `isLost`, so that their reads join the next round.
     mutating func abandonRounds(where isLost: (ReadRounds.Round) -> Bool) {
         var lost: [(id: UInt64, leader: NodeID?)] = []
         for (id, round) in reads.rounds where isLost(round) { lost.append((id, round.leader)) }

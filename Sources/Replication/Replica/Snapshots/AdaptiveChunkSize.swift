@@ -7,13 +7,14 @@ struct AdaptiveChunkSize {
     private let standard: UInt64
     private let bytesPerSecond: UInt64
     private var sent: (offset: UInt64, at: NodeInstant)?
-    /// The least that a piece has taken, in nanoseconds; the first is short, so this is about a round trip.
+    /// The shortest time that any chunk took, in nanoseconds; the first chunk is small, so this is about one round
+    /// trip.
     private var roundTrip: UInt64?
 
-    /// So many nanoseconds a piece may keep its line.
+    /// The nanoseconds for which one chunk may occupy the link.
     private static let linkTime = 100_000_000.0
     private static let first: UInt64 = 16 << 10
-    /// The longest, in usual ones.
+    /// The maximum chunk size, as a multiple of the standard size.
     private static let stretchMax: UInt64 = 16
 
     init(standard: UInt64, bytesPerSecond: UInt64) {
@@ -28,13 +29,13 @@ struct AdaptiveChunkSize {
         guard let sent else { return }
         self.sent = nil
         let took = max(1, now.nanoseconds(since: sent.at))
-        // A question that is repeated says that the piece takes longer still, or was lost.
+        // A repeated request for the same offset means that the chunk is still in transit, or was lost.
         let hasArrived = offset == sent.offset + bytes
         if hasArrived { roundTrip = min(roundTrip ?? took, took) }
         let distance = Double(roundTrip ?? 0)
-        // By halves at most, since a busy peer is late now and then whatever it is sent.
+        // Shrink by half at most, because a busy peer is sometimes late whatever the chunk size.
         let factor = max(0.5, min(hasArrived ? 2 : 1, (distance + Self.linkTime) / Double(took)))
-        // Usual ones are gentler on the peer's disk, and are enough where they reach the rate.
+        // Exceed the standard size only as far as needed to reach the rate; small chunks are easier on the peer's disk.
         let filling = max(Double(standard), Double(bytesPerSecond) * distance / 1e9)
         let longest = min(Double(bytes) * factor, filling, Double(standard * Self.stretchMax))
         bytes = max(UInt64(longest), min(standard, Self.first))

@@ -1,18 +1,18 @@
 import DequeModule
 import Raft
 
-/// What a node knows of damaged states, its own and others'.
+/// A node's knowledge of damaged databases, both its own and its peers'.
 struct Healing {
-    /// What is wrong with its own, until a copy takes its place.
+    /// A description of the damage to this node's database; nil if it is intact or a snapshot has replaced it.
     var damage: String?
     var requestedAt: NodeInstant?
-    /// Since when there has been no leader with a sound state.
+    /// The time since which there has been no leader with an intact database.
     var unrecoverableSince: NodeInstant?
-    /// What peers last asked for.
+    /// The latest snapshot request from each peer whose database is damaged.
     var requests: [NodeID: (atLeast: LogIndex, receivedAt: NodeInstant)] = [:]
 
     static let requestInterval: UInt64 = 250_000_000
-    /// So long a damaged majority waits for a sound node to lead.
+    /// How long a damaged majority waits for an intact node to become leader before it halts.
     static let timeout: UInt64 = 10_000_000_000
 
     func hasRequested(_ peer: NodeID, within span: UInt64, of now: NodeInstant) -> Bool {
@@ -20,19 +20,19 @@ struct Healing {
     }
 }
 
-/// A damaged state is given up, and the leader's copy takes its place (rule 28).
+/// Repairs a damaged database by replacing it with a snapshot from the leader (rule 28).
 ///
-/// The log is sound, so the node keeps its promises, votes and acknowledges meanwhile.
+/// The log is still intact, so meanwhile the node keeps voting and acknowledging entries.
 extension ReplicaCore {
-    /// Why there is no state to be read or applied to.
+    /// A description of the database's damage, or nil; while it is set, nothing is read or applied.
     public var damage: String? { healing.damage }
 
-    /// A copy is of use to a peer from this position on.
+    /// Returns the lowest index at which a snapshot is still of use to this peer.
     public func oldestUsefulSnapshot(for peer: NodeID) -> LogIndex {
         max(raft.status.snapshot.index, healing.requests[peer]?.atLeast ?? 0)
     }
 
-    /// Gives up a damaged state where somebody else may have a sound one; else the node halts.
+    /// Halts the node, unless the error is database damage that a snapshot from another member could repair.
     mutating func fail(_ halt: ReplicaHalt) {
         guard case .damage(let reason) = halt, !isInstalling,
             raft.status.configuration.configuration.members != [id]
@@ -59,7 +59,9 @@ extension ReplicaCore {
         stepRaft(.snapshotWanted(peer: peer))
     }
 
-    /// The leader answers; the others count who is damaged.
+    /// Periodically requests a snapshot from all members while this node's database is damaged.
+    ///
+    /// Only the leader sends one; the others use the request to count the damaged nodes.
     mutating func requestSnapshot(now: NodeInstant) {
         guard let damage else { return }
         guard !isFetching else {
@@ -92,7 +94,7 @@ extension ReplicaCore {
         let since = healing.unrecoverableSince ?? now
         healing.unrecoverableSince = since
         let voters = status.configuration.configuration.voters
-        // Those that have just halted count, too.
+        // The long time span also counts damaged nodes that have just halted.
         let damaged = voters.filter {
             $0 == id || healing.hasRequested($0, within: 2 * Healing.timeout, of: now)
         }

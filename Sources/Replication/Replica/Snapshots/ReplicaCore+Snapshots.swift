@@ -1,36 +1,36 @@
 import DequeModule
 import Raft
 
-/// The state on its way between nodes, piece by piece.
+/// The state of this node's snapshot transfers, both incoming and outgoing.
 ///
-/// Whoever lacks it asks for the pieces, so it never gets more than it can write, and goes on where
-/// it was cut off (rule 23). The other side sends at a bounded rate.
+/// The receiver requests each chunk, so it never gets more than it can write, and can resume after an interruption
+/// (rule 23). The sender limits its rate.
 ///
 ///     offer ─▶ beginFetch … fetchBegun ─▶ request ──▶ readChunks … chunkRead ─▶ chunk
 ///                                            ▲                                    │
 ///                                            └──── chunkWritten … writeChunks ◀───┘
 ///                                                  … fetchCompleted ─▶ install
 struct SnapshotTraffic {
-    /// A state that is being brought here.
+    /// A snapshot that this node is downloading.
     struct Fetch {
         var request: SnapshotFetch
-        /// So much of it is here; nil until the disk has said how much.
+        /// The number of bytes downloaded so far; nil until the driver has reported how many are already on disk.
         var offset: UInt64?
-        /// A piece is at the disk, or the whole is being verified: nothing is asked for meanwhile.
+        /// Whether the driver is writing a chunk or verifying the snapshot, during which no chunk is requested.
         var isAtDisk = true
         var requestedAt = NodeInstant(nanoseconds: 0)
         var retries = 0
     }
 
     var fetch: Fetch?
-    /// Pieces that were asked of this node, waiting for their turn.
+    /// The peers' chunk requests that wait for the rate limit.
     var requests = Deque<ChunkRead>()
-    /// For each peer that is amid a state.
+    /// The current chunk size for each peer that is downloading a snapshot.
     var lengths: [NodeID: AdaptiveChunkSize] = [:]
-    /// Bytes that may be sent now, and when that was counted.
+    /// The bytes that the rate limit allows to be sent, as computed at `countedAt`.
     var allowance: UInt64 = 0
     var countedAt: NodeInstant?
-    /// Copies that are wanted, pieces to be read and written: for the driver.
+    /// The peers that need a snapshot; this and the next three fields are effects waiting for the driver.
     var takes: [NodeID] = []
     var reads: [ChunkRead] = []
     var begin: SnapshotFetch?
@@ -40,25 +40,26 @@ struct SnapshotTraffic {
 }
 
 extension ReplicaCore {
-    /// Whether the state machine's contents are being exchanged: nothing is applied meanwhile.
+    /// Whether a snapshot is being installed, during which nothing is applied.
     ///
-    /// Inlined, since for a call the whole core is copied, several times a turn.
+    /// It is inlined because a call would copy the whole core, several times a turn.
     @inline(__always)
     public var isInstalling: Bool { if case .some = installing { true } else { false } }
 
-    /// Whether a state is being brought here.
+    /// Whether this node is downloading a snapshot.
     public var isFetching: Bool { snapshots.fetch != nil }
 
-    /// Up to here the log may go as far as peers are concerned (rule 24); nil if nobody needs it.
+    /// The highest index through which the log may be compacted without cutting off a peer (rule 24); nil if there is
+    /// no limit.
     public var neededByPeers: LogIndex? { raft.neededByPeers }
 
-    /// What the driver must know to take a copy at the applied position.
+    /// The index and term of the last applied entry, which the driver needs to take a snapshot.
     public var appliedPosition: LogPosition { LogPosition(index: applied, term: appliedTerm) }
 
     /// The configuration as of the applied position.
     public var appliedConfiguration: LoggedConfiguration { configuration }
 
-    // MARK: - Bringing a state here
+    // MARK: - Receiving a snapshot
 
     mutating func takeFetches() {
         for fetch in raftEffects.fetches {
@@ -114,8 +115,9 @@ extension ReplicaCore {
         stepRaft(succeeded ? .snapshotFetched(position) : .snapshotFetchFailed(position))
     }
 
-    /// What doesn't come is asked for again, and at last given up: then this node may campaign, and
-    /// the leader offers again.
+    /// Requests an overdue snapshot chunk again, and abandons the download after too many retries.
+    ///
+    /// After that this node may campaign again, and the leader makes a new offer.
     mutating func watchFetch(now: NodeInstant) {
         guard let fetch = snapshots.fetch, !fetch.isAtDisk,
             now.nanoseconds(since: fetch.requestedAt) >= settings.snapshotTimeoutNanoseconds
@@ -128,7 +130,7 @@ extension ReplicaCore {
         requestChunk(now: now)
     }
 
-    // MARK: - Sending one
+    // MARK: - Sending a snapshot
 
     mutating func receiveRequest(
         for position: LogPosition,
@@ -137,7 +139,7 @@ extension ReplicaCore {
         now: NodeInstant
     ) {
         stepRaft(.snapshotProgress(peer: peer))
-        // Only the newest request of a peer counts: it repeats itself when it must wait.
+        // Keep only a peer's newest request, because a waiting peer repeats its request.
         snapshots.requests.removeAll { $0.peer == peer }
         guard snapshots.requests.count < SnapshotTraffic.requestsMax else { return }
         var length =
@@ -153,7 +155,7 @@ extension ReplicaCore {
         )
     }
 
-    /// Lets pieces go as the rate allows, so that a state on its way never crowds out the log.
+    /// Releases queued chunk requests within the rate limit, so that snapshots never starve log replication.
     mutating func serveSnapshots(now: NodeInstant) {
         guard let first = snapshots.requests.first else { return }
         let burst = max(settings.snapshotBytesPerSecond / 20, first.bytesMax)
@@ -182,9 +184,9 @@ extension ReplicaCore {
         }
     }
 
-    // MARK: - The exchange
+    // MARK: - Installing a snapshot
 
-    /// The core has decided for the fetched state: from here on the old one is history.
+    /// Starts a snapshot install if the Raft core has issued one, and drops all pending work on the old state.
     mutating func beginInstall() {
         for batch in raftEffects.persist {
             guard let install = batch.install else { continue }
@@ -197,9 +199,9 @@ extension ReplicaCore {
         }
     }
 
-    /// The exchange is done: this is the state now.
+    /// Completes a snapshot install by switching to the installed state machine.
     ///
-    /// Called before the write that the exchange was part of is reported as durable.
+    /// The driver calls this before it reports the log write that contains the install as durable.
     public mutating func finishInstall(_ installed: Machine) {
         guard let install = installing else { return }
         installing = nil

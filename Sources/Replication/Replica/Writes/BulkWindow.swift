@@ -14,37 +14,37 @@ struct BulkWindow {
         var unfinished: Int
         var hasAnswer = false
         var isTimed = false
-        /// When its cost leaves the window; nil until all of its commands have finished.
+        /// When the chunk's cost stops counting against the window; nil until all of its commands have finished.
         var endsAt: NodeInstant?
     }
 
-    /// Others count as writing for this long after their last entry.
+    /// How long the window stays narrow after another client's last write.
     private static let sharedNanoseconds: UInt64 = 1_000_000_000
-    /// The shortest round trip is trusted for this long.
+    /// How long a measurement of the shortest round trip stays valid.
     private static let roundTripNanoseconds: UInt64 = 10_000_000_000
-    /// A chunk that met an election must not stop bulk work for as long again.
+    /// The longest pause after a chunk, so that a chunk delayed by an election doesn't cause an equally long pause.
     private static let pauseNanosecondsMax: UInt64 = 100_000_000
 
     private let settings: WriteSchedulerSettings
     private var chunks = Deque<Chunk>()
     private var firstChunk = 0
-    /// Chunks whose first answer or last result came since ``update(now:)``.
+    /// The chunks whose first answer or last result arrived since the last call to ``update(now:)``.
     private var changed: [Int] = []
     private(set) var costInFlight = 0
     private var roundTrip: (nanoseconds: UInt64, at: NodeInstant)?
-    /// Every entry up to here is known to be this node's bulk work or somebody else's.
+    /// The index up to which every entry has been attributed to this node's bulk work or to other writers.
     private var lastIndex: LogIndex = 0
     private var hasSeenOthers = false
     private var sharedUntil = NodeInstant(nanoseconds: 0)
 
     init(_ settings: WriteSchedulerSettings) { self.settings = settings }
 
-    /// When ``update(now:)`` has something to do; zero means at once.
+    /// The time at which ``update(now:)`` next has work to do; zero means at once.
     var nextUpdate: NodeInstant? {
         changed.isEmpty ? chunks.first?.endsAt : NodeInstant(nanoseconds: 0)
     }
 
-    /// The cost that may be in flight; it is never zero, so one command can always go.
+    /// Returns the total cost that may be in flight, which is never zero, so that one command can always be sent.
     func size(isHurried: Bool, backpressure: Backpressure, now: NodeInstant) -> Int {
         guard now < sharedUntil, !isHurried else { return settings.windowBytesMax }
         let microseconds = Int(max(roundTrip?.nanoseconds ?? 0, 1_000_000) / 1_000)
@@ -59,7 +59,7 @@ struct BulkWindow {
         return firstChunk + chunks.count - 1
     }
 
-    /// Records the result of one command; a gap before its `index` shows that others write.
+    /// Records the result of one bulk command; a gap before its `index` shows that other clients are writing.
     mutating func finish(in chunk: Int, isAnswered: Bool, at index: LogIndex?) {
         let offset = chunk - firstChunk
         chunks[offset].unfinished -= 1
@@ -68,12 +68,12 @@ struct BulkWindow {
         }
         guard isAnswered else { return }
         chunks[offset].hasAnswer = true
-        // The reply to a repeated command names its first entry, although it has used another index.
+        // Count the entry even so: the reply to a repeated command names its first entry, not the one just used.
         lastIndex = lastIndex.next
         if let index { noteOthers(through: index) }
     }
 
-    /// Entries that are applied while no bulk work is in flight are somebody else's.
+    /// Attributes applied entries to other writers if none of this node's bulk work is in flight.
     mutating func noteApplied(through index: LogIndex) {
         if chunks.allSatisfy({ $0.unfinished == 0 }) { noteOthers(through: index) }
     }
@@ -86,7 +86,7 @@ struct BulkWindow {
         hasSeenOthers = true
     }
 
-    /// Times the chunks that have changed, and frees the window of those whose pause is over.
+    /// Measures the round trips of the changed chunks, and releases the cost of chunks whose pause is over.
     mutating func update(now: NodeInstant) {
         if hasSeenOthers { sharedUntil = now.advanced(byNanoseconds: Self.sharedNanoseconds) }
         hasSeenOthers = false
@@ -102,7 +102,7 @@ struct BulkWindow {
     private mutating func time(_ offset: Int, now: NodeInstant) {
         let chunk = chunks[offset]
         let elapsed = now.nanoseconds(since: chunk.sentAt)
-        // Only the first answer counts, because the last one would grow with the window and widen it further.
+        // Time only the first answer. The time to the last one grows with the window, and would widen it further.
         if chunk.hasAnswer, !chunk.isTimed {
             chunks[offset].isTimed = true
             noteRoundTrip(elapsed, now: now)
@@ -113,7 +113,8 @@ struct BulkWindow {
         chunks[offset].endsAt = now.advanced(byNanoseconds: pause)
     }
 
-    /// An outdated minimum may at most double, so that one slow commit can't open the window.
+    /// Records a round trip; an expired minimum may at most double, so that one slow commit can't widen the window
+    /// much.
     private mutating func noteRoundTrip(_ sample: UInt64, now: NodeInstant) {
         guard let (shortest, at) = roundTrip else {
             roundTrip = (sample, now)

@@ -1,32 +1,35 @@
 import DequeModule
 import Raft
 
-/// What a follower still expects of a leader that has left off, and lives.
+/// A follower's wait for the last replies of a leader that has stepped down but is still alive.
 ///
-/// The election that a hand-over begins overtakes the old leader's last answers. So it is heard out, and what it
-/// says that it hasn't taken goes to the next one. Nothing else goes anywhere meanwhile, so that requests keep their order.
+/// The election that a leadership transfer starts can finish before the old leader's last replies arrive. So the
+/// follower waits for them, and sends the requests that the old leader did not accept to the new one. It forwards
+/// nothing else meanwhile, so that requests keep their order.
 struct FormerLeader<Request> {
-    /// Who could be asked in the last turn.
+    /// The leader to which requests could be sent in the previous turn.
     fileprivate var lastContacted: NodeID?
-    /// Who is waited for, the term that it led, and until when.
+    /// The former leader whose replies are awaited, the term that it led, and the end of the wait.
     fileprivate var awaited: (id: NodeID, term: Term, until: NodeInstant)?
-    /// What it hasn't taken, by the keys that these had among the forwarded.
+    /// The requests that the former leader did not accept, by their keys in `forwarded`.
     fileprivate(set) var takenBack: [UInt64: Request] = [:]
 
     var isAwaited: Bool { awaited != nil }
 }
 
 extension ReplicaCore {
-    /// Whose answers this node counts on, and so keeps a connection with, though it may be no member any more.
+    /// The current or former leader whose replies this node expects.
+    ///
+    /// The driver keeps its connection to that node, even if the node has been removed from the cluster.
     public var answeringLeader: NodeID? { formerLeader.awaited?.id ?? raft.leader }
 
-    /// Keeps a forwarded request of which the leader says that it is in no log.
+    /// Saves a forwarded request that the leader did not append, so that it can be sent to the next leader.
     mutating func takeBack(_ request: ForwardedRequest, id: UInt64, now: NodeInstant) {
         awaitFormerLeader(request.leader, of: request.term, now: now)
         formerLeader.takenBack[id] = request.queued
     }
 
-    /// Begins and ends the wait, once in each turn; `leader` is who can be asked in this one.
+    /// Starts or ends the wait for a former leader, once per turn; `leader` is the leader that is reachable now.
     mutating func settleFormerLeader(requesting leader: NodeID?, now: NodeInstant) {
         if let requested = formerLeader.lastContacted, requested != raft.leader,
             let term = forwarded.values.map({ $0.term }).max()
@@ -35,7 +38,7 @@ extension ReplicaCore {
         }
         formerLeader.lastContacted = leader
         guard let (_, term, until) = formerLeader.awaited else { return }
-        // In its own term it would only be asked again.
+        // Requeue only in a later term; in the same term the requests would go to the same node again.
         let hasSuccessor = raft.status.term > term
         guard now >= until || (forwarded.isEmpty && hasSuccessor) else { return }
         formerLeader.awaited = nil
@@ -53,7 +56,9 @@ extension ReplicaCore {
         formerLeader.awaited = (leader, term, now.advanced(byNanoseconds: timeout))
     }
 
-    /// Only the last that were forwarded, without a gap: an earlier one would be done after a later one.
+    /// Requeues the returned requests, but only the unbroken run that was forwarded last.
+    ///
+    /// Requeuing an earlier request would execute it after a later one that the old leader accepted.
     private mutating func queueAgain(now: NodeInstant) {
         var id = lastForwardID
         while let request = formerLeader.takenBack[id], request.waitsUntil > now {

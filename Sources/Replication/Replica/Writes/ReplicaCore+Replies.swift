@@ -1,22 +1,22 @@
 import DequeModule
 import Raft
 
-/// The way back of a forwarded request.
+/// Returns the answers of forwarded requests from the leader to the follower.
 ///
-/// A short request can have an answer of megabytes, such as that to a batch that extends large holds. What would
-/// crowd consensus out of the line is not sent: the follower applies the same entry, and looks it up.
+/// A short request can have an answer of megabytes, such as a batch that extends large holds. An answer that would
+/// delay Raft's messages on the link is not sent: the follower applies the same entry, and looks the answer up.
 extension ReplicaCore {
     struct AwaitedAnswer {
-        /// Its key in `forwarded`, where it stays until it is told or given up.
+        /// The request's key in `forwarded`, where the request stays until it is answered or abandoned.
         let id: UInt64
         let key: String
         let index: LogIndex
     }
 
-    /// Heartbeats wait behind it, and over a thin line the follower would lose its leader.
+    /// The largest answer that is sent in full; heartbeats queue behind it, and could time out on a slow link.
     private static var sentAnswerBytesMax: Int { 64 << 10 }
 
-    /// Tells a follower what came of the entry that it had forwarded.
+    /// Sends a follower the answer to the entry that it forwarded, or just a lookup key if the answer is large.
     mutating func reply(
         _ answer: Machine.Output,
         of entry: Entry,
@@ -62,7 +62,8 @@ extension ReplicaCore {
         forwarded[id] = nil
     }
 
-    /// Tells of those whose entries are applied here, one at least.
+    /// Looks up and delivers the awaited answers whose entries are applied here, at least one and then until
+    /// `isTimeUp`.
     mutating func recallAnswers(until isTimeUp: () -> Bool) {
         while let awaited = awaitedAnswers.first, halted == nil {
             guard let requested = forwarded[awaited.id] else {

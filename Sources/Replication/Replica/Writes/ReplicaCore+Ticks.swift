@@ -1,7 +1,7 @@
 import DequeModule
 import Raft
 
-/// Commands that only advance the state machine's time, such as those that end holds.
+/// Proposes *ticks*: entries that only advance the state machine's time, for example to expire holds.
 extension ReplicaCore {
     mutating func proposeTickIfDue(now: NodeInstant) {
         guard damage == nil, isLeader, mayStamp else { return }
@@ -23,13 +23,16 @@ extension ReplicaCore {
         takeProposalOutcomes()
     }
 
-    /// Proposed and not applied.
+    /// The number of tick entries that are proposed and not yet applied.
     var ticksInFlight: Int { pending.count { if case .none = $0.origin { true } else { false } } }
 
-    /// A request waits for all that are before it.
+    /// The maximum number of tick entries in flight, which is low because a request waits for all ticks ahead of it.
     private static var ticksInFlightMax: Int { 4 }
 
-    /// One at a time, unless they take long: distant nodes would be idle for most of a round trip.
+    /// Returns whether another tick entry may be proposed.
+    ///
+    /// Normally one is in flight at a time. More are allowed when commits are slow, or distant nodes would be idle for
+    /// most of each round trip.
     private func mayProposeTick(_ now: NodeInstant) -> Bool {
         let inFlight = ticksInFlight
         return inFlight == 0

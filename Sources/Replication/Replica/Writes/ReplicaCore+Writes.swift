@@ -1,11 +1,11 @@
 import DequeModule
 import Raft
 
-/// The way of a write: scheduler, queue, proposal or forwarding, verdict.
+/// The path of a write: through the scheduler and the queue, to a proposal or to the leader, and back as a verdict.
 extension ReplicaCore {
     mutating func submit(_ write: Write, now: NodeInstant) {
         guard !scheduler.take(write) else { return }
-        // What the scheduler has released already must stay ahead of this write.
+        // Commands that the scheduler has already released must stay ahead of this write.
         performSchedulerActions(now: now)
         enqueue(
             write.token,
@@ -74,21 +74,21 @@ extension ReplicaCore {
         queue.append(request)
     }
 
-    /// Everything that waits becomes one proposal on a leader, or is forwarded by a follower.
+    /// Proposes the queued requests as one batch on a leader, or forwards them to the leader on a follower.
     mutating func proposeQueued(atLeast fewest: Int, orForwardTo leader: NodeID?) {
         guard !queue.isEmpty else { return }
         let status = raft.status
         if status.role == .leader, isApplyPaused, applyWatch.isDiskBlocked {
-            // Nobody else can lead, and nothing would come of it here.
+            // This leader's disk is blocked and no other node has taken over, so these requests could not be applied.
             refuseQueued(.overloaded)
         } else if status.role == .leader {
-            // While leadership is on its way nothing can be proposed: what comes meanwhile goes to whoever leads then.
+            // Nothing can be proposed during a leadership transfer; the requests stay queued for the next leader.
             guard mayStamp, status.transferTarget == nil, damage == nil else { return }
             if queue.count >= fewest { proposeAsLeader() }
         } else if let leader {
             forwardAll(to: leader, of: status.term)
         } else if status.configuration.configuration.retired.contains(id) {
-            // No leader will speak to it again.
+            // This node was removed from the cluster, so no leader will contact it again.
             refuseQueued(.noLeader)
         } else {
             refusePeersRequests()
@@ -118,7 +118,7 @@ extension ReplicaCore {
         takeProposalOutcomes()
     }
 
-    /// The core answers a proposal in the step that takes it.
+    /// Handles the outcome of the current proposal, which the Raft core returns in the same step.
     mutating func takeProposalOutcomes() {
         for outcome in raftEffects.proposalOutcomes {
             guard let (token, origins) = proposing, token == outcome.token else { continue }
@@ -145,7 +145,7 @@ extension ReplicaCore {
         raftEffects.proposalOutcomes.removeAll(keepingCapacity: true)
     }
 
-    /// A known mistake: tells what would be, were the log to end here and everything in it commit.
+    /// Implements `KnownBug.answersBeforeCommit`, by answering proposals from a copy of the state before they commit.
     private mutating func answerUncommitted(_ origins: [Origin], from first: LogPosition) {
         raftEffects.proposalOutcomes.removeAll(keepingCapacity: true)
         var future = machine
@@ -161,7 +161,7 @@ extension ReplicaCore {
         while let request = queue.popFirst() {
             queuedBytes -= settings.writes.charge(for: request.entry.count)
             guard case .local = request.origin else {
-                // It has been forwarded once already; its sender looks for the leader again.
+                // A request is forwarded only once; the peer that sent it here will look for the leader again.
                 finish(request.origin, .noLeader)
                 continue
             }
@@ -176,13 +176,13 @@ extension ReplicaCore {
         }
     }
 
-    /// Better told than left waiting.
+    /// Refuses all queued requests at once, instead of letting them time out.
     private mutating func refuseQueued(_ result: WriteResult<Machine.Output>) {
         while let request = queue.popFirst() { finish(request.origin, result) }
         queuedBytes = 0
     }
 
-    /// Without a leader, this node's own clients wait a little; others are told at once.
+    /// Refuses the queued requests of peers while there is no leader; this node's own clients may wait a little longer.
     private mutating func refusePeersRequests() {
         guard queue.contains(where: { if case .peer = $0.origin { true } else { false } })
         else { return }
@@ -234,13 +234,13 @@ extension ReplicaCore {
             return scheduler.window.finish(in: chunk, isAnswered: true, at: index)
         case .overloaded: scheduler.refuse(token, .overloaded)
         case .unknown: scheduler.refuse(token, .noLeader)
-        // Otherwise each chunk would wait for a leader in its turn.
+        // Refuse all waiting writes, or each chunk in turn would wait for a leader.
         case .noLeader: scheduler.refuseAll(.noLeader)
         }
         scheduler.window.finish(in: chunk, isAnswered: false, at: nil)
     }
 
-    /// What was proposed behind `lastRetained` won't be answered here, and may commit under another leader.
+    /// Reports an unknown outcome for the proposals after `lastRetained`, which may still commit under another leader.
     mutating func abandonPending(after lastRetained: LogIndex = 0) {
         guard let first = pending.firstIndex(where: { $0.position.index > lastRetained }) else {
             return
@@ -249,14 +249,16 @@ extension ReplicaCore {
         pending.removeLast(pending.count - first)
     }
 
-    /// A question or its answer may be lost: reads are asked again here, the rest by callers, with the ids they had.
+    /// Abandons all requests to a peer, because they or their replies may be lost.
+    ///
+    /// This node retries the reads itself. Callers must retry writes and admin requests, with the same request ids.
     mutating func abandonRequests(to peer: NodeID) {
         abandonForwarded(to: peer)
         abandonAdmin(to: peer)
         abandonRounds { $0.leader == peer }
     }
 
-    /// The peer (or any, for nil) won't answer what was forwarded to it.
+    /// Reports an unknown outcome for the requests forwarded to `peer`, or if nil to any node but the current leader.
     mutating func abandonForwarded(to peer: NodeID?) {
         let leader = raft.leader
         let lost = forwarded.filter { entry in
@@ -271,7 +273,7 @@ extension ReplicaCore {
     mutating func receive(_ message: PeerMessage, from sender: NodeID, now: NodeInstant) {
         switch message {
         case .forward(let id, let entry):
-            // Its deadline is kept by the node that has the client.
+            // The forwarding node enforces the client's own deadline.
             let timeout = now.advanced(byNanoseconds: settings.leaderWaitNanoseconds)
             enqueue(
                 QueuedRequest(
@@ -310,7 +312,9 @@ extension ReplicaCore {
         }
     }
 
-    /// What waits past its deadline is refused: nothing of it was written anywhere.
+    /// Ends the requests and reads that are past their deadlines.
+    ///
+    /// A queued request is refused, since it is in no log; a forwarded one gets an unknown outcome.
     mutating func expireWaiting(now: NodeInstant) {
         if let first = queue.first, first.waitsUntil <= now {
             let waiting = queue

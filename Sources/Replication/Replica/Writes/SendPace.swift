@@ -1,30 +1,30 @@
 import Raft
 
-/// What a busy leader may hold back for a moment, so that it leaves with what comes later.
+/// Decides which messages and proposals a busy leader may delay briefly, so that they are batched with later ones.
 ///
-/// A write waits for the quickest majority only. While writes come thick and fast, the other peers get their entries
-/// once a ``hold``, and take them with one turn and one sync; notices of commits wait for the next entries. If one of
-/// the quick ones falters, another overtakes it after that hold, and has its place. And a few requests wait for
-/// the write before them, since a round to the disks costs as much as a dozen of them.
+/// A write waits only for the fastest majority. So under a high write rate, the other peers get their entries once per
+/// ``hold``, and handle them in one turn with one sync. Commit notices wait for the next entries. If a fast peer slows
+/// down, another overtakes it after one hold and counts as fast instead. Also, a small batch of requests waits for the
+/// previous write, because a round of syncs costs as much as a dozen requests.
 ///
-/// It decides only when, never what or in which order: to consensus it is a slower line, and a slower client.
+/// Only the timing changes, never the content or order: to Raft this looks like a slower link and a slower client.
 public struct SendPace {
-    /// Nanoseconds that a message waits at most.
+    /// The longest time for which a message is delayed, in nanoseconds.
     public static let hold: UInt64 = 4_000_000
-    /// Writes are counted for so many nanoseconds, so that a few in a row hold nothing back.
+    /// The nanoseconds over which the write rate is measured, so that a short burst doesn't turn on the delays.
     private static let period: UInt64 = 100_000_000
-    /// So many requests are worth a write of their own, whatever is under way.
+    /// The number of queued requests that are proposed at once, even while another write is in flight.
     static let worthAWrite = 16
 
-    /// The furthest first, and of equals the one that got there first.
+    /// The peers by match index, highest first; among equals, the peer that got there first comes first.
     private var ranking: [(peer: NodeID, match: LogIndex)] = []
     private var term = Term.zero
-    /// The commit that a peer is to learn at once: its readers wait for it, or it is of a long entry.
+    /// For each peer, a commit index to send without delay, because its readers wait for it or the entry is large.
     private var awaited: [NodeID: LogIndex] = [:]
     private var lastWrite: (through: LogIndex, at: NodeInstant)?
     private var writes: UInt64 = 0
     private var countedSince = NodeInstant(nanoseconds: 0)
-    /// A hold has lately had more than one write in it.
+    /// Whether the recent write rate exceeds one write per `hold`, which turns on the delays.
     private var isBusy = false
 
     public init(lastWrite: (through: LogIndex, at: NodeInstant)? = nil) {
@@ -36,7 +36,7 @@ public struct SendPace {
         writes += 1
         let elapsed = now.nanoseconds(since: countedSince)
         guard elapsed >= Self.period else { return }
-        // Requests that wait for each other make fewer writes, which must not end it.
+        // Hysteresis: batching itself lowers the write rate, which must not switch the batching off.
         isBusy = elapsed / writes < (isBusy ? 2 : 1) * Self.hold
         (writes, countedSince) = (0, now)
     }
@@ -62,7 +62,7 @@ public struct SendPace {
         awaited[peer] = max(index, awaited[peer] ?? index)
     }
 
-    /// The fewest requests that are proposed now.
+    /// Returns the minimum number of queued requests for which the leader should make a proposal now.
     public func proposalMin(among members: Configuration, now: NodeInstant) -> Int {
         guard isBusy, let (index, time) = lastWrite, now.nanoseconds(since: time) < Self.hold
         else { return 1 }
@@ -70,9 +70,9 @@ public struct SendPace {
         return holders < members.voters.count / 2 ? Self.worthAWrite : 1
     }
 
-    /// Asked once of each message, in their order.
+    /// Returns whether a message may be delayed; call it exactly once for each message, in sending order.
     public mutating func mayWait(_ envelope: Envelope, among members: Configuration) -> Bool {
-        // A notice of its commit that was held back would wait for as long as this node applies it.
+        // Never delay a large entry's commit notice, or it would wait for as long as this node applies the entry.
         if case .append(let append) = envelope.message,
             let long = append.entries.last(where: { $0.payload.count >= Entry.longPayloadBytes })
         {
@@ -89,7 +89,7 @@ public struct SendPace {
         }
     }
 
-    /// So it is up to the message that tells the peer of the commit that is awaited.
+    /// Returns whether the peer awaits a commit index, which holds up to and including the message that carries it.
     private mutating func isAwaited(_ commit: LogIndex, by peer: NodeID) -> Bool {
         guard let index = awaited[peer] else { return false }
         if commit >= index { awaited[peer] = nil }

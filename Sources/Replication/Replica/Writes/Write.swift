@@ -1,27 +1,27 @@
 import Raft
 
-/// The commands of one call, which enter the log in their order and are answered one by one.
+/// The commands of one client call, which enter the log in order and are answered individually.
 public struct Write: Sendable {
     public enum Priority: Sendable {
         /// Bulk if the commands together cost at least ``WriteSchedulerSettings/quantumBytes``, else interactive.
         case bySize
-        /// Interactive, unless a single command costs that much.
+        /// Interactive, unless a single command costs at least ``WriteSchedulerSettings/quantumBytes``.
         case interactive
         case bulk
-        /// Bulk work that keeps the full window while others write.
+        /// Bulk work that keeps the full window even while other clients write.
         case hurried
     }
 
     public let token: SubmitToken
     public var commands: [[UInt8]]
-    /// Commands that are not in any log by then are refused.
+    /// The time at which commands that are not yet in any log are refused.
     public var deadline: NodeInstant
     public var priority: Priority = .bySize
-    /// A write never overtakes an earlier one with which it shares a stream.
+    /// The ordered streams that this write belongs to; it never overtakes an earlier write in any of them.
     public var streams: [Int] = []
-    /// Added to the cost of each command, for work that its bytes don't show.
+    /// An amount added to the cost of each command, for work that the command's size doesn't reflect.
     public var extraCost: Int = 0
-    /// The write is refused if none of its commands has left the scheduler by then.
+    /// The time at which the write is refused if none of its commands has left the scheduler.
     ///
     /// The later writes of its streams are refused with it, because a store's next facts would only leave a gap.
     public var startDeadline: NodeInstant?
@@ -33,14 +33,14 @@ public struct Write: Sendable {
     }
 }
 
-/// What became of one command of a ``Write``.
+/// The outcome of one command of a ``Write``.
 public enum WriteResult<Output: Equatable & Sendable>: Equatable, Sendable {
     case answered(Output)
     /// The command was applied at this index, and has no reply.
     case applied(LogIndex)
     /// Nothing was written, because no leader is known or it could not be reached.
     case noLeader
-    /// Nothing was written, because too much is waiting.
+    /// Nothing was written, because too many writes are waiting.
     case overloaded
     /// The command may have been written, or may still be.
     case unknown
@@ -48,7 +48,7 @@ public enum WriteResult<Output: Equatable & Sendable>: Equatable, Sendable {
     public init(_ refusal: WriteRefusal) { self = refusal == .noLeader ? .noLeader : .overloaded }
 }
 
-/// Why a command was certainly not written.
+/// The reason why a command was definitely not written to any log.
 public enum WriteRefusal: Sendable {
     case noLeader
     case overloaded
@@ -63,19 +63,21 @@ public struct WriteVerdict<Output: Equatable & Sendable>: Sendable {
 
 /// The limits of the write scheduler.
 public struct WriteSchedulerSettings: Sendable {
-    /// The cost from which a write is bulk, and the least that a waiting write counts against the bound.
+    /// The cost from which a write counts as bulk, and the minimum that a waiting write counts against
+    /// `waitingBytesMax`.
     ///
-    /// While others write, it is also the window for each millisecond of a commit's round trip.
+    /// While other clients write, it is also the size of the bulk window per millisecond of a commit's round trip.
     public var quantumBytes: Int = 4 << 10
-    /// The window while nobody else writes.
+    /// The size of the bulk window while no other client writes.
     public var windowBytesMax: Int = 256 << 10
-    /// The bound on the bytes that wait in the scheduler, and separately on those that wait to be proposed.
+    /// The maximum bytes that may wait in the scheduler; the same limit applies separately to those waiting to be
+    /// proposed.
     public var waitingBytesMax: Int = 128 << 20
-    /// The percentage of the time that bulk commands may be in flight while others write.
+    /// The percentage of the time that bulk commands may be in flight while other clients write.
     public var bulkShare: Int = 50
 
     public init() {}
 
-    /// What waits takes memory beyond its bytes, however few those are.
+    /// Returns the bytes that a waiting write counts against the limit; the minimum covers its fixed memory overhead.
     func charge(for bytes: Int) -> Int { max(bytes, quantumBytes) }
 }

@@ -12,9 +12,10 @@ import Raft
 /// - Once a command of a write has failed, its waiting commands are refused, because they may depend on it.
 /// - The waiting writes are charged at most ``WriteSchedulerSettings/waitingBytesMax``.
 struct WriteScheduler {
-    /// What the core has to do, in this order.
+    /// An action that `ReplicaCore` must carry out, in the order in which the scheduler lists it.
     enum Action {
-        /// Commands from `offset` on go to the log; those of a bulk write are reported back with their `chunk`.
+        /// Sends the commands from `offset` on to the log; the results of a bulk write are reported back with its
+        /// `chunk`.
         case release(SubmitToken, offset: Int, [[UInt8]], chunk: Int?, deadline: NodeInstant)
         case refuse(SubmitToken, offsets: Range<Int>, WriteRefusal)
     }
@@ -25,7 +26,7 @@ struct WriteScheduler {
         let charge: Int
         /// The offset of the first command that is neither released nor refused.
         var next = 0
-        /// The number of its streams in which an earlier write still waits.
+        /// The number of this write's streams in which an earlier write still waits.
         var blockers = 0
 
         var isDone: Bool { next == write.commands.count }
@@ -51,7 +52,7 @@ struct WriteScheduler {
         window = BulkWindow(settings)
     }
 
-    /// Takes a write, or returns false if the caller may send it to the log at once.
+    /// Queues or refuses a write and returns true, or returns false if the caller may send it to the log at once.
     mutating func take(_ write: Write) -> Bool {
         var write = write
         if ignoresStreams { write.streams = [] }
@@ -87,7 +88,7 @@ struct WriteScheduler {
         return true
     }
 
-    /// Fills the window, taking the writes that are ready in turn.
+    /// Releases chunks of the ready bulk writes, round-robin, until the window is full.
     mutating func schedule(backpressure: Backpressure, now: NodeInstant) {
         window.update(now: now)
         while let token = ready.first, let priority = jobs[token]?.write.priority {
@@ -110,7 +111,7 @@ struct WriteScheduler {
         }
     }
 
-    /// Refuses what is past its deadline.
+    /// Refuses the waiting writes that are past their deadlines.
     mutating func expire(now: NodeInstant) {
         guard let due = nextExpiry, due <= now else { return }
         for token in tokens(where: { $0.expiry <= now }) {
@@ -132,14 +133,15 @@ struct WriteScheduler {
         (jobs, streams, ready, waitingBytes, nextExpiry) = ([:], [:], [], 0, nil)
     }
 
-    /// Sorted, because the order of a dictionary must not reach an effect.
+    /// Returns the matching jobs' tokens, sorted so that the dictionary's order can't influence any effect.
     private func tokens(where matches: (Job) -> Bool) -> [SubmitToken] {
         jobs.filter { matches($0.value) }.keys.sorted { $0.rawValue < $1.rawValue }
     }
 
-    /// Refuses the commands of a write that still wait.
+    /// Refuses the commands of a write that are still waiting.
     ///
-    /// The job keeps its turn and its charge until it comes up, which saves searching the queues for it.
+    /// The emptied job stays queued, and counts against the limit, until its turn comes, which saves searching the
+    /// queues for it.
     mutating func refuse(_ token: SubmitToken, _ refusal: WriteRefusal) {
         guard let job = jobs[token], !job.isDone else { return }
         actions.append(.refuse(token, offsets: job.next..<job.write.commands.count, refusal))
@@ -147,7 +149,7 @@ struct WriteScheduler {
         jobs[token]?.next = 0
     }
 
-    /// Releases commands until they have reached the cost.
+    /// Releases the job's next commands as one chunk, until their total cost reaches `limit`.
     private mutating func releaseChunk(of job: inout Job, costing limit: Int, now: NodeInstant) {
         let offset = job.next
         var commands: [[UInt8]] = []
@@ -172,7 +174,7 @@ struct WriteScheduler {
         )
     }
 
-    /// Removes a job that is done; the interactive writes that waited only for it go at once.
+    /// Removes a finished job, and at once releases the interactive writes that waited only for it.
     private mutating func remove(_ first: Job) {
         var finished: Deque<Job> = [first]
         while let job = finished.popFirst() {
