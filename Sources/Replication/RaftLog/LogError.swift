@@ -1,10 +1,10 @@
 package import Raft
 
-/// Why the log can't do what it was asked; after most of these the node must stop.
+/// An error of the log on disk; after most of these the node must stop.
 package enum LogError: Error, Hashable, CustomStringConvertible {
-    /// The disk failed. What was being written may or may not be there.
+    /// The disk failed, so the data that was being written may or may not be on it.
     case disk(FileSystemError)
-    /// The disk is full. A running log waits for space before it gives this up as a failure.
+    /// The disk is full; a running log waits for free space and retries, unless the error came from a sync.
     case noSpace(FileSystemError)
     /// Another process has the directory open.
     case locked(directory: String)
@@ -12,22 +12,22 @@ package enum LogError: Error, Hashable, CustomStringConvertible {
     case wrongCluster(directory: String, found: LogIdentity.Cluster, expected: LogIdentity.Cluster)
     /// The directory belongs to another node.
     case wrongNode(directory: String, found: NodeID, expected: NodeID)
-    /// A file was written by a version of the format that this program does not know.
+    /// A file has a format version that this release does not know.
     case unsupportedFormat(file: String, version: UInt16)
-    /// Something that was durable is no longer what was written.
+    /// Data that had been made durable is now missing or corrupt.
     case damaged(LogDamage)
-    /// An earlier failure, told here, has put an end to all writing.
+    /// An earlier failure, described here, has stopped all writing.
     case poisoned(by: String)
-    /// The entry asked for was dropped by a compaction or a snapshot.
+    /// The requested entry was dropped by a compaction or a snapshot install.
     case compacted(first: LogIndex)
-    /// The state machine's files could not be exchanged for a snapshot's.
+    /// The state machine's files could not be replaced with those of a snapshot.
     case installFailed(String)
     /// A batch is larger than the limits allow.
     case tooLarge(bytes: Int, limit: Int)
-    /// A batch does not follow from what was written before: the caller has a bug.
+    /// A batch is inconsistent with the log written so far, which is a bug in the caller.
     case outOfOrder(String)
 
-    /// Tells a full disk from a failing one.
+    /// Classifies a file system error as either a full disk or a disk failure.
     init(_ error: FileSystemError) {
         self = error.reason == .noSpace ? .noSpace(error) : .disk(error)
     }
@@ -56,18 +56,17 @@ package enum LogError: Error, Hashable, CustomStringConvertible {
     }
 }
 
-/// A place where the log is not what was written, and what to do about it.
+/// The location and nature of corruption in the log.
 package struct LogDamage: Hashable, Sendable, CustomStringConvertible {
-    /// The file that is damaged.
     package let file: String
-    /// Where in it, in bytes from its start.
+    /// The byte offset of the damage within the file.
     package let offset: Int
-    /// What is wrong there.
+    /// A description of the damage.
     package let detail: String
 
-    /// What an operator can do: nothing in the file can be trusted to mend the rest.
+    /// The advice to the operator, which is to replace the node, since a damaged log can't be repaired.
     ///
-    /// Nothing is deleted: this may be the last copy.
+    /// The advice is not to delete the directory, because it may hold the last copy of the data.
     package static let remedy =
         "keep this data directory aside, and let a new node with a new name take this one's place "
         + "(`estoque cluster replace`); a copy that was made while its node ran is to be made again "

@@ -1,25 +1,25 @@
 package import Raft
 
-/// The sizes and times that bound what the log does.
+/// The size limits and intervals of the log on disk.
 package struct LogLimits: Hashable, Sendable {
-    /// What a segment file is filled to; a single group that is larger makes its segment longer.
+    /// The size of a segment file; a single write that is larger makes its segment longer.
     package var segmentBytes: Int
-    /// How far a segment fills before the next one is prepared in the background.
+    /// The fill level of a segment, in bytes, at which the next segment is preallocated in the background.
     package var prepareAheadBytes: Int
-    /// How many bytes of queued batches go into one write; a larger batch goes alone.
+    /// The maximum bytes of queued batches that are combined into one write; a larger batch is written alone.
     package var groupBytesMax: Int
-    /// The largest batch; what is larger is a programmer's error and fails the log.
+    /// The maximum size of a batch; a larger batch is a programming error and stops the log.
     package var batchBytesMax: Int
-    /// How long the writer waits before it tries again to get space on a full disk.
+    /// The interval at which the writer retries a write on a full disk.
     package var spaceRetryInterval: Duration
-    /// How long the writer is idle before it makes the synced mark durable.
+    /// The idle time after which the writer syncs the `SyncWatermark`.
     package var idleInterval: Duration
     #if KNOWN_BUGS
-    /// The mistake that a test has switched on.
+    /// The bug that a test has switched on.
     package var knownBug: KnownBug?
     #endif
 
-    /// Limits for production; tests choose small segments.
+    /// Creates limits whose defaults suit production; tests choose smaller segments.
     package init(
         segmentBytes: Int = 16 << 20,
         prepareAheadBytes: Int? = nil,
@@ -40,7 +40,7 @@ package struct LogLimits: Hashable, Sendable {
 }
 
 extension LogLimits {
-    /// Whether a mistake is switched on; never in a release build.
+    /// Returns whether a test has switched this bug on; always false in a release build.
     @inline(__always)
     package func has(_ bug: KnownBug) -> Bool {
         #if KNOWN_BUGS

@@ -1,4 +1,4 @@
-/// A call to the file system that failed: which, on what, and why.
+/// A failed file system call, with its operation, path and cause.
 package struct FileSystemError: Error, Hashable, CustomStringConvertible {
     /// The call that failed.
     package enum Operation: String, Sendable {
@@ -16,26 +16,22 @@ package struct FileSystemError: Error, Hashable, CustomStringConvertible {
         case lock
     }
 
-    /// Why it failed, as far as anybody acts differently on it.
+    /// The cause of a failure, distinguished only as far as callers react differently.
     package enum Reason: Hashable, Sendable {
         /// There is no such file.
         case notFound
         /// The disk or the quota is full.
         case noSpace
-        /// The process or the machine has as many files open as it may; the disk was not asked.
+        /// The process or the machine has reached its limit of open files, which is not a disk failure.
         case tooManyFiles
-        /// Anything else, with the operating system's own words.
+        /// Any other error, with the operating system's message.
         case other(String)
     }
 
-    /// What was asked.
     package let operation: Operation
-    /// The file or directory it was asked of.
     package let path: String
-    /// What went wrong.
     package let reason: Reason
 
-    /// Says that `operation` failed on `path` for `reason`.
     package init(_ operation: Operation, _ path: String, _ reason: Reason) {
         self.operation = operation
         self.path = path

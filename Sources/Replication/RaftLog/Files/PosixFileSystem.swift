@@ -1,7 +1,7 @@
 import Glibc
 import Synchronization
 
-/// The operating system's files.
+/// The real file system, accessed through POSIX calls.
 package struct PosixFileSystem: FileSystem {
     package init() {}
 
@@ -90,8 +90,10 @@ private final class PosixFile: LogFile {
 
     deinit { close(descriptor) }
 
-    /// Linux caches a file in pieces as large as the writes that made it, and each later sync goes through all
-    /// blocks of the piece that has changed: a quarter of its time, at a megabyte.
+    /// One page, because large writes of zeros would slow down later syncs.
+    ///
+    /// Linux caches a file in folios as large as the writes that created it, and each sync walks all blocks of a
+    /// changed folio. With 1 MiB writes, that took a quarter of a sync's time.
     var zeroChunkBytes: Int { 4_096 }
 
     func size() throws(FileSystemError) -> Int {
@@ -103,7 +105,7 @@ private final class PosixFile: LogFile {
     }
 
     func read(at offset: Int, count: Int) throws(FileSystemError) -> [UInt8] {
-        // The closure can't throw a typed error, so it hands the code out.
+        // The closure can't throw a typed error, so it stores the error code here.
         var code: CInt = 0
         let bytes = [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
             while filled < count {
@@ -135,7 +137,7 @@ private final class PosixFile: LogFile {
                 let put = retrying {
                     pwrite(descriptor, remainder.baseAddress, remainder.count, off_t(offset + done))
                 }
-                // A regular file that takes nothing without an error has no room for it.
+                // If a regular file accepts no bytes and reports no error, treat the disk as full.
                 guard put > 0 else { return put < 0 ? errno : ENOSPC }
                 done += put
             }
@@ -156,7 +158,7 @@ private final class PosixFile: LogFile {
     }
 }
 
-/// `flock`: goes with the descriptor, so a killed process leaves no stale lock behind.
+/// A lock taken with `flock`, which ends when its descriptor closes, so a killed process leaves no stale lock.
 private final class PosixFileLock: FileLock {
     private let descriptor: Mutex<CInt?>
 

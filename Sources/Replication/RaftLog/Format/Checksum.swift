@@ -2,8 +2,8 @@ import CChecksum
 
 /// CRC-32C over parts of byte arrays.
 ///
-/// Every checksum of the log starts from a salt (``LogSalt``), so that bytes that are valid in one
-/// place, file or directory are not valid in another.
+/// Every checksum of the log is seeded with a ``LogSalt``, so that bytes which are valid at one offset, or in one file
+/// or directory, are not valid in another.
 enum Checksum {
     /// The checksum of `range` of `bytes`, continuing from `seed`.
     static func of(_ bytes: [UInt8], _ range: Range<Int>, seed: UInt32) -> UInt32 {
@@ -21,17 +21,16 @@ enum Checksum {
     }
 }
 
-/// What the checksums of one log directory start from.
+/// The seed for the checksums of one log directory, derived from the directory's random incarnation.
 ///
-/// It comes from the directory's random incarnation. What a client writes into an entry can
-/// therefore not be made to look like a record of the log.
+/// A client therefore can't craft a payload that looks like a valid record of the log.
 struct LogSalt: Hashable, Sendable {
-    /// The salt of what is valid anywhere in the directory: entries, the synced mark.
+    /// The seed for data that is valid anywhere in the directory: entry records and the sync watermark.
     let directory: UInt32
 
     init(incarnation: UInt64) { directory = Checksum.of(incarnation, seed: 0x4553_5451) }
 
-    /// The salt of what is valid only at one offset of one segment: its header, its frames.
+    /// Returns the seed for data that is valid only at one offset of one segment: a segment header or a frame.
     func location(segment: UInt64, offset: Int) -> UInt32 {
         Checksum.of(UInt64(offset), seed: Checksum.of(segment, seed: directory))
     }

@@ -1,24 +1,21 @@
 import Bytes
 import Raft
 
-/// An entry on disk, with a checksum of its own so that it can be read alone.
+/// An entry on disk, with its own checksum so that it can be read without its frame.
 ///
 ///     checksum  payload bytes  term  index  kind  payload
 ///     u32       u32            u64   u64    u8    …
 struct EntryRecord {
-    /// The entry's term.
     var term: Term
-    /// The entry's index.
     var index: LogIndex
-    /// What the payload means.
     var kind: EntryKind
-    /// Where the whole record is.
+    /// The byte range of the whole record, header included.
     var range: Range<Int>
 
     /// The size of everything before the payload.
     static let headerBytes = 25
 
-    /// Reads the fixed part and goes past the payload; the frame's checksum has covered both.
+    /// Reads a record's header and skips its payload, without verifying, since the frame's checksum covers both.
     static func decode(_ cursor: inout ByteReader) -> Self? {
         let start = cursor.offset
         guard cursor.skip(4), let payloadBytes: UInt32 = cursor.integer(),

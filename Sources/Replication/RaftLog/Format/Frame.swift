@@ -1,36 +1,34 @@
 import Bytes
 import Raft
 
-/// The unit of atomicity on disk: all batches of one write under one checksum.
+/// The unit of atomicity on disk, which holds all batches of one write under one checksum.
 ///
 ///     magic  header checksum  payload bytes  payload checksum  sequence  durable sequence  payload
 ///     u32    u32              u32            u32               u64       u64               …
 ///
-/// `sequence` counts frames from 1, without a gap. `durableSequence` is the highest sequence that
-/// was synced when this frame was written: whoever finds a frame has the proof that all frames up
-/// to there had been durable. That is how recovery tells a torn tail, whose parts may reach the
-/// disk in any order, from damage.
+/// `sequence` numbers the frames from 1, without gaps. `durableSequence` is the last frame that had been synced when
+/// this one was written, so a valid frame proves that all frames up to that one were durable. Recovery uses this to
+/// distinguish damage from a torn tail, whose parts may reach the disk in any order.
 struct Frame {
-    /// Where it starts in its segment.
+    /// The frame's byte offset in its segment.
     var offset: Int
-    /// How long its payload is.
     var payloadBytes: Int
-    /// Its place in the order of all frames.
+    /// The frame's number among all frames of the log, starting at 1.
     var sequence: UInt64
-    /// The highest frame known to be durable when it was written.
+    /// The sequence of the last frame that was known to be durable when this frame was written.
     var durableSequence: UInt64
 
     /// The size of the header before the payload.
     static let headerBytes = 32
-    /// Frames start at multiples of this, which keeps the search for them short.
+    /// Frames start at multiples of this many bytes, which speeds up recovery's search for frames.
     static let alignment = 8
 
-    /// Where the next frame starts.
+    /// The offset at which the next frame starts.
     var end: Int { offset + Self.headerBytes + payloadBytes }
-    /// Where its payload is.
+    /// The byte range of the payload within the segment.
     var payload: Range<Int> { offset + Self.headerBytes..<end }
 
-    /// Reads the frame at `offset` of a segment; `nil` if there is none that is whole and valid.
+    /// Reads the frame at `offset` of a segment; returns nil unless a complete, valid frame is there.
     static func decode(
         _ bytes: [UInt8],
         at offset: Int,
@@ -59,7 +57,7 @@ struct Frame {
         return frame
     }
 
-    /// Fills in the header that stands in `bytes` from `start` on, before the payload.
+    /// Fills in the frame's header, including its checksums, in the space reserved at `start` before the payload.
     func seal(_ bytes: inout [UInt8], from start: Int, segment: UInt64, salt: LogSalt) {
         let seed = salt.location(segment: segment, offset: offset)
         let payload = start + Self.headerBytes..<start + Self.headerBytes + payloadBytes
@@ -72,6 +70,6 @@ struct Frame {
         bytes.overwrite(integer: Checksum.of(bytes, header, seed: seed), at: start + 4)
     }
 
-    /// The characters "EQFR": not zero, so that prepared space is never a frame.
+    /// The characters "EQFR"; the magic number is nonzero so that preallocated zeros never look like a frame.
     private static let magic: UInt32 = 0x5246_5145
 }

@@ -1,19 +1,19 @@
 import Bytes
 import Raft
 
-/// One thing that a frame says; recovery repeats them in order.
+/// One operation recorded in a frame; recovery replays the operations in order.
 enum FramePart {
     /// The new term and vote.
     case hardState(HardState)
-    /// Every entry from here on is dropped.
+    /// All entries from this index on are dropped.
     case truncation(LogIndex)
     /// An entry, described by its record.
     case entry(EntryRecord)
-    /// The log begins after `base` now; segments below `oldestSegment` are no longer needed.
+    /// The log now starts after `base`, and the segments below `oldestSegment` are not needed.
     case compaction(base: LogPosition, oldestSegment: UInt64)
     /// The whole log is dropped and begins again after `base`, a snapshot's position.
     case reset(base: LogPosition, oldestSegment: UInt64)
-    /// Nothing follows but padding.
+    /// The rest of the frame is padding.
     case end
 
     private enum Code {
@@ -25,7 +25,7 @@ enum FramePart {
         static let reset: UInt8 = 5
     }
 
-    /// Reads the next part, `end` after the last; `nil` if the bytes make no sense.
+    /// Reads the next part, or `end` after the last one; returns nil if the bytes are invalid.
     static func decode(_ cursor: inout ByteReader) -> Self? {
         guard cursor.remaining > 0 else { return .end }
         switch cursor.integer(UInt8.self) {
@@ -54,19 +54,19 @@ enum FramePart {
         }
     }
 
-    /// Appends a part that says term and vote.
+    /// Appends a part that records the term and vote.
     static func encode(_ hardState: HardState, into bytes: inout [UInt8]) {
         bytes.append(Code.hardState)
         bytes.append(hardState: hardState)
     }
 
-    /// Appends a part that truncates.
+    /// Appends a part that drops all entries from `index` on.
     static func encode(truncation index: LogIndex, into bytes: inout [UInt8]) {
         bytes.append(Code.truncation)
         bytes.append(integer: index.rawValue)
     }
 
-    /// Appends a part that carries an entry, and tells where its record is in `bytes`.
+    /// Appends a part that carries an entry, and returns the range of the entry's record in `bytes`.
     static func encode(_ entry: Entry, into bytes: inout [UInt8], salt: LogSalt) -> Range<Int> {
         bytes.append(Code.entry)
         let start = bytes.count
@@ -74,7 +74,7 @@ enum FramePart {
         return start..<bytes.count
     }
 
-    /// Appends a part that moves the log's beginning.
+    /// Appends a part that drops all entries through `base`.
     static func encode(
         compaction base: LogPosition,
         oldestSegment: UInt64,
@@ -85,7 +85,7 @@ enum FramePart {
         bytes.append(integer: oldestSegment)
     }
 
-    /// Appends a part that begins the log anew.
+    /// Appends a part that discards the whole log and restarts it after `base`.
     static func encode(
         reset base: LogPosition,
         oldestSegment: UInt64,

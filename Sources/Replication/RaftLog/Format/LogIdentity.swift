@@ -1,9 +1,9 @@
 import Bytes
 package import Raft
 
-/// Whose log a directory holds: written once, when the directory is made.
+/// The cluster and node that own a log directory, written once when the directory is created.
 package struct LogIdentity: Hashable, Sendable {
-    /// The 16 random bytes that tell one cluster from every other.
+    /// The 16 bytes that identify a cluster.
     package struct Cluster: Hashable, Sendable, CustomStringConvertible {
         /// The first eight bytes, big-endian.
         package let high: UInt64
@@ -15,7 +15,7 @@ package struct LogIdentity: Hashable, Sendable {
             self.low = low
         }
 
-        /// Thirty-two lower-case hexadecimal digits.
+        /// The id as 32 lower-case hexadecimal digits.
         package var description: String {
             [high, low].map { number in
                 let digits = String(number, radix: 16)
@@ -24,12 +24,12 @@ package struct LogIdentity: Hashable, Sendable {
         }
     }
 
-    /// The cluster it belongs to.
     package let cluster: Cluster
-    /// The node it belongs to.
     package let node: NodeID
-    /// A random number drawn when the directory was made: a node whose directory was wiped comes
-    /// back with another one, and can be told from the voter that made its old promises.
+    /// A random number chosen when the directory was created.
+    ///
+    /// A node whose directory was wiped gets a new one, so it can't be mistaken for the node that cast its earlier
+    /// votes.
     package let incarnation: UInt64
 
     package init(cluster: Cluster, node: NodeID, incarnation: UInt64) {
@@ -85,8 +85,8 @@ extension LogIdentity {
     private static let magic: UInt32 = 0x4449_5145  // "EQID"
 }
 
-/// The version of everything that the log writes.
+/// The version of the format of all the log's files.
 let formatVersion: UInt16 = 1
 
-/// The replication group of a log: one for now, named so that there can be more.
+/// The replication group that the log belongs to; always 0, but stored so that the format allows more groups.
 let replicationGroup: UInt16 = 0

@@ -1,7 +1,7 @@
 import Bytes
 
 extension ByteReader {
-    /// The next number that can be counted on from without overflow.
+    /// Reads a 64-bit counter; returns nil if it is so large that later increments could overflow.
     mutating func counter() -> UInt64? {
         guard let number: UInt64 = integer(), number <= UInt64.max >> 2 else { return nil }
         return number
@@ -23,11 +23,11 @@ extension [UInt8] {
 
     func isZero(_ range: Range<Int>) -> Bool { lastNonZero(in: range) == nil }
 
-    /// The last place in `range` that is not zero.
+    /// Returns the offset of the last nonzero byte in `range`, if there is one.
     func lastNonZero(in range: Range<Int>) -> Int? {
         withUnsafeBytes { buffer in
             var end = range.upperBound
-            // Eight at a time: the rest of a segment is megabytes of zeros.
+            // Check eight bytes at a time, because the unused part of a segment is megabytes of zeros.
             while end - 8 >= range.lowerBound,
                 buffer.loadUnaligned(fromByteOffset: end - 8, as: UInt64.self) == 0
             {

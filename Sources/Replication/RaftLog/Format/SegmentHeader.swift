@@ -1,27 +1,27 @@
 import Bytes
 import Raft
 
-/// The first bytes of a segment: what recovery must know if all older segments are gone.
+/// The first bytes of a segment, with the state that recovery needs if all older segments have been deleted.
 ///
-/// It is written together with the segment's first frame, after everything before it was synced.
-/// A valid header therefore proves that every frame below ``firstSequence`` was durable.
+/// The header is written together with the segment's first frame, after all earlier frames were synced. A valid header
+/// therefore proves that every frame below ``firstSequence`` was durable.
 struct SegmentHeader: Hashable {
-    /// The segment's number, also its file's name.
+    /// The segment's number, which is also its file name.
     var number: UInt64
-    /// The sequence of its first frame.
+    /// The sequence of the segment's first frame.
     var firstSequence: UInt64
-    /// Where the frames of the segment before it end.
+    /// The offset at which the previous segment's frames end.
     var previousEnd: Int
-    /// The term and vote when it was begun.
+    /// The term and vote when the segment was started.
     var hardState: HardState
-    /// The entry after which the log began, when the segment was begun.
+    /// The position just before the log's first entry when the segment was started.
     var base: LogPosition
-    /// The last entry when the segment was begun.
+    /// The position of the log's last entry when the segment was started.
     var last: LogPosition
-    /// The oldest segment that was still needed.
+    /// The oldest segment that was still needed when this segment was started.
     var oldestSegment: UInt64
 
-    /// The size of every header; frames begin here.
+    /// The size of a segment header, and so the offset of the first frame.
     static let byteCount = 192
 
     /// Writes the header over the first bytes of `bytes`.
@@ -46,9 +46,9 @@ struct SegmentHeader: Hashable {
         bytes.replaceSubrange(0..<Self.byteCount, with: header)
     }
 
-    /// Reads the header at the start of a segment; `nil` if it is not valid there.
+    /// Reads the header at the start of a segment, or returns nil if it is not valid.
     ///
-    /// - Throws: ``LogError/unsupportedFormat(file:version:)`` if a newer version wrote it.
+    /// Throws ``LogError/unsupportedFormat(file:version:)`` if a newer release wrote the segment.
     static func decode(
         _ bytes: [UInt8],
         number: UInt64,
@@ -63,7 +63,7 @@ struct SegmentHeader: Hashable {
         else { return nil }
         let seed = salt.location(segment: number, offset: 0)
         guard checksum == Checksum.of(bytes, 8..<byteCount, seed: seed) else {
-            // A torn header has an older version, or none.
+            // A torn header shows the current version or zero, so a higher version means a newer format.
             guard version <= formatVersion else {
                 throw .unsupportedFormat(file: file, version: version)
             }
@@ -91,7 +91,7 @@ struct SegmentHeader: Hashable {
 }
 
 extension [UInt8] {
-    /// Appends term and vote; a vote of no bytes is no vote.
+    /// Appends the term and vote; no vote is encoded as an empty name.
     mutating func append(hardState: HardState) {
         append(integer: hardState.term.rawValue)
         append(UInt8(hardState.vote?.name.utf8.count ?? 0))
@@ -106,7 +106,7 @@ extension [UInt8] {
 }
 
 extension ByteReader {
-    /// The next term and vote, or `nil` if they are not valid.
+    /// Reads a term and a vote; returns nil if they are not valid.
     mutating func hardState() -> HardState? {
         guard let term = counter(), let count: UInt8 = integer(),
             let name = take(Int(count))
@@ -116,7 +116,7 @@ extension ByteReader {
         return HardState(term: Term(term), vote: vote)
     }
 
-    /// The next index and term.
+    /// Reads an index and a term.
     mutating func position() -> LogPosition? {
         guard let index = counter(), let term = counter() else { return nil }
         return LogPosition(index: LogIndex(index), term: Term(term))

@@ -1,21 +1,21 @@
 import Bytes
 import Raft
 
-/// The state of a log while recovery repeats what was written, frame by frame.
+/// The state of the log that recovery rebuilds by replaying its frames in order.
 struct LogReplay {
-    /// Term and vote so far.
+    /// The latest term and vote replayed.
     private(set) var hardState: HardState
-    /// The entries so far.
+    /// The index of the entries replayed so far.
     private(set) var index: OffsetIndex
-    /// The last frame.
+    /// The sequence of the last frame replayed.
     private(set) var sequence: UInt64
     /// The oldest segment that is needed.
     private(set) var oldestSegment: UInt64
-    /// Where configurations are.
+    /// The indexes of the configuration entries replayed so far.
     private(set) var configurations: [LogIndex] = []
     private var segment: UInt64
 
-    /// Begins with what the header of the oldest segment knows.
+    /// Starts from the state recorded in the oldest segment's header.
     init(_ header: SegmentHeader, file: any LogFile) {
         hardState = header.hardState
         sequence = header.firstSequence - 1
@@ -25,7 +25,7 @@ struct LogReplay {
         index.beginSegment(header.number, file: file)
     }
 
-    /// Goes on in the next segment; `false` if that does not continue this log.
+    /// Moves on to the next segment; returns false if its header does not continue the log replayed so far.
     mutating func enter(_ header: SegmentHeader, file: any LogFile, previousEnd: Int) -> Bool {
         guard header.number == segment + 1, header.firstSequence == sequence + 1,
             header.previousEnd == previousEnd, header.hardState == hardState,
@@ -37,7 +37,7 @@ struct LogReplay {
         return true
     }
 
-    /// Repeats a frame; gives a complaint if it does not follow from what was before.
+    /// Replays a frame; returns a description of the fault if the frame is inconsistent with the log so far.
     mutating func apply(_ frame: Frame, of bytes: [UInt8]) -> String? {
         guard frame.sequence == sequence + 1 else {
             return "frame \(frame.sequence) follows frame \(sequence)"
@@ -99,7 +99,7 @@ struct LogReplay {
 }
 
 extension OffsetIndex.RecordLocation {
-    /// The place of a record; segments are smaller than 4 GiB.
+    /// Converts a record's byte range, which fits in 32 bits because segments are smaller than 4 GiB.
     init(_ range: Range<Int>) {
         self.init(offset: UInt32(range.lowerBound), byteCount: UInt32(range.count))
     }

@@ -1,41 +1,37 @@
 package import Raft
 
-/// What a log held when it was opened.
+/// The state that recovery found when the log was opened.
 package struct RecoveredLog: Hashable, Sendable {
-    /// Term and vote as last written.
+    /// The term and vote as last written.
     package var hardState: HardState
-    /// The position after which the log begins.
+    /// The position just before the log's first entry.
     package var base: LogPosition
-    /// The last index; the base's if the log is empty.
+    /// The last index; `base.index` if the log is empty.
     package var lastIndex: LogIndex
-    /// The terms of all entries, by rising index.
+    /// The terms of all entries, in index order.
     package var termRuns: [TermRun]
-    /// Where the log has configurations, by rising index.
+    /// The indexes of the log's configuration entries, in ascending order.
     package var configurationIndexes: [LogIndex]
-    /// What recovery found and did.
     package var report: RecoveryReport
 }
 
-/// What recovery found and did, for the log of the process.
+/// A summary of what recovery found and repaired, for the node's diagnostic output.
 package struct RecoveryReport: Hashable, Sendable {
-    /// How many segments the log has.
+    /// The number of segments in the log.
     package var segments = 0
-    /// How many frames were read.
+    /// The number of frames that were read.
     package var frames = 0
-    /// The write that a crash interrupted, if one was cut off.
+    /// The incomplete last write that recovery discarded, if a crash left one.
     package var tornTail: TornTail?
-    /// How many bytes at the end were written again because nothing proved that they had been synced.
+    /// The number of bytes at the end of the log that were rewritten, because nothing proved that they had been synced.
     package var rewrittenBytes = 0
 
-    /// Where a write was cut off.
+    /// The location of an incomplete write that recovery discarded.
     ///
-    /// Nothing that had been reported durable was in it.
+    /// It contained nothing that had been reported as durable.
     package struct TornTail: Hashable, Sendable {
-        /// The file that it was in.
         package var file: String
-        /// Where it began.
         package var offset: Int
-        /// How far it reached.
         package var byteCount: Int
     }
 }

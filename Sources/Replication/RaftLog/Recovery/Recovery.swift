@@ -1,27 +1,26 @@
 import Raft
 
-/// Reads a log from its oldest segment to its end, and mends what a crash left there.
+/// Reads a log from its oldest segment to its end, and repairs what a crash left behind.
 ///
-/// At the first place that is not valid it decides between two stories. A crash tore the last
-/// write: then nothing after that place proves that the write had been synced, and it is cut off.
-/// Or something that was synced is gone: then the proof is there (a later frame or segment, or the
-/// synced mark), and the log is refused. Zeros are space that was prepared and never written.
+/// At the first invalid frame, recovery distinguishes two cases. If nothing proves that the frame had been synced, a
+/// crash tore the last write, and it is discarded. If a later frame, a later segment or the `SyncWatermark` proves that
+/// it had been synced, the log is damaged and is refused. Zeros are preallocated space that was never written.
 struct Recovery {
-    /// What is to be known about the segment that the log ends in.
+    /// The contents of the segment in which the log ends, and the results of scanning it.
     struct LastSegment {
         var number: UInt64
         var file: any LogFile
         var bytes: [UInt8]
         var header: SegmentHeader
-        /// Where its frames start, by sequence from `header.firstSequence`.
+        /// The offset of each frame in the segment, starting with the frame numbered `header.firstSequence`.
         var frameOffsets: [Int] = []
-        /// The highest frame that its frames prove to have been durable.
+        /// The highest sequence that this segment's frames prove to have been durable.
         var provenSequence: UInt64 = 0
-        /// Where its last valid frame ends.
+        /// The offset at which the segment's last valid frame ends.
         var end = SegmentHeader.byteCount
     }
 
-    /// A log ready to be written on.
+    /// A recovered log, ready for new writes.
     struct Outcome {
         var replay: LogReplay
         var last: LastSegment
@@ -33,10 +32,10 @@ struct Recovery {
     let identity: LogIdentity
     let salt: LogSalt
     let segmentBytes: Int
-    /// Known mistake: whatever is not valid is taken for a torn tail.
+    /// Enables `KnownBug.takesDamageForTornTail`, which treats all invalid data as a torn tail.
     let takesDamageForTornTail: Bool
 
-    /// Reads, judges and mends.
+    /// Replays the log, checks it for damage, and discards a torn tail.
     func run(watermark: inout SyncWatermark) throws(LogError) -> Outcome {
         do {
             let numbers = try directory.segmentNumbers()
@@ -61,7 +60,7 @@ struct Recovery {
         }
     }
 
-    /// The numbers without a gap that end with the highest.
+    /// Returns the longest run of consecutive numbers that ends with the highest one.
     private static func lastUnbrokenRun(of numbers: [UInt64]) -> ArraySlice<UInt64> {
         var start = max(0, numbers.count - 1)
         while start > 0, numbers[start - 1] == numbers[start] - 1 { start -= 1 }
@@ -91,7 +90,7 @@ struct Recovery {
 // MARK: - Reading
 
 extension Recovery {
-    /// Repeats all segments up to the first place that is not valid.
+    /// Replays the segments in order, up to the first invalid frame or header.
     private func scan(_ run: ArraySlice<UInt64>) throws -> Outcome {
         guard let first = run.first else {
             throw damaged(directory.path, 0, "all segments are missing")
@@ -141,10 +140,10 @@ extension Recovery {
     }
 }
 
-// MARK: - Judging
+// MARK: - Checking for damage
 
 extension Recovery {
-    /// Refuses a log that had durable frames beyond the place where reading ended.
+    /// Throws if there is proof that a frame beyond the last valid one had been synced, which means damage.
     private func checkDurableFrames(
         _ outcome: Outcome,
         remainder: [UInt64],
@@ -174,7 +173,7 @@ extension Recovery {
         )
     }
 
-    /// A frame that could only be written after frame `sequence + 1` was durable.
+    /// Searches for a frame that was written after frame `sequence + 1` was durable, and returns its description.
     private func lateFrame(
         in bytes: [UInt8],
         from start: Int,
@@ -194,7 +193,7 @@ extension Recovery {
         return nil
     }
 
-    /// Refuses a log whose beginning is missing.
+    /// Throws if segments or entries are missing at the start of the log.
     private func checkBeginning(
         _ replay: LogReplay,
         numbers: [UInt64],
@@ -221,18 +220,18 @@ extension Recovery {
     }
 }
 
-// MARK: - Mending
+// MARK: - Repairing
 
 extension Recovery {
-    /// Makes sure that everything valid is durable, and everything else is zero or gone.
+    /// Makes all valid frames durable, and zeroes or deletes everything after them.
     private func repair(
         _ outcome: inout Outcome,
         remainder: [UInt64],
         watermark: inout SyncWatermark
     ) throws {
         let last = outcome.last
-        // A frame may have been read from a cache whose sync had failed: the kernel would never
-        // write it again by itself. What nothing proves to be durable is therefore rewritten.
+        // A frame may have been read from the page cache after its sync failed, and the kernel would never write it
+        // again by itself. So every frame that is not proven durable is rewritten.
         let proven = max(watermark.sequence, last.provenSequence, last.header.firstSequence - 1)
         let unproven =
             if last.header.firstSequence > proven {
@@ -261,7 +260,7 @@ extension Recovery {
         for number in remainder { try keepOrRemove(number, &outcome) }
     }
 
-    /// Keeps a segment that was prepared in full; one that a crash left half written goes.
+    /// Keeps a segment after the log's end if it is the next one and fully preallocated, and deletes it otherwise.
     private func keepOrRemove(_ number: UInt64, _ outcome: inout Outcome) throws {
         let (file, bytes) = try read(number)
         if let end = bytes.lastNonZero(in: 0..<bytes.count), outcome.report.tornTail == nil {

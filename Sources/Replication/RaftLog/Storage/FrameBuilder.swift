@@ -1,16 +1,16 @@
 import Raft
 
-/// Encodes batches into one frame and checks that they follow from the log.
+/// Encodes batches into one frame, and checks that each is consistent with the log so far.
 ///
-/// The bytes are kept from frame to frame. They begin with room for a segment header, which is
-/// written only with the first frame of a segment, so that both leave in one write.
+/// The buffer is reused for every frame. It starts with space for a segment header, so that a segment's header and
+/// first frame go out in one write.
 struct FrameBuilder {
-    /// What a frame changes in the index, once it is written.
+    /// A change to apply to the `OffsetIndex` once the frame is written.
     enum Change {
         case reset(LogPosition)
         case compact(LogPosition, oldestSegment: UInt64)
         case truncate(LogIndex)
-        /// The place is relative to the frame's start.
+        /// Adds an entry, whose location is relative to the start of the frame.
         case append(Term, OffsetIndex.RecordLocation)
     }
 
@@ -19,14 +19,14 @@ struct FrameBuilder {
     private(set) var changes: [Change] = []
     /// The log's terms after the batches so far.
     private(set) var terms: LogTerms
-    /// Term and vote after the batches so far.
+    /// The term and vote after the batches added so far.
     private(set) var hardState: HardState
     /// The ticket of the last batch.
     private(set) var ticket: Ticket
     private(set) var batchCount = 0
     private(set) var entryCount = 0
 
-    /// Where the frame begins in the bytes.
+    /// The offset of the frame within `bytes`, after the space for a segment header.
     static let frameStart = SegmentHeader.byteCount
     private static let payloadStart = frameStart + Frame.headerBytes
 
@@ -37,7 +37,7 @@ struct FrameBuilder {
         ticket = .zero
     }
 
-    /// Begins a frame after a log that is known by its terms, its hard state and its last ticket.
+    /// Starts a new frame that continues a log with these terms, hard state and last ticket.
     mutating func begin(after terms: LogTerms, hardState: HardState, ticket: Ticket) {
         self.terms = terms
         self.hardState = hardState
@@ -49,12 +49,12 @@ struct FrameBuilder {
         entryCount = 0
     }
 
-    /// How long the payload is so far.
     var payloadBytes: Int { bytes.count - Self.payloadStart }
-    /// How long the frame is.
+    /// The size of the frame so far, including its header.
     var frameBytes: Int { bytes.count - Self.frameStart }
 
-    /// Appends a batch; what its snapshot does to the log must have been appended before.
+    /// Adds a batch to the frame; if it installs a snapshot, the caller must already have added the reset or
+    /// compaction.
     mutating func append(_ batch: PersistBatch) throws(LogError) {
         guard batch.ticket > ticket else {
             throw .outOfOrder("ticket \(batch.ticket) follows ticket \(ticket)")
@@ -98,28 +98,28 @@ struct FrameBuilder {
         entryCount += 1
     }
 
-    /// Says where the log begins now.
+    /// Adds a compaction, which drops the entries through `base`.
     mutating func append(compaction base: LogPosition, oldestSegment: UInt64) {
         FramePart.encode(compaction: base, oldestSegment: oldestSegment, into: &bytes)
         terms.compact(to: base)
         changes.append(.compact(base, oldestSegment: oldestSegment))
     }
 
-    /// Begins the log anew.
+    /// Adds a reset, which discards the whole log and restarts it after `base`.
     mutating func append(reset base: LogPosition, oldestSegment: UInt64) {
         FramePart.encode(reset: base, oldestSegment: oldestSegment, into: &bytes)
         terms.reset(to: base)
         changes.append(.reset(base))
     }
 
-    /// Pads the payload to where the next frame may begin.
+    /// Pads the payload with zeros to a multiple of `Frame.alignment`.
     mutating func pad() {
         let surplus = bytes.count % Frame.alignment
         guard surplus > 0 else { return }
         bytes.append(contentsOf: repeatElement(0, count: Frame.alignment - surplus))
     }
 
-    /// Completes the frame for its place in a segment, with the segment's header if it is the first.
+    /// Fills in the frame's header for its offset in a segment, and also the segment's header if one is given.
     mutating func seal(
         at offset: Int,
         of segment: UInt64,

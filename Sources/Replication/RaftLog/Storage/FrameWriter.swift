@@ -1,32 +1,32 @@
 import Raft
 
-/// Puts sealed frames into segment files, in order, and knows how far they are durable.
+/// Writes frames to the segment files in order, and tracks which of them are durable.
 ///
-/// Invariants: a segment begins only after everything before it was synced; a frame that was written
-/// is never written again; after the first failure nothing is written any more (rule 17). A write that
-/// finds no space is not a failure, and can be repeated. A sync that finds no space is one.
+/// Invariants: a segment is started only after all earlier frames were synced; a written frame is never rewritten; and
+/// nothing is written after the first failure (rule 17). A write that fails for lack of space is not such a failure,
+/// and can be retried. A sync that fails for lack of space is one.
 struct FrameWriter {
     /// The failure that ended all writing.
     private(set) var failure: LogError?
-    /// The last frame that was written.
+    /// The sequence of the last frame written.
     private(set) var sequence: UInt64
-    /// The last frame that is durable.
+    /// The sequence of the last frame synced.
     private(set) var durableSequence: UInt64
     /// The number of the segment that is being written.
     private(set) var segment: UInt64
-    /// Where the next frame goes in it.
+    /// The offset in the current segment at which the next frame is written.
     private(set) var end: Int
 
     private let incarnation: UInt64
     private let segmentBytes: Int
     private var file: any LogFile
-    /// How much of the file has space on the disk.
+    /// The number of bytes of the current segment that are allocated on disk.
     private var fileBytes: Int
-    /// To be written with the segment's first frame; `nil` after that.
+    /// The header to write with the current segment's first frame; nil once it is written.
     private var header: SegmentHeader?
     private var watermark: SyncWatermark
 
-    /// Goes on where recovery found the end.
+    /// Continues writing at the end of the log that recovery found.
     init(
         after outcome: Recovery.Outcome,
         watermark: SyncWatermark,
@@ -44,24 +44,24 @@ struct FrameWriter {
         self.segmentBytes = segmentBytes
     }
 
-    /// Whether the synced mark still has to be written or synced.
+    /// Whether the `SyncWatermark` still has to be written or synced.
     var hasUnsyncedWatermark: Bool {
         (watermark.isUnsynced || watermark.sequence < durableSequence) && failure == nil
     }
 
-    /// Fails with the first failure, if there was one.
+    /// Throws if an earlier failure has stopped all writing.
     func checkAlive() throws(LogError) {
         if let failure { throw .poisoned(by: failure.description) }
     }
 
-    /// Ends all writing; the first failure stays.
+    /// Stops all writing, and records `error` unless an earlier failure is already recorded.
     @discardableResult
     mutating func fail(_ error: LogError) -> LogError {
         failure = failure ?? error
         return error
     }
 
-    /// Ends all writing, unless what failed was to find space: then the call can be repeated.
+    /// Stops all writing, unless the error is a full disk, in which case the call can be retried.
     private mutating func failUnlessFull(_ error: FileSystemError) -> LogError {
         error.reason == .noSpace ? .noSpace(error) : fail(.disk(error))
     }
@@ -75,9 +75,7 @@ extension FrameWriter {
         end > SegmentHeader.byteCount && end + frameBytes > segmentBytes - reserve
     }
 
-    /// Goes on in a new segment; its header is written with the first frame.
-    ///
-    /// - Returns: The segment's file.
+    /// Switches to a new segment and returns its file; the header is written with the first frame.
     mutating func beginSegment(
         from preallocator: SegmentPreallocator,
         hardState: HardState,
@@ -85,7 +83,7 @@ extension FrameWriter {
         oldestSegment: UInt64
     ) throws(LogError) -> any LogFile {
         precondition(durableSequence == sequence, "a segment proves that all before it is durable")
-        // A power cut may take the new header, which leaves only the mark to vouch for the last frame here.
+        // A power cut may lose the new header, and then only the watermark proves that the last frame here was durable.
         try syncWatermark()
         do {
             file = try preallocator.take(segment + 1)
@@ -107,9 +105,9 @@ extension FrameWriter {
         return file
     }
 
-    /// Lengthens the segment for a frame that is larger than what is left of it.
+    /// Extends the segment if the frame doesn't fit in its remaining space.
     ///
-    /// With zeros first: if they find no space, nothing of the frame was written.
+    /// The extension is filled with zeros first, so that a full disk shows before any of the frame is written.
     mutating func makeSpace(for frameBytes: Int) throws(LogError) {
         let needed = end + frameBytes
         guard needed > fileBytes else { return }
@@ -125,9 +123,7 @@ extension FrameWriter {
 // MARK: - Frames
 
 extension FrameWriter {
-    /// Seals the frame that was built for the place where it goes, and writes it.
-    ///
-    /// - Returns: Where in the segment it is.
+    /// Seals the builder's frame, writes it at the end of the current segment, and returns its offset.
     mutating func write(_ builder: inout FrameBuilder) throws(LogError) -> Int {
         let offset = end
         builder.seal(
@@ -154,9 +150,7 @@ extension FrameWriter {
         return offset
     }
 
-    /// Makes everything that was written durable, and marks it as such.
-    ///
-    /// - Returns: Whether there was anything to do.
+    /// Syncs all written frames and updates the watermark; returns false if there was nothing to sync.
     mutating func sync() throws(LogError) -> Bool {
         try checkAlive()
         guard durableSequence < sequence else { return false }
@@ -165,13 +159,13 @@ extension FrameWriter {
         do {
             try watermark.write(sequence)
         } catch {
-            // The frames are durable, and a mark that lags is still true. `syncWatermark` catches up.
+            // The frames are durable, and a watermark that lags is still correct. `syncWatermark` catches up.
             if error.reason != .noSpace { throw fail(.disk(error)) }
         }
         return true
     }
 
-    /// Makes the mark durable.
+    /// Writes and syncs the `SyncWatermark`.
     mutating func syncWatermark() throws(LogError) {
         try checkAlive()
         do { try watermark.write(durableSequence) } catch { throw failUnlessFull(error) }

@@ -1,27 +1,23 @@
 package import Raft
 
-/// One thing that the log is asked to do; commands are done strictly in order.
+/// An operation on the log; operations are performed strictly in order.
 package enum LogCommand: Hashable, Sendable {
-    /// Write a batch of the core's.
+    /// Writes a batch from the Raft core.
     case persist(PersistBatch)
-    /// Delete whole segments at or below an index.
+    /// Deletes the segments whose entries are all at or below this index.
     case compact(through: LogIndex)
-    /// Begin anew after a snapshot's position.
+    /// Discards the whole log and restarts it after a snapshot's position.
     case reset(to: LogPosition)
 }
 
-/// What a log did since it was opened.
+/// Counts of the log's activity since it was opened.
 package struct LogCounters: Hashable, Sendable {
-    /// Batches written.
     package var batches = 0
-    /// Entries written.
     package var entries = 0
-    /// Writes made: many batches may share one.
+    /// The number of writes to disk, each of which may hold many batches.
     package var groups = 0
-    /// Bytes written.
     package var bytes = 0
-    /// Syncs made.
     package var syncs = 0
-    /// Segments begun.
+    /// The number of segments started.
     package var segments = 0
 }

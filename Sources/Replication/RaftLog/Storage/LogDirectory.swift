@@ -1,12 +1,13 @@
 import Raft
 
-/// The files of one log and their names.
+/// The files in a log's directory.
 ///
-/// `identity` says whose it is, `lock` keeps a second process out, `synced` is the
-/// ``SyncWatermark``, and each `NUMBER.segment` is a piece of the log. A `NUMBER.spare` was one: its
-/// contents mean nothing, and its room is for a segment to come.
+/// `identity` names the cluster and node, `lock` keeps a second process out, `synced` is the ``SyncWatermark``, and
+/// each `NUMBER.segment` holds a part of the log. A `NUMBER.spare` is a retired segment: its contents are meaningless,
+/// and its disk space is reused for a future segment.
 struct LogDirectory: Sendable {
-    /// Enough for a steady load; of a log that was kept long, the rest is removed.
+    /// The maximum number of retired segments kept for reuse, which is enough for a steady load; the others are
+    /// deleted.
     static let sparesMax = 2
 
     private static let segmentSuffix = ".segment"
@@ -23,7 +24,7 @@ struct LogDirectory: Sendable {
 
     func segmentPath(_ number: UInt64) -> String { path(number, Self.segmentSuffix) }
 
-    /// The numbers of all segment files, rising.
+    /// Returns the numbers of all segment files in ascending order.
     func segmentNumbers() throws(FileSystemError) -> [UInt64] { try numbers(Self.segmentSuffix) }
 
     private func path(_ number: UInt64, _ suffix: String) -> String {
@@ -38,13 +39,13 @@ struct LogDirectory: Sendable {
             .compactMap { UInt64($0.prefix(Self.digitCount)) }.sorted()
     }
 
-    /// Makes a segment of real zeros and its name durable; out of a spare, if there is one.
+    /// Durably creates a zero-filled segment, reusing a spare file if there is one.
     func createSegment(_ number: UInt64, bytes: Int) throws(FileSystemError) -> any LogFile {
         let segment = segmentPath(number)
         let spare = try numbers(Self.spareSuffix).first.map { path($0, Self.spareSuffix) }
         do {
             if let spare {
-                // A power cut must not give it its old name back once it is being wiped.
+                // Sync the earlier rename first, so that a power cut can't bring the old segment back half wiped.
                 try fileSystem.syncDirectory(path)
                 try fill(spare, withZeros: bytes)
                 try fileSystem.rename(spare, to: segment)
@@ -54,14 +55,13 @@ struct LogDirectory: Sendable {
             try fileSystem.syncDirectory(path)
             return try fileSystem.open(segment, create: false)
         } catch {
-            // Half a segment helps nobody and takes the space that may be what is missing.
+            // A half-filled segment is useless, and takes up space on a disk that may be full.
             try? fileSystem.remove(spare ?? segment)
             throw error
         }
     }
 
-    /// Each chunk is synced before the next, so that the disk is never busy with it for long while
-    /// the log waits for its own sync.
+    /// Fills a file with zeros, syncing after each chunk so that the log's own syncs never wait long behind it.
     private func fill(_ name: String, withZeros bytes: Int) throws(FileSystemError) {
         let file = try fileSystem.open(name, create: true)
         if try file.size() > bytes { try file.truncate(to: bytes) }
@@ -72,15 +72,15 @@ struct LogDirectory: Sendable {
         }
     }
 
-    /// Ends segments that the log no longer has, oldest first: as spares while those are few.
+    /// Retires compacted segments, oldest first, keeping up to `sparesMax` as spares and deleting the rest.
     ///
-    /// To give room back and take it anew costs more than to write it again, and can hold up all syncs of a disk.
+    /// Freeing disk space and allocating it again costs more than overwriting it, and can stall all syncs on the disk.
     func retireSegments(_ retired: Range<UInt64>) throws(FileSystemError) {
         guard !retired.isEmpty else { return }
         var spares = try numbers(Self.spareSuffix).count
         for number in retired {
             let (segment, spare) = (segmentPath(number), path(number, Self.spareSuffix))
-            // A full disk may have no room for a new name.
+            // A rename can fail on a full disk; then the segment is deleted instead.
             if spares < Self.sparesMax, (try? fileSystem.rename(segment, to: spare)) != nil {
                 spares += 1
             } else {
@@ -102,7 +102,7 @@ struct LogDirectory: Sendable {
 }
 
 extension LogDirectory {
-    /// The identity, or `nil` if the directory has not been made yet, or not to its end.
+    /// Returns the directory's identity, or nil if the log has not been completely created yet.
     func readIdentity() throws(LogError) -> LogIdentity? {
         do {
             guard try fileSystem.exists(identityPath) else { return nil }
@@ -118,9 +118,9 @@ extension LogDirectory {
         }
     }
 
-    /// Makes a log with one empty segment.
+    /// Creates a log with one empty segment.
     ///
-    /// The identity gets its name last: where it is, everything else had been durable before.
+    /// The identity file is renamed into place last, so its presence proves that everything else is durable.
     func create(_ identity: LogIdentity, segmentBytes: Int) throws(FileSystemError) {
         let draft = try fileSystem.open(identityDraftPath, create: true)
         try draft.truncate(to: 0)

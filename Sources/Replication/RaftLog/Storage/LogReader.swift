@@ -1,9 +1,9 @@
 package import Raft
 
-/// Reads entries out of a log, from any thread, while another one appends to it.
+/// Reads log entries from any thread, while the writer's thread appends to the log.
 ///
-/// It sees what was written, durable or not yet. The index is locked only to look up places; the
-/// files are read outside of the lock, and checksums are verified.
+/// It sees every entry that was written, whether or not it is durable yet. The index is locked only to look up offsets;
+/// the files are read, and their checksums verified, outside the lock.
 package final class LogReader: Sendable {
     private let index: SharedIndex
     private let salt: LogSalt
@@ -13,27 +13,27 @@ package final class LogReader: Sendable {
         self.salt = salt
     }
 
-    /// The position after which the log begins: zero, a compaction's or a snapshot's.
+    /// The position just before the log's first entry: zero, or that of the last compaction or snapshot.
     package var base: LogPosition { index.withLock { $0.terms.base } }
 
-    /// The first index; one more than the last if the log is empty.
+    /// The index of the first entry; `lastIndex + 1` if the log is empty.
     package var firstIndex: LogIndex { index.withLock { $0.firstIndex } }
 
-    /// The last index; the base's if the log is empty.
+    /// The index of the last entry; `base.index` if the log is empty.
     package var lastIndex: LogIndex { index.withLock { $0.terms.last } }
 
-    /// The term of an entry or of the base; `nil` outside the log.
+    /// Returns the term of an entry or of `base`, or nil for an index outside the log.
     package func term(at position: LogIndex) -> Term? {
         index.withLock { $0.terms.term(at: position) }
     }
 
-    /// The terms of all entries, in the shape that the core restores from.
+    /// The terms of all entries, run-length encoded as `RestoredState` needs them.
     package var termRuns: [TermRun] { index.withLock { $0.terms.runs } }
 
-    /// How many segment files the log has.
+    /// The number of segment files in the log.
     package var segmentCount: Int { index.withLock { $0.segments.count } }
 
-    /// The log's segment files, oldest first, with what they take on the disk.
+    /// Returns the end index and size on disk of each segment file, oldest first.
     package func extents() throws(LogError) -> [LogExtent] {
         let segments = index.withLock { $0.segments }
         var extents: [LogExtent] = []
@@ -49,15 +49,10 @@ package final class LogReader: Sendable {
         return extents
     }
 
-    /// The entries from one index to another, as far as the log has them and they fit.
+    /// Returns the entries from `first` through `last`, or through the end of the log if that comes sooner.
     ///
-    /// - Parameters:
-    ///   - first: The first index wanted.
-    ///   - last: The last index wanted; beyond the log's end it means the end.
-    ///   - payloadBytesMax: Stops before the payloads exceed this, but gives one entry at least.
-    /// - Returns: The entries in order; none if `first` is beyond the log's end.
-    /// - Throws: ``LogError/compacted(first:)`` if `first` is gone, ``LogError/damaged(_:)`` if what
-    ///   was read is not what was written, ``LogError/disk(_:)``.
+    /// It stops before the payloads exceed `payloadBytesMax`, but always returns the first entry if that exists. Throws
+    /// ``LogError/compacted(first:)`` if `first` was compacted away, and ``LogError/damaged(_:)`` if a checksum fails.
     package func entries(
         from first: LogIndex,
         through last: LogIndex,
@@ -85,7 +80,7 @@ package final class LogReader: Sendable {
         return entries
     }
 
-    /// What was read of a segment that has been retired meanwhile may be of its file's next use.
+    /// Throws if the segment was retired during the read, because its file may already have been reused.
     private func checkStillRetained(_ segment: UInt64) throws(LogError) {
         let (oldest, first) = index.withLock { ($0.segments[0].number, $0.firstIndex) }
         guard segment >= oldest else { throw .compacted(first: first) }
@@ -125,11 +120,11 @@ package final class LogReader: Sendable {
     }
 }
 
-/// A segment file as far as compaction is concerned.
+/// The facts about one segment file that are needed to plan a compaction.
 package struct LogExtent: Hashable, Sendable {
-    /// One more than the last index in it.
+    /// The index after the segment's last entry.
     package var endIndex: LogIndex
-    /// What it takes on the disk.
+    /// The segment's size on disk.
     package var byteCount: Int
 
     package init(endIndex: LogIndex, byteCount: Int) {

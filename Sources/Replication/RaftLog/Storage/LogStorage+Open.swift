@@ -1,17 +1,10 @@
 package import Raft
 
 extension LogStorage {
-    /// Opens a node's log and brings it back to where it was; makes it if there is none.
+    /// Opens and recovers a node's log, or creates the log and its directory if there is none.
     ///
-    /// - Parameters:
-    ///   - fileSystem: Where the directory is.
-    ///   - path: The directory's path; made if need be.
-    ///   - cluster: The cluster that it must belong to.
-    ///   - node: The node that it must belong to.
-    ///   - newIncarnation: A random number, used only if the directory is new.
-    ///   - limits: Sizes and times.
-    /// - Returns: A log whose whole contents are durable.
-    /// - Throws: ``LogError`` with everything an operator needs to know in its description.
+    /// An existing directory must belong to `cluster` and `node`. `newIncarnation` is a random number that is used only
+    /// for a new directory. All contents of the returned log are durable, and errors are worded for the operator.
     package static func open(
         fileSystem: any FileSystem,
         directory path: String,
@@ -49,7 +42,7 @@ extension LogStorage {
         }
     }
 
-    /// Whose log a directory holds; `nil` if it holds none.
+    /// Returns the identity of the log in a directory, or nil if the directory holds no log.
     package static func identity(
         fileSystem: any FileSystem,
         directory: String
@@ -91,7 +84,7 @@ extension LogStorage {
         }
         let isUnfinished: Bool
         do {
-            // The draft is renamed as the last step: with it there, nothing was ever promised.
+            // Renaming the draft is the last step of creating a log, so if the draft exists the log was never used.
             let hasDraft = try directory.fileSystem.exists(directory.identityDraftPath)
             let hasSegments = try !directory.segmentNumbers().isEmpty
             isUnfinished = hasDraft || !hasSegments

@@ -1,29 +1,27 @@
 package import Raft
 
-/// The durable log: one ordered stream of frames in segment files, written by one owner.
+/// The durable log: one ordered stream of frames in segment files, with a single writer.
 ///
-/// This is the synchronous part, which a simulation drives directly; ``LogWriter`` puts it on a
-/// thread. Writing and syncing are apart: what ``appendGroup(of:startingAt:)`` wrote becomes durable with
-/// ``sync()``, and ``durableTicket`` says how far.
+/// This class is synchronous, and the simulator drives it directly; ``LogWriter`` runs it on a thread. Writing and
+/// syncing are separate steps: what ``appendGroup(of:startingAt:)`` wrote becomes durable with ``sync()``, which
+/// advances ``durableTicket``.
 ///
-/// Invariant: what readers see is what was written, and the index is never ahead of the disk.
+/// Invariant: readers see only data that was written, so the index is never ahead of the files.
 package final class LogStorage {
-    /// Whose log this is.
+    /// The cluster and node that own this log.
     package let identity: LogIdentity
-    /// Reads entries, from any thread.
+    /// The reader for this log's entries, which any thread may use.
     package let reader: LogReader
-    /// What the log held when it was opened.
+    /// The state that recovery found when the log was opened.
     package let recovered: RecoveredLog
-    /// The bounds it was opened with.
     package let limits: LogLimits
 
-    /// Term and vote as last written.
+    /// The term and vote as last written.
     package private(set) var hardState: HardState
-    /// The last batch that was written.
+    /// The ticket of the last batch written.
     package private(set) var writtenTicket = Ticket.zero
-    /// The last batch that is durable.
+    /// The ticket of the last batch synced.
     package private(set) var durableTicket = Ticket.zero
-    /// What was done since the log was opened.
     package private(set) var counters = LogCounters()
 
     let preallocator: SegmentPreallocator
@@ -79,7 +77,7 @@ package final class LogStorage {
     /// The last index that was written.
     package var lastIndex: LogIndex { terms.last }
 
-    /// The position after which the log begins.
+    /// The position just before the log's first entry.
     package var base: LogPosition { terms.base }
 
     /// The failure that ended all writing (rule 17).
@@ -87,15 +85,14 @@ package final class LogStorage {
 
     // MARK: Writing
 
-    /// Writes the persist commands from `start` on, as many as fit into one group, in one write.
+    /// Writes as many consecutive `persist` commands from `start` as fit in one write, and returns the next array
+    /// index.
     ///
-    /// Stops before another kind of command. What was written can be read at once, and is durable
-    /// after ``sync()``. A batch that installs a snapshot goes alone, and is durable at once.
+    /// The entries can be read at once, and are durable after ``sync()``. A batch that installs a snapshot is written
+    /// alone, and is durable at once.
     ///
-    /// - Returns: The position after the last command that was written.
-    /// - Throws: ``LogError/noSpace(_:)`` with ``failure`` still `nil` if the disk is full;
-    ///   nothing has taken effect then, and the same call can be made again later. Any other error
-    ///   has ended all writing.
+    /// If the disk is full, it throws ``LogError/noSpace(_:)`` and ``failure`` stays nil. Nothing has taken effect
+    /// then, and the call can be retried. Any other error stops all writing.
     package func appendGroup(
         of commands: [LogCommand],
         startingAt start: Int
@@ -134,7 +131,7 @@ package final class LogStorage {
 
     /// Writes all batches, in one write or several; they are durable after ``sync()``.
     ///
-    /// On a full disk some may have been written: see ``writtenTicket``.
+    /// If the disk is full, only some may have been written, as ``writtenTicket`` shows.
     package func append(_ batches: [PersistBatch]) throws(LogError) {
         let commands = batches.map { LogCommand.persist($0) }
         var next = 0
@@ -143,7 +140,7 @@ package final class LogStorage {
         }
     }
 
-    /// Makes all that was written durable.
+    /// Makes all written batches durable.
     package func sync() throws(LogError) {
         guard try frames.sync() else { return }
         durableTicket = writtenTicket
@@ -151,24 +148,22 @@ package final class LogStorage {
         if frames.end >= limits.prepareAheadBytes { preallocator.prepareAhead(frames.segment + 1) }
     }
 
-    /// Makes the synced mark durable too: for times when there is nothing else to do.
+    /// Syncs the `SyncWatermark`, which the writer does when it is idle.
     ///
-    /// On a full disk the log stays unsettled, and a later call tries again.
+    /// On a full disk the watermark stays unsynced, and a later call tries again.
     package func settle() throws(LogError) {
         do { try frames.syncWatermark() } catch { if failure != nil { throw error } }
     }
 
-    /// Whether ``settle()`` has something to do.
+    /// Whether the watermark is behind or unsynced, so that ``settle()`` has work to do.
     package var isUnsettled: Bool { frames.hasUnsyncedWatermark }
 
-    // MARK: Moving the beginning
+    // MARK: Compacting and resetting
 
-    /// Retires the segments whose entries are all at or below `index`, except the one being written.
+    /// Durably drops the segments whose entries are all at or below `index`, except the segment being written.
     ///
-    /// Durable when it returns. Their entries must not be needed for anything any more.
-    ///
-    /// - Returns: The position after which the log begins now; `nil` if nothing could go.
-    /// - Throws: As ``appendGroup(of:startingAt:)`` does.
+    /// The caller must be sure that those entries are not needed. Returns the log's new base, or nil if no segment
+    /// could be dropped. Throws as ``appendGroup(of:startingAt:)`` does.
     package func compact(through index: LogIndex) throws(LogError) -> LogPosition? {
         try frames.checkAlive()
         guard let plan = self.index.withLock({ $0.compaction(through: index) }) else { return nil }
@@ -182,12 +177,12 @@ package final class LogStorage {
         return plan.base
     }
 
-    /// Drops the whole log and lets it begin after `base`: the position of an installed snapshot.
+    /// Durably discards the whole log and restarts it after `base`, the position of an installed snapshot.
     ///
-    /// Durable when it returns. Term and vote stay.
+    /// The term and vote are kept.
     package func reset(to base: LogPosition) throws(LogError) {
         try frames.checkAlive()
-        // Its segment's number is part of the frame, so room comes first.
+        // The frame records its own segment's number, so the segment must be chosen first.
         try ensureSpace(for: limits.reservedBytes, reserve: 0)
         builder.begin(after: terms, hardState: hardState, ticket: writtenTicket)
         builder.append(reset: base, oldestSegment: frames.segment)
@@ -197,15 +192,14 @@ package final class LogStorage {
         try retireSegments(below: frames.segment)
     }
 
-    /// Writes a batch that lets the log begin after a snapshot, in one frame with all else it has.
+    /// Durably writes a batch that installs a snapshot, with all of its other parts in the same frame.
     ///
-    /// Durable when it returns. If the log keeps what follows the snapshot, it keeps of what comes
-    /// before it the entries of the segments that are still needed.
+    /// If the log keeps the entries after the snapshot, it also keeps earlier entries that share a segment with them.
     private func write(
         _ batch: PersistBatch,
         installing install: SnapshotInstall
     ) throws(LogError) {
-        // The estimate is of a batch's ordinary parts; the snapshot's own is small.
+        // The estimate covers a batch's ordinary parts; the extra bytes cover the reset or compaction part.
         let size = try checkedSize(of: batch) + 256
         try ensureSpace(for: size, reserve: 0)
         builder.begin(after: terms, hardState: hardState, ticket: writtenTicket)
@@ -236,9 +230,9 @@ package final class LogStorage {
         oldestSegment = oldest
     }
 
-    /// Ends the log in good order: what was written is durable, and so is the proof of it.
+    /// Syncs the log and its watermark, and unlocks the directory so that it can be opened again.
     ///
-    /// The directory can be opened again afterwards. A log that has failed writes nothing here.
+    /// A log that has failed writes nothing.
     package func close() throws(LogError) {
         defer {
             preallocator.close()
@@ -251,10 +245,10 @@ package final class LogStorage {
     }
 }
 
-// MARK: - One frame
+// MARK: - Writing a frame
 
 extension LogStorage {
-    /// Sees to it that the next frame has a segment with room for it.
+    /// Makes sure that the current segment has space for the next frame, starting a new segment if needed.
     private func ensureSpace(for frameBytes: Int, reserve: Int) throws(LogError) {
         if frames.needsSegment(for: frameBytes, reserve: reserve) {
             try sync()
@@ -271,7 +265,7 @@ extension LogStorage {
         try frames.makeSpace(for: frameBytes)
     }
 
-    /// Writes the frame that was built, and lets it take effect.
+    /// Writes the builder's frame, and updates the in-memory state to match.
     private func write() throws(LogError) {
         let offset = try frames.write(&builder)
         terms = builder.terms
@@ -284,7 +278,7 @@ extension LogStorage {
         publish(builder.changes, frameOffset: offset)
     }
 
-    /// Lets readers see what a frame changed.
+    /// Applies a written frame's changes to the index that readers use.
     private func publish(_ changes: [FrameBuilder.Change], frameOffset: Int) {
         guard !changes.isEmpty else { return }
         index.withLock { index in
@@ -303,10 +297,10 @@ extension LogStorage {
 }
 
 extension LogLimits {
-    /// Room that batches leave in a segment, so that compaction can be written on a full disk.
+    /// The space that batches leave free in each segment, so that a compaction can still be written on a full disk.
     fileprivate var reservedBytes: Int { min(4096, segmentBytes / 8) }
 
-    /// What a group may grow to: never more than fits into a fresh segment.
+    /// The maximum payload of one group write, which always fits in an empty segment.
     fileprivate var groupPayloadMax: Int {
         let available = segmentBytes - SegmentHeader.byteCount - Frame.headerBytes - reservedBytes
         return min(groupBytesMax, available - Frame.alignment)
@@ -314,7 +308,7 @@ extension LogLimits {
 }
 
 extension PersistBatch {
-    /// About how many bytes its parts take.
+    /// The approximate size of the batch's encoding, in bytes.
     fileprivate var sizeEstimate: Int {
         entries.reduce(128) { $0 + EntryRecord.headerBytes + 1 + $1.payload.count }
     }

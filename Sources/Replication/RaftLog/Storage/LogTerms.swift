@@ -1,15 +1,15 @@
 import Raft
 
-/// The terms of a whole log in a few words: where it begins, where it ends, where the term rises.
+/// The range of a log's indexes and the term of each entry, run-length encoded.
 ///
-/// Invariant: the runs rise in index and term, lie in `base.index + 1 ... last`, and cover it,
-/// except while recovery reads a log whose oldest segments are gone.
+/// Invariant: the runs increase in index and term, and exactly cover `base.index + 1 ... last`, except while recovery
+/// reads a log whose oldest segments were deleted.
 struct LogTerms: Hashable, Sendable {
-    /// The position after which the log begins.
+    /// The position just before the log's first entry.
     private(set) var base: LogPosition
     /// The index of the last entry, `base.index` if there is none.
     private(set) var last: LogIndex
-    /// Where each term begins.
+    /// The first index of each term in the log.
     private(set) var runs: [TermRun] = []
 
     /// An empty log that begins after `base`.
@@ -18,7 +18,7 @@ struct LogTerms: Hashable, Sendable {
         last = base.index
     }
 
-    /// What is known of a log from the header of a segment: its ends, and nothing between.
+    /// Creates the partial view that a segment header gives: the log's two ends, and no terms in between.
     init(base: LogPosition, last: LogPosition) {
         self.base = base
         self.last = last.index
@@ -36,7 +36,7 @@ struct LogTerms: Hashable, Sendable {
     /// The term of the last entry; `nil` only while recovery does not know it yet.
     var lastTerm: Term? { term(at: last) }
 
-    /// Takes note of the next entry.
+    /// Records that an entry of this term was appended.
     mutating func append(_ term: Term) {
         last = last.next
         if let run = runs.last, run.term == term { return }
@@ -50,7 +50,7 @@ struct LogTerms: Hashable, Sendable {
         while let run = runs.last, run.first > last { runs.removeLast() }
     }
 
-    /// Lets the log begin after `position`, which it holds, or held before recovery.
+    /// Drops the entries through `position`, which is in the log or in a segment deleted before recovery.
     mutating func compact(to position: LogPosition) {
         base = position
         let following = runs.firstPosition { $0.first > position.index.next }
@@ -61,12 +61,13 @@ struct LogTerms: Hashable, Sendable {
         }
     }
 
-    /// Lets an empty log begin after `position`.
+    /// Discards all entries, and restarts the log after `position`.
     mutating func reset(to position: LogPosition) { self = Self(base: position) }
 }
 
 extension Array {
-    /// The first position whose element satisfies a condition that all later ones satisfy too.
+    /// Returns the first index whose element satisfies `isLate`, by binary search; all later elements must satisfy it
+    /// too.
     func firstPosition(where isLate: (Element) -> Bool) -> Int {
         var low = 0
         var high = count

@@ -1,9 +1,9 @@
 import Raft
 
-/// Where each entry of the log is on disk: eight bytes an entry.
+/// An in-memory index of where each log entry is on disk, at eight bytes per entry.
 ///
-/// Invariant: the segments rise in number; each one's entries follow those of the one before, so
-/// that `firstIndex + entries.count` is the next one's `firstIndex`. A segment may have none left.
+/// Invariant: segment numbers increase, and each segment's `endIndex` is the next one's `firstIndex`. A segment may
+/// have no entries left after a truncation.
 struct OffsetIndex: Sendable {
     /// The location of an entry's record in its segment.
     struct RecordLocation: Hashable, Sendable {
@@ -24,7 +24,7 @@ struct OffsetIndex: Sendable {
         var endIndex: LogIndex { firstIndex.advanced(by: locations.count) }
     }
 
-    /// The terms of the same entries.
+    /// The terms of the indexed entries.
     private(set) var terms: LogTerms
     /// The segments on disk, oldest first.
     private(set) var segments: [Segment] = []
@@ -34,12 +34,12 @@ struct OffsetIndex: Sendable {
     /// The index of the first entry; one more than the last if there is none.
     var firstIndex: LogIndex { terms.base.index.next }
 
-    /// Takes note of a segment that begins after the last entry.
+    /// Adds a new, empty segment that starts after the last entry.
     mutating func beginSegment(_ number: UInt64, file: any LogFile) {
         segments.append(Segment(number: number, file: file, firstIndex: terms.last.next))
     }
 
-    /// Takes note of the next entry, in the newest segment.
+    /// Adds the next entry, which is in the newest segment.
     mutating func append(_ term: Term, at location: RecordLocation) {
         terms.append(term)
         segments[segments.count - 1].locations.append(location)
@@ -53,18 +53,18 @@ struct OffsetIndex: Sendable {
             guard surplus > 0 else { break }
             let count = segments[position].locations.count
             segments[position].locations.removeLast(Swift.min(surplus, count))
-            // Later segments begin where the log ends now, however empty they became.
+            // A segment that was emptied now starts at the new end of the log.
             segments[position].firstIndex = Swift.min(segments[position].firstIndex, index)
         }
     }
 
-    /// Lets the log begin after `base` and forgets the segments below `oldestSegment`.
+    /// Drops the entries through `base`, and the segments below `oldestSegment`.
     mutating func compact(to base: LogPosition, oldestSegment: UInt64) {
         terms.compact(to: base)
         segments.removeFirst(segments.firstPosition { $0.number >= oldestSegment })
     }
 
-    /// Lets an empty log begin after `base`, in the newest segment.
+    /// Discards all entries and all segments but the newest, and restarts the log after `base`.
     mutating func reset(to base: LogPosition) {
         terms.reset(to: base)
         segments.removeFirst(Swift.max(0, segments.count - 1))
@@ -74,16 +74,16 @@ struct OffsetIndex: Sendable {
         }
     }
 
-    /// Whether every entry after the base has its place.
+    /// Whether the index has a location for every entry after the base.
     var isComplete: Bool {
         segments.first?.firstIndex == firstIndex && segments.last?.endIndex == terms.last.next
     }
 }
 
 extension OffsetIndex {
-    /// What compaction up to an index would leave: the new base and the oldest segment needed.
+    /// Returns the new base and the oldest remaining segment for a compaction through `index`.
     ///
-    /// Whole segments only, and never the newest. `nil` if nothing can go.
+    /// Only whole segments are dropped, and never the newest. The result is nil if no segment can be dropped.
     func compaction(through index: LogIndex) -> (base: LogPosition, oldestSegment: UInt64)? {
         let isRetained = { (segment: Segment) in segment.endIndex > index.next }
         let droppable = segments.dropLast().prefix { !isRetained($0) }
@@ -101,16 +101,16 @@ extension OffsetIndex {
         let firstIndex: LogIndex
         var locations: ArraySlice<RecordLocation>
 
-        /// From the first entry's record to the last one's.
+        /// The bytes from the start of the first entry's record to the end of the last one's.
         var range: Range<Int> {
             guard let first = locations.first, let last = locations.last else { return 0..<0 }
             return first.range.lowerBound..<last.range.upperBound
         }
     }
 
-    /// The stretches that hold the entries from `first` to `last`, as far as their payloads fit.
+    /// Returns the byte ranges to read for the entries from `first` through `last`, up to `payloadBytesMax`.
     ///
-    /// At least one entry if there is one.
+    /// The first entry is always included if it exists.
     func readSpans(
         from first: LogIndex,
         through last: LogIndex,
@@ -158,8 +158,8 @@ extension OffsetIndex {
 }
 
 extension OffsetIndex.RecordLocation {
-    /// Whether so much lies between two entries (others, truncated since) that reading through it
-    /// costs more than a second read.
+    /// Returns whether the gap after the previous record, left by truncated entries, costs more to read than a second
+    /// call.
     fileprivate func isFar(from previous: Self) -> Bool {
         range.lowerBound - previous.range.upperBound > 4096
     }

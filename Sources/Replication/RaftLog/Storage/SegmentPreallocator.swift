@@ -18,7 +18,7 @@ final class SegmentPreallocator: Sendable {
     private let retryInterval: Duration
     private let monitor: Monitor<State>
 
-    /// A supply that may begin with a segment left by an earlier process.
+    /// Creates a preallocator; `prepared` is an unused segment that an earlier process allocated, if any.
     init(directory: LogDirectory, limits: LogLimits, prepared: (UInt64, any LogFile)?) {
         self.directory = directory
         segmentBytes = limits.segmentBytes
@@ -26,21 +26,21 @@ final class SegmentPreallocator: Sendable {
         monitor = Monitor(prepared.map { .ready($0.0, $0.1) } ?? .idle)
     }
 
-    /// Asks the background thread to make a segment, unless it is made or being made.
+    /// Has the background thread allocate a segment, unless one is already allocated or in progress.
     func prepareAhead(_ number: UInt64) {
-        // It is asked after every sync, and an update would wake that thread each time.
+        // This runs after every sync, and `update` would wake the background thread each time.
         guard case .idle = monitor.current else { return }
         monitor.update { state in
             if case .idle = state { state = .requested(number) }
         }
     }
 
-    /// Why the next segment could not be prepared at the last try, if so.
+    /// The error of the last attempt to allocate the next segment, if that attempt failed.
     var failure: FileSystemError? {
         if case .failed(_, let error) = monitor.current { error } else { nil }
     }
 
-    /// Gives out a segment, made now unless it has been made ahead.
+    /// Returns the segment's file, allocating it now unless it was preallocated.
     func take(_ number: UInt64) throws(FileSystemError) -> any LogFile {
         let ready: (any LogFile)? =
             monitor.wait { state -> (any LogFile)?? in
@@ -51,7 +51,7 @@ final class SegmentPreallocator: Sendable {
                     state = .idle
                     return .some(file)
                 default:
-                    // In the meantime nobody else may write the same file.
+                    // Claim the segment, so that the background thread doesn't write the same file.
                     state = .preparing(number)
                     return .some(nil)
                 }
@@ -67,7 +67,7 @@ final class SegmentPreallocator: Sendable {
         }
     }
 
-    /// What the background thread does, until ``close()``.
+    /// Runs the background thread's loop, which allocates the requested segments until ``close()``.
     func prepareUntilClosed() {
         while let number = nextRequest() {
             do {
@@ -79,10 +79,10 @@ final class SegmentPreallocator: Sendable {
         }
     }
 
-    /// Ends the background thread after the segment that it is making.
+    /// Stops the background thread once it has finished its current segment.
     func close() { monitor.update { $0 = .closed } }
 
-    /// Waits for a request, or repeats a failed one after a while; `nil` when closed.
+    /// Waits for the next segment to allocate, retrying a failed one after `retryInterval`; returns nil once closed.
     private func nextRequest() -> UInt64? {
         while true {
             let request = monitor.wait(timeout: retryInterval) { state -> UInt64?? in

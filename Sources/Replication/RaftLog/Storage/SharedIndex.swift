@@ -1,12 +1,12 @@
 import Synchronization
 
-/// The index that the writer changes and readers look into, each for a moment.
+/// The `OffsetIndex` behind a mutex, shared by the log's writer and its readers.
 final class SharedIndex: Sendable {
     private let index: Mutex<OffsetIndex>
 
     init(_ index: OffsetIndex) { self.index = Mutex(index) }
 
-    /// Looks into the index or changes it; nothing slow may happen inside.
+    /// Runs `body` with the index locked; `body` must not do anything slow.
     func withLock<Result: Sendable>(_ body: (inout OffsetIndex) -> Result) -> Result {
         index.withLock { body(&$0) }
     }

@@ -12,15 +12,16 @@ import Bytes
 struct SyncWatermark {
     private let file: any LogFile
     private let salt: LogSalt
-    /// The highest sequence that was marked.
+    /// The highest frame sequence that has been recorded as durable.
     private(set) var sequence: UInt64
-    /// Whether the last write has not been synced.
+    /// Whether the watermark's last write has not been synced yet.
     private(set) var isUnsynced = false
     private var buffer: [UInt8] = []
 
-    /// Takes over the open file; an empty or invalid one marks nothing.
+    /// Reads the watermark from an open file; an empty or invalid file gives sequence 0.
     ///
-    /// The file gets its full size here, so that a full disk fails a mark only on a copy-on-write file system.
+    /// The file is extended to its full size here, so that later writes need no new space, except on a copy-on-write
+    /// file system.
     init(file: any LogFile, salt: LogSalt) throws(FileSystemError) {
         self.file = file
         self.salt = salt
@@ -37,7 +38,7 @@ struct SyncWatermark {
         }
     }
 
-    /// Marks all frames up to `sequence` as durable, which they must be.
+    /// Records that all frames through `sequence` are durable; the caller must have synced them.
     mutating func write(_ sequence: UInt64) throws(FileSystemError) {
         guard sequence > self.sequence else { return }
         buffer.removeAll(keepingCapacity: true)
@@ -51,7 +52,7 @@ struct SyncWatermark {
         isUnsynced = true
     }
 
-    /// Makes the mark itself durable.
+    /// Makes the watermark itself durable.
     mutating func sync() throws(FileSystemError) {
         guard isUnsynced else { return }
         try file.sync()

@@ -1,16 +1,15 @@
-/// What a writer has been asked to do and has not done, and what it did.
+/// The commands that are waiting for the log writer's thread, with the writer's metrics and lifecycle flags.
 struct CommandQueue: Sendable {
     private var commands: [LogCommand] = []
     private var queuedSince: ContinuousClock.Instant?
     private var takenSince: ContinuousClock.Instant?
-    /// What was done.
     var metrics = LogMetrics()
-    /// Whether the writer shall end once the queue is empty.
+    /// Whether the writer should stop once the queue is empty.
     var isClosing = false
-    /// Whether the writer has ended: nothing is taken any more.
+    /// Whether the writer has stopped, after which new commands are dropped.
     private(set) var hasEnded = false
 
-    /// Since when the oldest command has waited.
+    /// When the oldest unfinished command was queued.
     var oldestSince: ContinuousClock.Instant? { takenSince ?? queuedSince }
 
     /// Adds commands at the end.
@@ -20,7 +19,7 @@ struct CommandQueue: Sendable {
         commands.append(contentsOf: new)
     }
 
-    /// Moves all commands into `taken`, whose memory the queue goes on with; `false` if there are none.
+    /// Moves all queued commands into `taken` by swapping the arrays; returns false if there are none.
     mutating func take(into taken: inout [LogCommand]) -> Bool {
         taken.removeAll(keepingCapacity: true)
         takenSince = nil
@@ -31,7 +30,7 @@ struct CommandQueue: Sendable {
         return true
     }
 
-    /// Drops everything, now and from now on.
+    /// Drops the queued commands, and any that are added later.
     mutating func end() {
         hasEnded = true
         commands = []

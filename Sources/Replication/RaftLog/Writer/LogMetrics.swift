@@ -1,31 +1,27 @@
-/// What a log writer did, and how fast, for metrics.
+/// The metrics of a `LogWriter`.
 package struct LogMetrics: Hashable, Sendable {
-    /// What was written.
     package var counters = LogCounters()
-    /// How long the syncs took.
+    /// The durations of the log's syncs.
     package var syncTimes = TimeHistogram()
-    /// Whether the disk was full at the last try to get space.
+    /// Whether the last write or segment preallocation failed.
     package var isShortOfSpace = false
 }
 
-/// A histogram of durations in powers of two, in the shape that Prometheus wants.
+/// A Prometheus-style histogram of durations, whose bucket bounds double.
 package struct TimeHistogram: Hashable, Sendable {
-    /// The upper bound of the first bucket; each following one is twice as long.
+    /// The upper bound of the first bucket; each following bound is twice the previous one.
     package static let firstBound = Duration.microseconds(64)
-    /// How many bounded buckets there are: up to two seconds.
+    /// The number of buckets that have an upper bound, the highest of which is about two seconds.
     package static let bucketCount = 16
     private static let bounds = (0..<bucketCount).compactMap(bound)
 
-    /// How many durations fell in each bucket; the last one has no bound.
+    /// The number of durations in each bucket; the last bucket has no upper bound.
     package private(set) var buckets = [UInt64](repeating: 0, count: bucketCount + 1)
-    /// How many durations there were.
+    /// The number of durations recorded.
     package private(set) var count: UInt64 = 0
-    /// How long they were together.
     package private(set) var sum = Duration.zero
-    /// How long the longest was.
     package private(set) var longest = Duration.zero
 
-    /// A histogram of nothing.
     package init() {}
 
     /// The upper bound of a bucket; `nil` for the last.
@@ -33,7 +29,6 @@ package struct TimeHistogram: Hashable, Sendable {
         bucket < bucketCount ? firstBound * (1 << bucket) : nil
     }
 
-    /// Takes note of a duration.
     package mutating func record(_ duration: Duration) {
         buckets[Self.bounds.firstIndex { duration <= $0 } ?? Self.bucketCount] += 1
         count += 1

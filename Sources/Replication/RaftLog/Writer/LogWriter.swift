@@ -1,17 +1,16 @@
 package import Raft
 import Threads
 
-/// The log on a thread of its own, with group commit.
+/// Writes the log on a dedicated thread, with group commit.
 ///
-/// While one group is at the disk, the next one gathers: everything queued meanwhile leaves in one
-/// write and one sync. Commands are done strictly in order (rule 13), and the first failure ends
-/// all writing (rule 17).
+/// The batches that are queued while one write is at the disk share the next write and sync. Commands are performed
+/// strictly in order (rule 13), and the first failure stops all writing (rule 17).
 package final class LogWriter: Sendable {
-    /// Reads entries, from any thread.
+    /// The reader for this log's entries, which any thread may use.
     package let reader: LogReader
-    /// Whose log this is.
+    /// The cluster and node that own this log.
     package let identity: LogIdentity
-    /// What the log held when it was opened.
+    /// The state that recovery found when the log was opened.
     package let recovered: RecoveredLog
 
     private let queue: Monitor<CommandQueue>
@@ -19,13 +18,10 @@ package final class LogWriter: Sendable {
     private let preparer: PlatformThread
     private let preallocator: SegmentPreallocator
 
-    /// Starts the thread.
+    /// Takes ownership of an open log, and starts the writer's thread.
     ///
-    /// - Parameters:
-    ///   - storage: An open log, which nobody else touches any more.
-    ///   - installHook: What is done to the state machine's files when a batch installs a snapshot.
-    ///   - report: Called on the writer's thread, with no lock held. It must not block, nor call
-    ///     ``close()``.
+    /// `installHook` replaces the state machine's files when a batch installs a snapshot. `report` is called on the
+    /// writer's thread with no lock held; it must not block or call ``close()``.
     package init(
         _ storage: sending LogStorage,
         installHook: (any SnapshotInstallHook)? = nil,
@@ -38,7 +34,7 @@ package final class LogWriter: Sendable {
         let queue = Monitor(CommandQueue())
         self.preallocator = preallocator
         self.queue = queue
-        // The writer waits for a segment that isn't ready.
+        // This thread must not run at a low priority, because the writer waits for any segment that isn't ready.
         preparer = PlatformThread(name: "log-prepare", priority: .following) {
             preallocator.prepareUntilClosed()
         }
@@ -58,37 +54,36 @@ package final class LogWriter: Sendable {
     /// Queues batches to be written, in order; does not wait.
     package func submit(_ batches: [PersistBatch]) { submit(batches.map { .persist($0) }) }
 
-    /// Queues the deletion of whole segments at or below `index`, after what is queued already.
+    /// Queues a compaction, which drops the segments whose entries are all at or below `index`.
     package func compact(through index: LogIndex) { submit([.compact(through: index)]) }
 
-    /// Queues the log's new beginning after a snapshot's position, after what is queued already.
+    /// Queues a reset, which discards the log and restarts it after a snapshot's position.
     package func reset(to base: LogPosition) { submit([.reset(to: base)]) }
 
-    /// Queues commands, in order; does not wait.
+    /// Queues commands in order, without waiting.
     ///
-    /// After a failure or the end they are dropped.
+    /// They are dropped if the writer has failed or is closed.
     package func submit(_ commands: [LogCommand]) {
         guard !commands.isEmpty else { return }
         queue.update { $0.append(commands) }
     }
 
-    /// How long the oldest command that is not done has waited, at most; `nil` if there is none.
+    /// An upper bound on how long the oldest unfinished command has waited; nil if there is none.
     ///
-    /// Past an election timeout a leader must not trust its own disk (rule 18).
+    /// Once this exceeds an election timeout, a leader must not rely on its own disk (rule 18).
     package var oldestPendingAge: Duration? {
         queue.update { $0.oldestSince }.map { .now - $0 }
     }
 
-    /// What was done so far.
     package var metrics: LogMetrics {
         var metrics = queue.update { $0.metrics }
         metrics.isShortOfSpace = metrics.isShortOfSpace || preallocator.failure != nil
         return metrics
     }
 
-    /// Does what is queued, closes the log and ends the thread; returns when the directory is free.
+    /// Finishes the queued commands, closes the log and stops the threads, then returns with the directory unlocked.
     ///
-    /// What waits for space on a full disk is given up.
+    /// Commands that are waiting for space on a full disk are abandoned.
     package func close() {
         stop()
         thread.join()

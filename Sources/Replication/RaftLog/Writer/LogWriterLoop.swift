@@ -1,7 +1,7 @@
 import Raft
 import Threads
 
-/// What the writer's thread does: take everything, write it as groups, report, until the end.
+/// The loop of the log writer's thread, which takes all queued commands, writes them in groups and reports the results.
 final class LogWriterLoop {
     private let storage: LogStorage
     private let queue: Monitor<CommandQueue>
@@ -41,10 +41,10 @@ final class LogWriterLoop {
         end()
     }
 
-    /// Waits for commands; `false` when there will be none.
+    /// Waits for queued commands and takes them; returns false once the queue is empty and closing.
     private func take() throws(LogError) -> Bool {
         while true {
-            // Idle for a while: time to make the mark durable, with nobody waiting.
+            // If the writer stays idle, it uses the time to sync the watermark.
             let timeout = storage.isUnsettled ? storage.limits.idleInterval : nil
             let hasTaken = queue.wait(timeout: timeout) { queue -> Bool? in
                 if queue.take(into: &commands) { return true }
@@ -55,9 +55,9 @@ final class LogWriterLoop {
         }
     }
 
-    /// Does one group or one other command; waits for space if need be.
+    /// Performs one group write or one other command, waiting for disk space if needed.
     ///
-    /// - Returns: The position after what was done; `nil` if the log was closed while it waited.
+    /// Returns the array index of the next command, or nil if the log was closed during the wait.
     private func perform(from position: Int) throws(LogError) -> Int? {
         while true {
             do {
@@ -111,7 +111,7 @@ final class LogWriterLoop {
         queue.update { $0.metrics.isShortOfSpace = isWaiting }
     }
 
-    /// Reports the one failure, with the first batch that it may have taken.
+    /// Reports a fatal error, with the ticket of the first batch that may not have been written.
     private func fail(_ error: LogError, at position: Int) {
         let remainder = commands.dropFirst(position)
         let tickets = remainder.lazy.compactMap { command -> Ticket? in
@@ -120,9 +120,9 @@ final class LogWriterLoop {
         report(.failed(error, firstTicket: tickets.first))
     }
 
-    /// Leaves the directory free and the queue shut.
+    /// Unlocks the directory and closes the queue.
     private func end() {
-        // Does nothing after a close; after a failure it writes nothing and cannot fail.
+        // This does nothing if the log is already closed. After a failure it writes nothing, so it cannot throw.
         try? storage.close()
         queue.update { $0.end() }
     }

@@ -9,11 +9,11 @@ package import Raft
 /// The log and the files cannot be changed atomically. `replaceFiles` therefore first writes a record from which
 /// recovery can complete both changes, and `settle` removes that record.
 package protocol SnapshotInstallHook: Sendable {
-    /// Puts the snapshot's files in the place of the present ones, durably.
+    /// Durably replaces the current files with the snapshot's.
     ///
-    /// It may be called again for the same snapshot, if it or what follows it found the disk full.
+    /// It may be called again for the same snapshot, if this step or the following log write found the disk full.
     func replaceFiles(_ install: SnapshotInstall) throws(LogError)
 
-    /// The log begins after the snapshot now: a crash from here on leaves nothing to be completed.
+    /// Removes the recovery record, once the log has durably restarted after the snapshot.
     func settle(_ install: SnapshotInstall) throws(LogError)
 }
