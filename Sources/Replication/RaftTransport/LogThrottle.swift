@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Lets one log line through per interval, and counts what it held back.
+/// Limits logging to one line per interval, and counts the lines that it suppresses.
 struct LogThrottle {
     private let interval: TimeAmount
     private var opensAt: NIODeadline?
@@ -10,7 +10,7 @@ struct LogThrottle {
         self.interval = interval
     }
 
-    /// Whether a line may be written now: how many were held back since the last one, or nil.
+    /// Returns nil if a line must be suppressed now, or else the number of lines suppressed since the last one.
     mutating func admit(at now: NIODeadline) -> Int? {
         if let opensAt, now < opensAt {
             suppressed += 1

@@ -1,57 +1,54 @@
 package import NIOCore
 package import Raft
 
-/// What is known about the connections with one peer, for status pages and metrics.
+/// The status of both connections with one peer, for status pages and metrics.
 ///
-/// The counters begin with the process, or when the peer was added.
+/// The counters start when the process starts, or when the peer is added.
 package struct PeerLinkStatus: Sendable {
     package let peer: NodeID
     /// The connection on which this node sends; nil when the peer's address isn't known.
     package var outbound: Outbound?
-    /// The connection on which it receives; nil when the peer never came.
+    /// The connection on which this node receives; nil if the peer has never connected.
     package var inbound: Inbound?
 
-    /// The sending side.
+    /// The status of the connection on which this node sends to the peer.
     package struct Outbound: Sendable {
-        /// Where the peer is dialled.
         package var address: PeerAddress
-        /// Where the connection stands.
         package var state: PeerState
-        /// When it came to stand there.
+        /// When the connection entered its current state.
         package var since: NIODeadline
         /// Why the last attempt or connection ended, if one ever did.
         package var lastFailure: LinkFailure?
-        /// The incarnation that the peer last named.
+        /// The incarnation that the peer gave in its last handshake.
         package var incarnation: Incarnation?
-        /// The version of the messages that is spoken, while connected.
+        /// The negotiated protocol version; nil while disconnected.
         package var version: UInt16?
-        /// Frames taken for sending.
+        /// The number of frames queued for sending.
         package var frames: UInt64 = 0
-        /// Bytes given to the socket, headers and keep-alives included.
+        /// The bytes written to the socket, including headers and keep-alives.
         package var bytes: UInt64 = 0
-        /// Frames dropped for whatever reason.
+        /// The number of frames dropped, for any reason.
         package var dropped: UInt64 = 0
-        /// Handshakes that succeeded.
+        /// The number of successful handshakes.
         package var connects: UInt64 = 0
-        /// Bytes that wait for the socket now.
+        /// The bytes that are currently queued for the socket.
         package var waitingBytes = 0
     }
 
-    /// The receiving side.
+    /// The status of the connection on which this node receives from the peer.
     package struct Inbound: Sendable {
-        /// Whether a connection is open now.
         package var isConnected = false
-        /// When that last changed.
+        /// When `isConnected` last changed.
         package var since: NIODeadline
         /// Why the last connection ended or was refused, if one ever was.
         package var lastFailure: LinkFailure?
-        /// The incarnation that the peer last named.
+        /// The incarnation that the peer gave in its last handshake.
         package var incarnation: Incarnation?
-        /// Frames given to the owner.
+        /// The number of frames delivered to the delegate.
         package var frames: UInt64 = 0
-        /// Their bytes, headers included.
+        /// The total size of the delivered frames, including headers.
         package var bytes: UInt64 = 0
-        /// Connections that were accepted.
+        /// The number of connections accepted from the peer.
         package var connects: UInt64 = 0
     }
 }

@@ -1,25 +1,25 @@
 import NIOCore
 package import Raft
 
-/// A way between this node and a peer, as seen from here.
+/// One direction of the link between this node and a peer.
 package enum CutDirection: Hashable, Sendable {
-    /// What the peer sends.
+    /// From the peer to this node.
     case inbound
-    /// What this node sends.
+    /// From this node to the peer.
     case outbound
 }
 
-/// Partitions for tests: the owner decides whether anybody may ask for them.
+/// Network partitions for tests; the network's owner decides whether they may be requested.
 extension PeerNetwork {
-    /// Cuts one way, as a broken cable would.
+    /// Cuts one direction of a link, as a broken cable would.
     ///
-    /// Its connection stands, and all that is sent on it is lost, signs of life included, until
-    /// somebody notices. No new one comes about.
+    /// The connection stays open, but everything sent on it is lost, keep-alives included, until it times out. New
+    /// connections in that direction fail.
     package func cut(_ direction: CutDirection, _ peer: NodeID) {
         setCut(true, direction, peer)
     }
 
-    /// Mends what ``cut(_:_:)`` cut.
+    /// Restores a direction that ``cut(_:_:)`` has cut.
     package func restore(_ direction: CutDirection, _ peer: NodeID) {
         setCut(false, direction, peer)
     }

@@ -2,9 +2,9 @@ import Logging
 import NIOCore
 package import Raft
 
-/// The receiving side: who may come, and what becomes of what they send.
+/// The inbound side of the network, which admits peers and delivers their frames.
 extension PeerNetwork {
-    /// Fits out a channel that was just accepted.
+    /// Sets up the pipeline of a newly accepted channel, or throws if there are too many connections.
     func prepare(_ channel: any Channel) throws {
         guard phase == .running, accepted.count < limits.acceptedConnectionsMax else {
             if let held = unknownPeerLogThrottle.admit(at: now) {
@@ -39,16 +39,17 @@ extension PeerNetwork {
         }
     }
 
-    /// Refuses a node whose certificate is another one's.
+    /// Refuses a peer whose certificate belongs to a different node.
     ///
-    /// Where it says itself that it is proves nothing: every server with a certificate of the same authority could.
+    /// The check uses the address that this node knows for the peer. The address in the peer's `Hello` proves nothing,
+    /// since any server with a certificate from the same authority could claim it.
     func identify(_ peer: NodeID, on channel: any Channel) throws(Refusal) {
         let address = link(to: peer)?.address ?? security?.named[peer]
         let objection = security?.objection(channel, peer, address)
         if let objection { throw Refusal(.unauthorized, objection) }
     }
 
-    /// Takes a connection as that of `hello.node`; an older one of the same node is over.
+    /// Registers a connection as the inbound connection of `hello.node`, and closes any older one from that node.
     func accept(_ connection: AcceptedConnection, _ hello: Hello) -> InboundPeer {
         closeInbound(from: hello.node, .superseded)
         let inbound = inbound(from: hello.node)
@@ -62,7 +63,7 @@ extension PeerNetwork {
     }
 
     func noteRefusal(_ refusal: Refusal, of peer: NodeID) {
-        // Only for peers, so that strangers can't fill the memory with names.
+        // Record this only for known peers, so that strangers can't fill memory with made-up names.
         guard link(to: peer) != nil else { return }
         inbound(from: peer).status.lastFailure = .mistrusted(refusal)
     }
@@ -86,7 +87,7 @@ extension PeerNetwork {
         delegate?.readCompleted()
     }
 
-    /// Ends the connection on which `peer` sends, because what it sent makes no sense.
+    /// Closes the inbound connection from `peer`, because the peer sent an invalid message.
     package func dismiss(_ peer: NodeID, because reason: String) {
         eventLoop.assertInEventLoop()
         closeInbound(from: peer, .dismissed(reason))

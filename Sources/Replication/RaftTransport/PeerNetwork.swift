@@ -3,17 +3,17 @@ package import NIOCore
 import NIOPosix
 package import Raft
 
-/// The network between the nodes of a cluster: opaque frames over TCP, one connection for each
-/// pair and direction.
+/// The network between the nodes of a cluster, which sends opaque frames over one TCP connection per pair and
+/// direction.
 ///
-/// A node dials every peer for what it *sends*, and receives on what it accepts. A frame arrives
-/// whole, undamaged and in order, or not at all; those that can't be sent now are dropped, for
-/// Raft sends again. Nothing is ever waited for.
+/// A node *sends* on the connections that it dials, and receives on those that it accepts. A frame arrives complete,
+/// intact and in order, or not at all. Frames that can't be sent at once are dropped, because Raft retries. No call
+/// ever blocks.
 ///
-/// It lives on one event loop: it is made there, and every call is made and every callback comes
-/// there. It holds its delegate, and itself through its sockets, until ``shutdown()``.
+/// The network is confined to one event loop, on which it is created and on which all calls and callbacks happen. It
+/// retains its delegate, and itself through its sockets, until ``shutdown()``.
 package final class PeerNetwork {
-    /// The loop on which all of this happens.
+    /// The event loop on which all calls and callbacks happen.
     package let eventLoop: any EventLoop
 
     let limits: PeerNetworkLimits
@@ -22,11 +22,11 @@ package final class PeerNetwork {
     var random: any RandomNumberGenerator
 
     enum Phase {
-        /// Made; then ``running``.
+        /// The network was created, but not yet started.
         case idle
-        /// Sockets may open; then ``stopped``.
+        /// The network is started, and may open sockets.
         case running
-        /// Over.
+        /// The network has been shut down.
         case stopped
     }
 
@@ -35,9 +35,9 @@ package final class PeerNetwork {
     private(set) var delegate: (any PeerNetworkDelegate)?
     private var server: (any Channel)?
     private var ticking: RepeatedTask?
-    /// Sorted by name, and searched from the front: a cluster is small, and comparing beats hashing.
+    /// The outbound links, sorted by name; a cluster is so small that a linear search beats hashing.
     private(set) var links: [PeerLink] = []
-    /// Sorted by name.
+    /// The status of each peer's inbound connections, sorted by name.
     var inbounds: [InboundPeer] = []
     var accepted: [AcceptedConnection] = []
     var cutOutbound: Set<NodeID> = []
@@ -48,20 +48,17 @@ package final class PeerNetwork {
     private var pendingNotices: [Notice] = []
     var unknownPeerLogThrottle: LogThrottle
 
-    /// Something that the delegate is told once the present call has returned.
+    /// A notification that is delivered to the delegate after the current call has returned.
     enum Notice {
         case changed(NodeID, PeerState)
         case overflowed(NodeID)
         case interrupted(NodeID)
     }
 
-    /// Makes a network that does nothing yet; called on `eventLoop`.
+    /// Creates a network that is not yet started; it must be called on `eventLoop`, the replica's own loop.
     ///
-    /// - Parameters:
-    ///   - configuration: who this node is, and the bounds it keeps.
-    ///   - eventLoop: where everything happens, the replica's own loop.
-    ///   - logger: what happens to connections goes there, nothing that happens to frames.
-    ///   - random: shakes the pauses between dials.
+    /// `logger` gets events about connections, never about single frames. `random` adds jitter to the pauses between
+    /// dials.
     package init(
         configuration: PeerNetworkConfiguration,
         eventLoop: any EventLoop,
@@ -85,14 +82,14 @@ package final class PeerNetwork {
 
     var security: PeerSecurity? { configuration.security }
 
-    /// Whether peers are dialled yet, and still.
+    /// Whether peers may be dialled, which is true from the moment the network listens until it shuts down.
     var isDialling: Bool { server != nil }
 
-    // MARK: - Life
+    // MARK: - Starting and stopping
 
-    /// Binds the listening address, then begins to dial the peers.
+    /// Binds the listening address, and then starts dialling the peers.
     ///
-    /// - Returns: the address that was bound, with the real port where 0 was asked for.
+    /// The future holds the bound address, with the actual port if port 0 was requested.
     package func start(delegate: any PeerNetworkDelegate) -> EventLoopFuture<SocketAddress> {
         eventLoop.preconditionInEventLoop()
         precondition(phase == .idle, "a network starts once")
@@ -129,9 +126,9 @@ package final class PeerNetwork {
         return address
     }
 
-    /// Closes every socket and lets go of the delegate, which is not called again.
+    /// Closes every socket and releases the delegate, which is not called again.
     ///
-    /// - Returns: done when all sockets are closed; never fails.
+    /// The future succeeds once all sockets are closed, and never fails.
     package func shutdown() -> EventLoopFuture<Void> {
         eventLoop.preconditionInEventLoop()
         phase = .stopped
@@ -154,11 +151,11 @@ package final class PeerNetwork {
 
     // MARK: - Peers
 
-    /// Replaces the set of peers.
+    /// Replaces the set of peers, which may include this node itself.
     ///
-    /// New ones are dialled, changed addresses are dialled anew, and both connections of those
-    /// that are gone end. This node itself may be among them. Who may connect to this node is not
-    /// decided here but by ``PeerNetworkDelegate/authorize(_:incarnation:returnAddress:)``.
+    /// New peers are dialled, peers with a changed address are redialled, and both connections of a removed peer are
+    /// closed. Which nodes may connect to this one is decided separately, by
+    /// ``PeerNetworkDelegate/authorize(_:incarnation:returnAddress:)``.
     package func setPeers(_ peers: [NodeID: PeerAddress]) {
         eventLoop.preconditionInEventLoop()
         guard phase != .stopped else { return }
@@ -187,7 +184,7 @@ package final class PeerNetwork {
         return nil
     }
 
-    /// Lets in no more peers that don't speak this version.
+    /// From now on, refuses peers that don't support at least this protocol version.
     package func demand(version: UInt16) {
         eventLoop.assertInEventLoop()
         rules.demand(version: version)
@@ -199,7 +196,7 @@ package final class PeerNetwork {
         rules.ledger = ledger
     }
 
-    /// The figures of every peer, sorted by name.
+    /// The status of every peer's connections, sorted by name.
     package var status: [PeerLinkStatus] {
         eventLoop.assertInEventLoop()
         var all: [PeerLinkStatus] = links.map {
@@ -217,7 +214,7 @@ package final class PeerNetwork {
         return all.sorted { $0.peer < $1.peer }
     }
 
-    /// The version of the messages that the peer was found to understand; nil while not connected.
+    /// Returns the protocol version negotiated with a peer, or nil while it is disconnected.
     package func version(of peer: NodeID) -> UInt16? {
         eventLoop.assertInEventLoop()
         return link(to: peer)?.version
@@ -225,15 +222,10 @@ package final class PeerNetwork {
 
     // MARK: - Sending
 
-    /// Queues one frame whose payload `payload` appends to the peer's own buffer.
+    /// Queues one frame for a peer, and returns whether it was queued for the next flush or dropped.
     ///
-    /// Frames to one peer arrive in the order in which they were sent.
-    ///
-    /// - Parameters:
-    ///   - kind: the application's own, below 0xF0.
-    ///   - peer: who shall have it.
-    ///   - payload: must only append, and must not call the network.
-    /// - Returns: whether the frame waits for the next flush or is gone.
+    /// Frames to one peer arrive in the order in which they were sent. `kind` must be below 0xF0. `payload` appends the
+    /// frame's bytes directly to the peer's buffer; it must do nothing else, and must not call the network.
     @discardableResult
     package func send(
         kind: UInt8,
@@ -269,28 +261,27 @@ package final class PeerNetwork {
         return send(kind: kind, to: peer) { $0.writeBytes(scratch) }
     }
 
-    /// Gives all that was sent to the sockets, one write for each peer.
+    /// Writes all queued frames to the sockets, with one write per peer.
     package func flush() {
         eventLoop.assertInEventLoop()
         for link in links { link.flush() }
     }
 
-    /// The same for one peer.
+    /// Writes the queued frames for one peer to its socket.
     package func flush(to peer: NodeID) {
         eventLoop.assertInEventLoop()
         link(to: peer)?.flush()
     }
 
-    /// Bytes that wait for the peer's socket, so that bulk can be paced to leave room for the rest.
+    /// Returns the bytes queued for a peer's socket, so that callers can pace bulk data and not delay other messages.
     package func waitingByteCount(to peer: NodeID) -> Int {
         eventLoop.assertInEventLoop()
         return link(to: peer)?.waitingByteCount ?? 0
     }
 
-    // MARK: - Telling the delegate
+    // MARK: - Notifying the delegate
 
-    /// Tells the delegate after the present call has returned, so that it is never called from
-    /// within one of its own.
+    /// Notifies the delegate after the current call has returned, so that the delegate is never re-entered.
     func notify(_ notice: Notice) {
         pendingNotices.append(notice)
         guard pendingNotices.count == 1 else { return }

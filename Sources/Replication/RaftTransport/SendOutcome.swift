@@ -1,8 +1,8 @@
-/// What became of a frame that was to be sent.
+/// Whether a frame was queued for sending or dropped.
 package enum SendOutcome: Hashable, Sendable {
-    /// It waits in the peer's buffer for the next flush; whether it arrives is not known.
+    /// The frame is in the peer's buffer for the next flush, which does not guarantee that it arrives.
     case queued
-    /// It is gone.
+    /// The frame was discarded.
     case dropped(Reason)
 
     /// Why a frame was dropped at once.
@@ -11,11 +11,11 @@ package enum SendOutcome: Hashable, Sendable {
         case unknownPeer
         /// There is no connection to the peer now.
         case disconnected
-        /// The peer takes less than it is sent: its buffer is full.
+        /// The peer's buffer is full, because the peer reads more slowly than this node sends.
         case overflow
-        /// The payload is longer than a frame may be, an error of the caller.
+        /// The payload exceeds the maximum frame size, which is a bug in the caller.
         case oversized
-        /// The way to this peer was cut by ``PeerNetwork/cut(_:_:)``.
+        /// The link to this peer was cut by ``PeerNetwork/cut(_:_:)``.
         case cut
     }
 }

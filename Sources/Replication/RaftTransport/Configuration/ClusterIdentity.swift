@@ -1,6 +1,5 @@
-/// The 16 random bytes that tell one cluster from every other.
+/// The 16 bytes that identify a cluster.
 package struct ClusterIdentity: Hashable, Sendable, CustomStringConvertible {
-    /// How many bytes an identity has.
     static let byteCount = 16
 
     /// The first eight bytes, big-endian.
@@ -13,7 +12,7 @@ package struct ClusterIdentity: Hashable, Sendable, CustomStringConvertible {
         self.low = low
     }
 
-    /// Thirty-two lower-case hexadecimal digits.
+    /// The id as 32 lower-case hexadecimal digits.
     package var description: String { Self.hexadecimal(high) + Self.hexadecimal(low) }
 
     private static func hexadecimal(_ value: UInt64) -> String {

@@ -1,7 +1,6 @@
-/// The random number a data directory is born with.
+/// A random number that is chosen when a data directory is created.
 ///
-/// A node whose disk was wiped comes back with another one, and must not be taken for the voter
-/// that made its old promises.
+/// A node whose disk was wiped gets a new one, so it can't be mistaken for the node that cast its earlier votes.
 package struct Incarnation: RawRepresentable, Hashable, Sendable, CustomStringConvertible {
     package let rawValue: UInt64
 

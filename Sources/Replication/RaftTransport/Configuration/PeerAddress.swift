@@ -1,8 +1,8 @@
-/// Where a peer listens: a host name or IP address, and a TCP port.
+/// The host name or IP address, and the TCP port, at which a peer listens.
 package struct PeerAddress: Hashable, Sendable, CustomStringConvertible {
     /// A name to be resolved at every dial, or an IP address.
     package let host: String
-    /// The TCP port; 0 only to bind a free one.
+    /// The TCP port; 0 is allowed only when binding, and picks a free port.
     package let port: Int
 
     package init(host: String, port: Int) {
@@ -10,7 +10,7 @@ package struct PeerAddress: Hashable, Sendable, CustomStringConvertible {
         self.port = port
     }
 
-    /// Reads `HOST:PORT`, with an IPv6 host in brackets; nil for anything else.
+    /// Parses `HOST:PORT`, with an IPv6 host in brackets; returns nil for any other text.
     package init?(_ text: String) {
         guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }),
             let colon = text.lastIndex(of: ":"), colon != text.startIndex
@@ -25,7 +25,7 @@ package struct PeerAddress: Hashable, Sendable, CustomStringConvertible {
         self.init(host: host, port: port)
     }
 
-    /// It stands for all addresses of a machine.
+    /// Whether the host is a wildcard that stands for all addresses of a machine.
     package var isWildcard: Bool { ["0.0.0.0", "::", "*"].contains(host) }
 
     package var description: String {

@@ -1,26 +1,25 @@
 package import Raft
 
-/// Who this node is and how it talks to its peers.
+/// This node's identity and the settings of its connections to peers.
 package struct PeerNetworkConfiguration: Sendable {
     /// This node's name.
     package var node: NodeID
-    /// The cluster it belongs to.
     package var cluster: ClusterIdentity
-    /// The incarnation of its data directory.
+    /// The incarnation of this node's data directory.
     package var incarnation: Incarnation
-    /// Where it listens for its peers.
+    /// The address on which this node listens for peers.
     package var listen: PeerAddress
-    /// Where they reach it, if that is elsewhere.
+    /// The address at which peers reach this node, if it differs from `listen`.
     package var advertised: PeerAddress?
-    /// The versions of the application's messages that it understands.
+    /// The versions of the application's protocol that this node supports.
     package var versions: ClosedRange<UInt16>
-    /// The bounds it keeps.
     package var limits = PeerNetworkLimits()
-    /// Nil: plain text.
+    /// The TLS setup for peer connections; nil means plain text.
     package var security: PeerSecurity?
-    /// Whether what was sent leaves by itself at the end of the loop's turn.
+    /// Whether queued frames are flushed automatically at the end of the event loop's turn.
     ///
-    /// An owner that calls ``PeerNetwork/flush()`` after every turn of its own saves one loop task a turn by turning it off.
+    /// An owner that calls ``PeerNetwork/flush()`` after each of its own turns can turn this off, and save one task per
+    /// turn.
     package var flushesAutomatically = true
 
     package init(

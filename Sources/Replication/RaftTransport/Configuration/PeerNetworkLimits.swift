@@ -1,49 +1,50 @@
 package import NIOCore
 
-/// Every bound that the network between peers keeps.
+/// The size limits and timeouts of the connections between nodes.
 package struct PeerNetworkLimits: Sendable {
-    /// The owner is told each time that so much more of one frame has arrived.
+    /// The delegate is notified each time this many more bytes of one frame have arrived.
     ///
-    /// Where that takes longer than an election timeout, below some 1 Mbit/s, a leader with a better line is looked for.
+    /// If that takes longer than an election timeout, at less than about 1 Mbit/s, the cluster elects a leader with a
+    /// better link.
     package static let progressBytes = 32 << 10
 
-    /// The longest payload of one frame, in bytes; a frame that announces more ends its connection.
+    /// The maximum payload of one frame, in bytes; a frame that declares more closes its connection.
     package var payloadBytesMax = 8 << 20
-    /// What may wait for one peer's socket, in bytes; beyond it frames are dropped.
+    /// The maximum bytes queued for one peer's socket; further frames are dropped.
     package var outboundBytesMax = 32 << 20
     /// The largest buffer that is kept for reuse once it is empty, in bytes.
     package var retainedBufferBytesMax = 256 << 10
-    /// How many accepted connections may be open at once.
+    /// The maximum number of inbound connections.
     package var acceptedConnectionsMax = 64
-    /// How long a dial may take until TCP is connected.
+    /// The timeout for establishing a TCP connection.
     package var connectTimeout = TimeAmount.seconds(2)
-    /// How long either side waits for the other's part of the handshake.
+    /// The timeout for the other side's part of the handshake.
     package var handshakeTimeout = TimeAmount.seconds(2)
-    /// How long a connection may be silent before it is taken for dead.
+    /// The time without any data after which a connection is considered dead.
     ///
-    /// Both ends send a keep-alive when they have had nothing to say for a quarter of this time.
+    /// Each end sends a keep-alive when it has sent nothing for a quarter of this time.
     package var silenceMax = TimeAmount.seconds(5)
     /// The pause after the first failed dial.
     package var backoffFirst = TimeAmount.milliseconds(50)
     /// The longest pause between two dials.
     package var backoffMax = TimeAmount.seconds(1)
-    /// A peer that can't be reached for so long is worth a warning.
+    /// The time for which a peer must be unreachable before a warning is logged.
     package var absenceWarningDelay = TimeAmount.seconds(10)
-    /// At most one log line about strangers and garbage in this time.
+    /// The minimum interval between log messages about unknown peers and malformed input.
     package var logInterval = TimeAmount.seconds(10)
 
     package init() {}
 
-    /// How often connections are looked at: fine enough for both time-outs.
+    /// The interval at which connections are checked, which is an eighth of the shorter of the two timeouts.
     var tickInterval: TimeAmount {
         let shortest = min(silenceMax.nanoseconds, handshakeTimeout.nanoseconds)
         return .nanoseconds(max(shortest / 8, 1_000_000))
     }
 
-    /// The ticks without a byte after which a connection is dead.
+    /// The number of ticks without any data after which a connection is considered dead.
     ///
-    /// Ticks are counted, not time, so that a loop that was itself stopped for a while (a
-    /// suspended process) reads what waits in its sockets before it judges its peers.
+    /// Ticks are counted instead of time, so that a process that was suspended reads its sockets before it declares its
+    /// peers dead.
     var silentTicksMax: Int {
         Int((silenceMax.nanoseconds - 1) / tickInterval.nanoseconds) + 1
     }

@@ -1,19 +1,19 @@
 package import NIOCore
 package import Raft
 
-/// What secures the connections between nodes; without it they are plain text.
+/// The hooks that secure the connections between nodes, which are otherwise plain text.
 ///
-/// The network knows no TLS: it says when a channel is to be secured, and asks who is at the other end.
+/// `PeerNetwork` itself knows nothing of TLS: it calls these hooks to secure a channel and to verify the peer.
 package struct PeerSecurity: Sendable {
-    /// Whether a peer that speaks plain text alone is spoken to, while a cluster changes over.
+    /// Whether peers that only speak plain text are accepted, while a cluster migrates to TLS.
     package var allowsPlaintext: Bool
     /// Secures a channel that was accepted, before anything is read.
     package var accept: @Sendable (any Channel) throws -> Void
     /// Secures a channel to a peer that is being dialled.
     package var dial: @Sendable (any Channel) throws -> Void
-    /// Why the other side can't be that node at that address; nil when it may be.
+    /// Returns the reason why the channel's other end can't be that node at that address, or nil if it can.
     package var objection: @Sendable (any Channel, NodeID, PeerAddress?) -> String?
-    /// Where the operator says that nodes are, members or not.
+    /// The addresses that the operator has configured for nodes, whether or not they are members.
     package var named: [NodeID: PeerAddress] = [:]
 
     package init(

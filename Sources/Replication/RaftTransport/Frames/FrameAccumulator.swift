@@ -1,9 +1,9 @@
 import NIOCore
 
-/// Keeps the beginning of a frame until the rest of it arrives.
+/// Buffers the start of a frame until the rest arrives.
 ///
-/// It grows with the bytes that came, never with the length that a header announces, so a liar
-/// costs no memory. A read that begins and ends on a frame's edge is never copied.
+/// The buffer grows with the bytes received, never with the length that a header declares, so a false length costs no
+/// memory. A read that contains only whole frames is never copied.
 struct FrameAccumulator {
     private var pending = ByteBuffer()
     private var isLent = false
@@ -13,13 +13,13 @@ struct FrameAccumulator {
         self.retainedBytesMax = retainedBytesMax
     }
 
-    /// How many bytes wait for the rest of their frame.
+    /// The number of buffered bytes of an incomplete frame.
     var byteCount: Int { pending.readableBytes }
 
-    /// Everything that is to be read now: what was kept, and `bytes` after it.
+    /// Returns the buffered bytes followed by the newly received `bytes`.
     mutating func join(_ bytes: ByteBuffer) -> ByteBuffer {
         guard pending.readableBytes > 0 else { return bytes }
-        // Moved out, so that appending finds its storage unshared.
+        // Move the buffer out, so that appending doesn't trigger copy-on-write.
         var joined = ByteBuffer()
         swap(&joined, &pending)
         joined.writeImmutableBuffer(bytes)
@@ -27,7 +27,7 @@ struct FrameAccumulator {
         return joined
     }
 
-    /// Keeps the unread end of what ``join(_:)`` gave.
+    /// Saves the unread rest of the buffer that ``join(_:)`` returned.
     mutating func keep(_ unread: consuming ByteBuffer) {
         if isLent {
             isLent = false

@@ -1,6 +1,6 @@
-/// What is wrong with bytes that claim to be a frame; each ends the connection that brought them.
+/// A defect in a received frame, which closes the connection that it came on.
 package enum FrameFault: Error, Hashable, Sendable {
-    /// The announced payload is longer than the limit.
+    /// The declared payload length exceeds the limit.
     case oversized(payloadBytes: Int)
     /// The frame's format is one that this node doesn't know.
     case version(UInt8)
@@ -8,6 +8,6 @@ package enum FrameFault: Error, Hashable, Sendable {
     case flags(UInt16)
     /// The frame is for a replication group that doesn't exist.
     case group(UInt32)
-    /// Header or payload were changed on the way.
+    /// The header or the payload was corrupted in transit.
     case checksum
 }

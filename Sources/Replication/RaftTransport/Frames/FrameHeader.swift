@@ -1,14 +1,14 @@
 import NIOCore
 
-/// The sixteen bytes before a payload, all integers little-endian.
+/// The 16-byte header of a frame, with all integers little-endian.
+///
 /// ```
 /// offset  0        4        5     6      8      12        16
 ///         payload  format   kind  flags  group  CRC-32C   payload …
 ///         bytes    version
 /// ```
-/// The checksum covers the first twelve bytes and the payload. Flags and group are always 0 for
-/// now; anything else is refused rather than ignored, so that their later use is no surprise to an
-/// old node.
+/// The checksum covers the first twelve bytes and the payload. The flags and the group are always 0. Other values are
+/// refused, so that an old node can't silently misread a later release that uses them.
 struct FrameHeader {
     static let byteCount = 16
     static let formatVersion: UInt8 = 1
@@ -17,10 +17,9 @@ struct FrameHeader {
     let kind: UInt8
     let payloadByteCount: Int
 
-    /// The header of the whole and undamaged frame that begins at `offset`.
+    /// Verifies the frame that starts at `offset` and returns its header, or returns nil if more bytes are needed.
     ///
-    /// - Returns: nil when more bytes are needed. The announced length is checked as soon as the
-    ///   header is there, before anything waits or makes room for the payload.
+    /// The declared length is checked as soon as the header is complete, before any wait or allocation for the payload.
     static func next(
         in bytes: RawSpan,
         at offset: Int,
@@ -51,16 +50,14 @@ struct FrameHeader {
         return FrameHeader(kind: kind(in: bytes, at: offset), payloadByteCount: payloadByteCount)
     }
 
-    /// What the header at `offset` says that its frame is.
+    /// Returns the frame kind from the header at `offset`.
     static func kind(in bytes: RawSpan, at offset: Int) -> UInt8 {
         bytes.littleEndian(UInt8.self, at: offset + 5)
     }
 
-    /// Appends one frame; `payload` writes its bytes at the buffer's end, and the header is filled
-    /// in afterwards.
+    /// Appends one frame, whose bytes `payload` writes at the end of the buffer, and returns the payload's length.
     ///
-    /// - Returns: the payload's length in bytes. The header holds it modulo 2³², so the caller
-    ///   takes the frame back if it is over a limit.
+    /// The header stores that length modulo 2³², so the caller must remove the frame if it exceeds a limit.
     @discardableResult
     static func append(
         kind: UInt8,
@@ -82,7 +79,7 @@ struct FrameHeader {
         return payloadByteCount
     }
 
-    /// The checksum of the frame that begins so far behind the reader index and ends the buffer.
+    /// Returns the checksum of the buffer's last frame, which starts `offset` bytes after the reader index.
     private static func checksum(of buffer: ByteBuffer, droppingFirst offset: Int) -> UInt32 {
         let frame = buffer.readableBytesSpan.extracting(droppingFirst: offset)
         return frame.extracting(droppingFirst: byteCount).checksum(

@@ -1,8 +1,8 @@
 import NIOCore
 
-/// The frames that wait for one socket: one buffer is filled while at most one other is written.
+/// The frames queued for one socket, double-buffered: one buffer is filled while at most one other is being written.
 ///
-/// Invariant: `byteCount <= byteCountMax`.
+/// Invariant: `byteCount <= limits.outboundBytesMax`.
 struct OutboundBuffer {
     private var filling = ByteBuffer()
     private var spare = ByteBuffer()
@@ -13,10 +13,11 @@ struct OutboundBuffer {
         self.limits = limits
     }
 
-    /// Everything that was accepted and isn't with the kernel yet.
+    /// The bytes that are queued or being written, and have not yet been passed to the kernel.
     var byteCount: Int { filling.readableBytes + inFlightByteCount }
 
-    /// Appends a frame whose payload `payload` writes, or leaves the buffer as it was.
+    /// Appends a frame whose bytes `payload` writes, or drops it and leaves the buffer unchanged if a limit is
+    /// exceeded.
     mutating func append(kind: UInt8, payload: (inout ByteBuffer) -> Void) -> SendOutcome {
         guard byteCount < limits.outboundBytesMax else { return .dropped(.overflow) }
         let start = filling.writerIndex
@@ -32,7 +33,7 @@ struct OutboundBuffer {
         return .queued
     }
 
-    /// Takes all that was appended as one write, unless the write before it is still under way.
+    /// Takes all queued frames as one write; returns nil if there are none or the previous write is still in flight.
     mutating func takeBatch() -> ByteBuffer? {
         guard inFlightByteCount == 0, filling.readableBytes > 0 else { return nil }
         var batch = ByteBuffer()
@@ -42,12 +43,12 @@ struct OutboundBuffer {
         return batch
     }
 
-    /// The batch that was taken last is with the kernel.
+    /// Records that the last batch taken has been passed to the kernel.
     mutating func batchWritten() {
         inFlightByteCount = 0
     }
 
-    /// Gives a batch's storage back for reuse, if its write has already ended.
+    /// Keeps a batch's buffer for reuse, if its write has already completed.
     mutating func recycle(_ batch: consuming ByteBuffer) {
         guard inFlightByteCount == 0, batch.capacity <= limits.retainedBufferBytesMax else {
             return

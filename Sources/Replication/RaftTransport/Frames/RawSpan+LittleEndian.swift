@@ -1,7 +1,7 @@
 import CChecksum
 
 extension RawSpan {
-    /// Reads an integer whose least significant byte comes first; the range must be inside.
+    /// Reads a little-endian integer, which must lie within the span.
     func littleEndian<Value: FixedWidthInteger & BitwiseCopyable>(
         _ type: Value.Type,
         at offset: Int
@@ -9,7 +9,7 @@ extension RawSpan {
         Value(littleEndian: unsafeLoadUnaligned(fromByteOffset: offset, as: type))
     }
 
-    /// Reads an integer whose most significant byte comes first; the range must be inside.
+    /// Reads a big-endian integer, which must lie within the span.
     func bigEndian<Value: FixedWidthInteger & BitwiseCopyable>(
         _ type: Value.Type,
         at offset: Int

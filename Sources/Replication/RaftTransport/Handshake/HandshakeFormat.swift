@@ -1,13 +1,14 @@
 import NIOCore
 import Raft
 
-/// What the payloads of the handshake share.
+/// The encoding helpers that the handshake's messages share.
 ///
-/// Integers are little-endian, names have their length before them. A later version may append fields; an older reader ignores what it doesn't know.
+/// Integers are little-endian, and names are length-prefixed. A later release may append fields, which an older reader
+/// ignores.
 enum HandshakeFormat {
     /// `ESTQ`, the first bytes of every handshake payload.
     static let magic: UInt32 = 0x5154_5345
-    /// The longest payload that is read from a connection before it is trusted.
+    /// The maximum payload accepted on a connection before its handshake has succeeded.
     static let payloadBytesMax = 512
     /// The only replication group there is.
     static let group: UInt32 = 0
@@ -23,15 +24,13 @@ enum HandshakeFormat {
         )
     }
 
-    /// Appends the ledger's identity if the node knows it.
-    ///
-    /// It is the last field of a payload.
+    /// Appends the ledger's identity, which is a payload's last field, if the node knows it.
     static func write(_ ledger: LedgerID?, to buffer: inout ByteBuffer) {
         guard let ledger else { return }
         buffer.writeMultipleIntegers(ledger.high, ledger.low, endianness: .big)
     }
 
-    /// Returns nil if the payload ends first, as that of an earlier release or of an empty node does.
+    /// Reads the ledger's identity, or returns nil if it is absent, as it is from an earlier release or an empty node.
     static func readLedger(_ bytes: RawSpan, at offset: Int) -> LedgerID? {
         guard offset + 16 <= bytes.byteCount else { return nil }
         return LedgerID(
@@ -55,7 +54,7 @@ enum HandshakeFormat {
         buffer.writeString(text)
     }
 
-    /// Reads an address and moves `offset` behind it; nil when it is empty.
+    /// Reads an address and advances `offset` past it; returns nil if the address is empty.
     static func readAddress(
         _ bytes: RawSpan,
         at offset: inout Int
@@ -75,7 +74,7 @@ enum HandshakeFormat {
         return address
     }
 
-    /// Reads a name and moves `offset` behind it; nil when there is none.
+    /// Reads a node name and advances `offset` past it; returns nil if the name is missing or invalid.
     static func readNode(_ bytes: RawSpan, at offset: inout Int) -> NodeID? {
         guard offset < bytes.byteCount else { return nil }
         let start = offset + 1

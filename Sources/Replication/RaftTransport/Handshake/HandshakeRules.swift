@@ -1,8 +1,9 @@
 import Raft
 
-/// What one node demands of another before it trusts its frames.
+/// The checks that a peer must pass in the handshake before its frames are accepted.
 ///
-/// Pure, so that each rule can be tried alone. Whether the node is a member is the owner's to say, and asked last.
+/// They are pure, so that each can be tested alone. Whether the peer is a member is checked afterwards, by the
+/// network's delegate.
 struct HandshakeRules {
     let node: NodeID
     let cluster: ClusterIdentity
@@ -20,13 +21,13 @@ struct HandshakeRules {
         address = configuration.advertised ?? configuration.listen
     }
 
-    /// From now on peers must speak this version at least.
+    /// Raises the minimum protocol version that peers must support in future handshakes.
     mutating func demand(version: UInt16) {
         let lowest = min(max(version, versions.lowerBound), versions.upperBound)
         versions = lowest...versions.upperBound
     }
 
-    /// What this node says when it dials `peer`.
+    /// Returns the `Hello` that this node sends when it dials `peer`.
     func hello(to peer: NodeID) -> Hello {
         Hello(
             versions: versions,
@@ -39,7 +40,7 @@ struct HandshakeRules {
         )
     }
 
-    /// The answer to an acceptable hello; speaks the highest version that both know.
+    /// Checks a `Hello` and returns the `Welcome` for it, with the highest protocol version that both nodes support.
     func welcome(_ hello: Hello) throws(Refusal) -> Welcome {
         guard hello.group == HandshakeFormat.group
         else { throw Refusal(.wrongGroup, "no group \(hello.group)") }
@@ -59,7 +60,7 @@ struct HandshakeRules {
         return Welcome(version: version, incarnation: incarnation, cluster: cluster, node: node)
     }
 
-    /// Checks what the node that was dialled as `peer` says of itself.
+    /// Checks the `Welcome` from the node that was dialled as `peer`.
     func check(_ welcome: Welcome, from peer: NodeID) throws(Refusal) {
         guard welcome.group == HandshakeFormat.group
         else { throw Refusal(.wrongGroup, "answered for group \(welcome.group)") }

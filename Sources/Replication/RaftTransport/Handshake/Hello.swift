@@ -1,7 +1,7 @@
 import NIOCore
 import Raft
 
-/// The dialler's first frame: who it is and whom it expects to meet.
+/// The dialling node's first frame, which names that node and the node that it expects to reach.
 struct Hello: Equatable {
     var versions: ClosedRange<UInt16>
     var group = HandshakeFormat.group
@@ -9,7 +9,7 @@ struct Hello: Equatable {
     var cluster: ClusterIdentity
     var node: NodeID
     var expected: NodeID
-    /// Where the dialler itself listens, as its peers reach it; nil if it doesn't say.
+    /// The address at which peers reach the dialling node; nil if it gives none.
     var returnAddress: PeerAddress?
     /// The ledger that the dialler holds; nil if it holds none yet, or runs an earlier release.
     var ledger: LedgerID?
@@ -34,7 +34,7 @@ struct Hello: Equatable {
 }
 
 extension Hello {
-    /// Reads a hello; throws ``Refusal/Reason/malformed`` when it isn't one.
+    /// Decodes a `Hello`; throws ``Refusal/Reason/malformed`` if the bytes are not one.
     init(reading bytes: RawSpan) throws(Refusal) {
         guard bytes.byteCount >= Self.fixedByteCount,
             bytes.littleEndian(UInt32.self, at: 0) == HandshakeFormat.magic

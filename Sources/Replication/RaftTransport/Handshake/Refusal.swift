@@ -1,33 +1,33 @@
 import NIOCore
 
-/// One node's answer to a handshake that it doesn't accept: a code for machines, a text for people.
+/// A node's rejection of a handshake, with a code for programs and a text for people.
 package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What is wrong with the handshake; the numbers are part of the wire format.
+    /// The reason for a refusal; the numbers are part of the wire format.
     package enum Reason: UInt8, Hashable, Sendable {
-        /// It is not a handshake of this protocol.
+        /// The bytes are not a handshake of this protocol.
         case malformed = 1
         /// The two nodes belong to different clusters.
         case wrongCluster = 2
-        /// The node that answers is not the one that was asked for.
+        /// The node that answered is not the one that was dialled.
         case wrongNode = 3
         /// There is no protocol version that both understand.
         case versionMismatch = 4
-        /// A node talks to itself.
+        /// A node has connected to itself, or to another node with its name.
         case selfConnection = 5
-        /// The owner doesn't know the node, or not with this data directory.
+        /// The node is not a known member, or has a different data directory than the member of that name.
         case unauthorized = 6
         /// The replication group doesn't exist.
         case wrongGroup = 7
-        /// The node was removed from the cluster, for good.
+        /// The node was permanently removed from the cluster.
         case retired = 8
-        /// The two nodes have one cluster id, but hold different ledgers.
+        /// The two nodes have the same cluster id, but hold different ledgers.
         case wrongLedger = 9
-        /// A code that this version doesn't know.
+        /// The peer sent a code that this release doesn't know.
         case other = 255
     }
 
     package let reason: Reason
-    /// The facts, for a log; printable ASCII, at most 200 bytes.
+    /// The details for the log, as at most 200 bytes of printable ASCII.
     package let text: String
 
     static let textBytesMax = 200
@@ -46,7 +46,7 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
         buffer.writeString(text)
     }
 
-    /// Reads a refusal; nil when it isn't one.
+    /// Decodes a refusal; returns nil if the bytes are not one.
     init?(reading bytes: RawSpan) {
         guard bytes.byteCount >= Self.fixedByteCount,
             bytes.littleEndian(UInt32.self, at: 0) == HandshakeFormat.magic
@@ -58,7 +58,7 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
         self.init(Reason(rawValue: code) ?? .other, text)
     }
 
-    /// What a stranger sends must not write control characters into a log.
+    /// Replaces unprintable bytes, so that an untrusted peer can't write control characters into a log.
     private static func printable(_ bytes: some Sequence<UInt8>) -> String {
         let visible = bytes.prefix(textBytesMax).map {
             (0x20...0x7E).contains($0) ? $0 : UInt8(ascii: "?")

@@ -1,7 +1,7 @@
 import NIOCore
 import Raft
 
-/// The acceptor's first frame: who it is and which version of the messages will be spoken.
+/// The listening node's first frame, which names that node and the protocol version for the connection.
 struct Welcome: Equatable {
     var version: UInt16
     var group = HandshakeFormat.group
@@ -26,7 +26,7 @@ struct Welcome: Equatable {
 }
 
 extension Welcome {
-    /// Reads a welcome; throws ``Refusal/Reason/malformed`` when it isn't one.
+    /// Decodes a `Welcome`; throws ``Refusal/Reason/malformed`` if the bytes are not one.
     init(reading bytes: RawSpan) throws(Refusal) {
         guard bytes.byteCount >= Self.fixedByteCount,
             bytes.littleEndian(UInt32.self, at: 0) == HandshakeFormat.magic

@@ -1,16 +1,15 @@
 import NIOCore
 import Raft
 
-/// A connection that a peer dialled: this node only receives on it.
+/// An inbound connection, on which this node receives a peer's messages.
 ///
-/// All it sends is its part of the handshake and signs of life.
+/// It sends only its part of the handshake and keep-alives.
 final class AcceptedConnection: FrameEndpoint {
     private enum Phase {
-        /// Nobody yet; then ``open`` or ``ended``.
+        /// The peer has not identified itself yet.
         case awaitingHello(until: NIODeadline)
-        /// An authorized peer; then ``ended``.
+        /// The peer is authorized, and its frames are delivered.
         case open(InboundPeer)
-        /// Over.
         case ended
     }
 
@@ -18,7 +17,7 @@ final class AcceptedConnection: FrameEndpoint {
     private let network: PeerNetwork
     private var phase: Phase
     private var liveness: Liveness
-    /// Whether a test cut the way from this peer: what it sends is lost.
+    /// Whether a test has cut the link from this peer, so that everything it sends is discarded.
     var isCut = false
 
     init(channel: any Channel, network: PeerNetwork) {
@@ -28,7 +27,7 @@ final class AcceptedConnection: FrameEndpoint {
         liveness = Liveness(silentTicksMax: network.limits.silentTicksMax)
     }
 
-    /// Who dialled, once that is known and agreed.
+    /// The peer that dialled, once the handshake has succeeded.
     var peer: NodeID? {
         guard case .open(let inbound) = phase else { return nil }
         return inbound.peer
@@ -93,7 +92,7 @@ final class AcceptedConnection: FrameEndpoint {
         do throws(Refusal) {
             let hello = try Hello(reading: payload)
             isCut = network.isCut(.inbound, hello.node)
-            // A cut way stays silent, as a broken cable would, and the time-out ends it.
+            // A cut link stays silent, like a broken cable, until the timeout closes it.
             guard !isCut else { return }
             do throws(Refusal) {
                 try network.identify(hello.node, on: channel)
@@ -126,7 +125,7 @@ final class AcceptedConnection: FrameEndpoint {
         liveness.noteSent()
     }
 
-    // MARK: time and end
+    // MARK: timeouts and closing
 
     func tick() {
         switch phase {

@@ -1,7 +1,8 @@
 import NIOCore
 
-/// The growing pauses between attempts to reach a peer: each twice the one before up to a cap,
-/// of which a random part between half and all is waited, so that nodes don't dial in step.
+/// Exponential backoff between attempts to reach a peer.
+///
+/// The delay doubles up to a cap, and each pause is a random 50 to 100% of it, so that nodes don't dial in step.
 struct Backoff {
     private let first: TimeAmount
     private let cap: TimeAmount

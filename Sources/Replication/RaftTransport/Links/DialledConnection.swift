@@ -1,18 +1,17 @@
 import NIOCore
 import Raft
 
-/// A connection that this node dialled: it only sends on it.
+/// An outbound connection, on which this node sends its messages to a peer.
 ///
-/// All it reads is the acceptor's part of the handshake and signs of life.
+/// It receives only the peer's part of the handshake and keep-alives.
 final class DialledConnection: FrameEndpoint {
     private enum Phase {
-        /// TCP is being connected; then ``awaitingWelcome`` or ``ended``.
+        /// The TCP connection is being established.
         case connecting
-        /// The hello has left; then ``open`` or ``ended``.
+        /// The `Hello` was sent, and the peer has not replied yet.
         case awaitingWelcome(until: NIODeadline)
-        /// Frames may flow; then ``ended``.
+        /// The handshake has succeeded, and frames can be sent.
         case open
-        /// Over.
         case ended
     }
 
@@ -33,16 +32,15 @@ final class DialledConnection: FrameEndpoint {
 
     // MARK: sending
 
-    /// Bytes that are accepted and not with the kernel yet.
+    /// The bytes that are queued and have not yet been passed to the kernel.
     var waitingByteCount: Int { outbound.byteCount }
 
-    /// Appends a frame to what leaves with the next flush.
+    /// Queues a frame for the next flush.
     func append(kind: UInt8, payload: (inout ByteBuffer) -> Void) -> SendOutcome {
         outbound.append(kind: kind, payload: payload)
     }
 
-    /// Writes all that was appended in one go, unless the write before it is still under way; what
-    /// comes together meanwhile follows it as one.
+    /// Writes all queued frames as one batch, or, if a write is still in flight, as soon as that write completes.
     func flush() {
         guard let batch = outbound.takeBatch() else { return }
         link.countWritten(byteCount: batch.readableBytes)
@@ -59,7 +57,7 @@ final class DialledConnection: FrameEndpoint {
 
     // MARK: handshake
 
-    /// Says hello, once TCP is connected.
+    /// Sends the `Hello` once the TCP connection is established.
     func sendHello() {
         guard case .connecting = phase else { return }
         phase = .awaitingWelcome(until: network.now + network.limits.handshakeTimeout)
@@ -114,7 +112,7 @@ final class DialledConnection: FrameEndpoint {
         }
     }
 
-    // MARK: time and end
+    // MARK: timeouts and closing
 
     func tick() {
         switch phase {
@@ -131,7 +129,7 @@ final class DialledConnection: FrameEndpoint {
     }
 
     private func sendKeepAlive() {
-        // While a write is stuck, another would not arrive any sooner.
+        // While a write is stuck, a keep-alive queued behind it would not arrive any sooner.
         guard !link.isCut, outbound.byteCount == 0 else { return }
         _ = outbound.append(kind: FrameKind.keepAlive) { _ in }
         flush()

@@ -2,28 +2,28 @@ import NIOCore
 
 /// One end of a connection, as its ``FrameHandler`` sees it.
 protocol FrameEndpoint: AnyObject {
-    /// The longest payload that is acceptable now.
+    /// The maximum payload size that the connection accepts in its current phase.
     var payloadBytesMax: Int { get }
-    /// False once the connection has ended: whatever is still read is thrown away.
+    /// False once the connection has ended, after which incoming bytes are discarded.
     var isReading: Bool { get }
-    /// How large an empty buffer may be and still be kept.
+    /// The capacity up to which an empty buffer is kept for reuse.
     var retainedBufferBytesMax: Int { get }
 
-    /// Some bytes arrived.
+    /// Called whenever any bytes arrive.
     func noteReceived()
-    /// A long frame has got further by a piece.
+    /// Called when another chunk of a long, still incomplete frame has arrived.
     func arriving(kind: UInt8)
-    /// A whole and undamaged frame arrived.
+    /// Called with each complete frame whose checksum is valid.
     func received(kind: UInt8, payload: RawSpan)
-    /// All frames of one read of the socket were given.
+    /// Called after all frames from one socket read have been delivered.
     func readCompleted()
-    /// The connection is over; may be called more than once.
+    /// Called when the connection ends, possibly more than once.
     func ended(_ failure: LinkFailure)
 }
 
-/// Cuts what a socket brings into frames and gives them to its endpoint, without copying payloads.
+/// Splits a socket's bytes into frames and passes them to an endpoint, without copying payloads.
 ///
-/// Generic, so that the calls for each frame are direct.
+/// The class is generic so that the calls for each frame are dispatched statically.
 final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -35,7 +35,7 @@ final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
         accumulator = FrameAccumulator(retainedBytesMax: endpoint.retainedBufferBytesMax)
     }
 
-    /// Fits out the pipeline of a new channel.
+    /// Adds a `FrameHandler` to the pipeline of a new channel.
     static func install(_ endpoint: Endpoint, in channel: any Channel) throws {
         try channel.pipeline.syncOperations.addHandler(FrameHandler(endpoint))
     }
@@ -54,11 +54,11 @@ final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
         } catch {
             endpoint.ended(.damaged(error))
         }
-        // A socket that was closed during a read doesn't announce the read's end.
+        // A socket that was closed during a read gets no `channelReadComplete`.
         if !endpoint.isReading { endpoint.readCompleted() }
     }
 
-    /// Gives every whole frame to the endpoint; returns how many bytes they were.
+    /// Passes every complete frame to the endpoint, and returns the number of bytes consumed.
     private func deliver(_ bytes: RawSpan) throws(FrameFault) -> Int {
         var offset = 0
         while endpoint.isReading,

@@ -1,7 +1,7 @@
 import NIOCore
 import Raft
 
-/// What is remembered of a peer that dials this node, from one of its connections to the next.
+/// The status of a peer's inbound connections, which is kept across its reconnects.
 final class InboundPeer {
     let peer: NodeID
     var status: PeerLinkStatus.Inbound

@@ -1,30 +1,30 @@
-/// Why a connection between two nodes ended or could not begin.
+/// The reason why a connection between two nodes ended or could not be established.
 package enum LinkFailure: Error, Hashable, Sendable {
-    /// TCP could not connect; the text is the system's.
+    /// The TCP connection failed, with the operating system's message.
     case unreachable(String)
-    /// The other side did not say who it is in time.
+    /// The other side did not complete the handshake in time.
     case handshakeTimedOut
     /// The peer refused this node.
     case refused(Refusal)
     /// This node refused the peer.
     case mistrusted(Refusal)
-    /// Damaged or foreign bytes arrived.
+    /// The bytes received were corrupt, or not of this protocol.
     case damaged(FrameFault)
-    /// A frame of this kind has no place in the conversation at this point.
+    /// A frame of this kind is not allowed in the connection's current phase.
     case unexpectedFrame(kind: UInt8)
-    /// Nothing was heard for longer than ``PeerNetworkLimits/silenceMax``.
+    /// Nothing was received for longer than ``PeerNetworkLimits/silenceMax``.
     case silent
     /// The other side closed the connection.
     case closed
-    /// The socket failed; the text is the system's.
+    /// The socket failed, with the operating system's message.
     case socket(String)
-    /// A newer connection of the same node took its place.
+    /// A newer connection from the same node replaced this one.
     case superseded
-    /// The owner removed the peer, or changed its address.
+    /// The network's owner removed the peer, or changed its address.
     case peersChanged
-    /// The owner found fault with what the peer sent.
+    /// The network's owner closed the connection because the peer sent an invalid message.
     case dismissed(String)
-    /// A test cut the way.
+    /// A test cut the link.
     case cut
     /// Too many connections are open.
     case tooManyConnections
@@ -54,7 +54,7 @@ package enum LinkFailure: Error, Hashable, Sendable {
 }
 
 extension LinkFailure: CustomStringConvertible {
-    /// The kind of failure and what is known of it, for people: `unreachable: Connection refused`.
+    /// The kind of failure with its details, for people; for example `unreachable: Connection refused`.
     package var description: String {
         switch self {
         case .unreachable(let text), .socket(let text), .dismissed(let text): "\(code): \(text)"

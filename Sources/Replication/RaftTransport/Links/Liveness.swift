@@ -1,8 +1,8 @@
-/// Decides, tick by tick, whether a connection is dead and whether it is time for a sign of life.
+/// Decides on each tick whether a connection is dead, and whether it should send a keep-alive.
 ///
-/// Ticks are counted and no clock is read, so activity costs nothing per frame.
+/// It counts ticks and reads no clock, so tracking activity costs almost nothing per frame.
 struct Liveness {
-    /// What a connection must do after a tick.
+    /// The action that a connection must take after a tick.
     enum Action: Equatable {
         case nothing
         case sendKeepAlive
@@ -19,10 +19,8 @@ struct Liveness {
         quietTicksMax = max(silentTicksMax / 4, 1)
     }
 
-    /// Bytes arrived.
     mutating func noteReceived() { silentTicks = 0 }
 
-    /// Bytes were written.
     mutating func noteSent() { quietTicks = 0 }
 
     mutating func tick() -> Action {

@@ -4,14 +4,13 @@ import NIOPosix
 import NetSupport
 import Raft
 
-/// The sending side of one peer: dials it, again and again with growing pauses, and holds the
-/// connection while there is one.
+/// The outbound link to one peer, which dials that peer, redials with backoff, and holds the current connection.
 ///
-/// Invariants: at most one attempt or connection is under way; a callback of an earlier one
-/// changes nothing. `open` is nil or equal to `current`.
+/// Invariants: at most one attempt or connection is active, and callbacks from earlier ones are ignored. `open` is nil
+/// or equal to `current`.
 final class PeerLink {
     let peer: NodeID
-    /// Whether a test cut the way to this peer: what is sent is lost.
+    /// Whether a test has cut the link to this peer, so that everything sent is discarded.
     var isCut = false
 
     private let network: PeerNetwork
@@ -19,7 +18,7 @@ final class PeerLink {
     private var status: PeerLinkStatus.Outbound
     private var backoff: Backoff
     private var attempt = 0
-    /// Channels of the dial under way: more than one when a name has several addresses.
+    /// The channels of the dial in progress, of which there are several if the host name has several addresses.
     private var candidates: [DialledConnection] = []
     private var current: DialledConnection?
     private var open: DialledConnection?
@@ -27,10 +26,10 @@ final class PeerLink {
     private var loggedFailure: String?
     private var absence: Absence?
     private var hasReportedOverflow = false
-    /// The next attempt is in plain text, since the last one by TLS came to nothing.
+    /// Whether the next attempt uses plain text, because the last attempt with TLS failed.
     private var isPlaintextNext = false
 
-    /// Attempts have failed, and none has succeeded since.
+    /// How long the peer has been unreachable, or that its absence has already been logged.
     private enum Absence {
         case since(NIODeadline)
         case reported
@@ -46,23 +45,22 @@ final class PeerLink {
         status = PeerLinkStatus.Outbound(address: address, state: .dialling, since: network.now)
     }
 
-    /// The figures of this side as they are now.
+    /// The current status and counters of this outbound link.
     var currentStatus: PeerLinkStatus.Outbound {
         var status = status
         status.waitingBytes = waitingByteCount
         return status
     }
 
-    /// Bytes that are accepted and not with the kernel yet.
+    /// The bytes that are queued and have not yet been passed to the kernel.
     var waitingByteCount: Int { open?.waitingByteCount ?? 0 }
 
-    /// The version of the messages that is spoken, while connected.
+    /// The negotiated protocol version; nil while disconnected.
     var version: UInt16? { status.version }
 
-    /// Where the peer is dialled.
     var address: PeerAddress { status.address }
 
-    /// Channels that are not closed yet, perhaps.
+    /// All channels of this link that may still be open.
     var channels: [any Channel] {
         candidates.map(\.channel) + (current.map { [$0.channel] } ?? [])
     }
@@ -106,7 +104,7 @@ final class PeerLink {
 
     // MARK: dialling
 
-    /// Begins an attempt, once the network is up; there must be none under way.
+    /// Starts a connection attempt if the network is running; no other attempt may be in progress.
     func dial() {
         redial = nil
         guard network.isDialling else { return }
@@ -116,7 +114,7 @@ final class PeerLink {
         let attempt = attempt
         connect().assumeIsolated().whenComplete { [self] result in
             guard attempt == self.attempt else {
-                // Given up meanwhile.
+                // This attempt was abandoned in the meantime.
                 if case .success(let channel) = result { channel.close(promise: nil) }
                 return
             }
@@ -163,7 +161,7 @@ final class PeerLink {
         }
     }
 
-    // MARK: what becomes of a connection
+    // MARK: connection events
 
     func opened(_ connection: DialledConnection, _ welcome: Welcome) {
         guard connection === current else { return }
@@ -203,7 +201,7 @@ final class PeerLink {
         redial = network.eventLoop.assumeIsolated().scheduleTask(in: pause) { [self] in dial() }
     }
 
-    /// Who doesn't answer to TLS may not speak it yet, and the other way round.
+    /// Alternates between TLS and plain text after a failed handshake, while the cluster allows both.
     private func noteSecurity(_ failure: LinkFailure) {
         guard network.security?.allowsPlaintext == true else { return }
         if case .unreachable = failure { return }
@@ -216,7 +214,7 @@ final class PeerLink {
         network.notify(.changed(peer, state))
     }
 
-    /// One line whenever the reason changes, not one for each attempt.
+    /// Logs a failure only when its kind changes, instead of on every attempt.
     private func log(_ failure: LinkFailure) {
         guard failure.code != loggedFailure else { return }
         loggedFailure = failure.code
@@ -224,7 +222,7 @@ final class PeerLink {
         switch failure {
         case .refused, .mistrusted, .damaged, .unexpectedFrame:
             logger.warning("no connection to peer", metadata: metadata)
-        // Before the welcome it is TLS that fails, mostly over a certificate that somebody must mend.
+        // A socket error before the handshake completes is a TLS failure, usually a certificate that must be fixed.
         case .socket where open == nil && network.security?.allowsPlaintext == false:
             logger.warning("no connection to peer", metadata: metadata)
         default:
@@ -232,7 +230,7 @@ final class PeerLink {
         }
     }
 
-    /// A restart is nobody's concern; a wrong address or a firewall lasts, and is told once.
+    /// Logs one warning when a peer stays unreachable, which suggests a wrong address or a firewall and not a restart.
     private func noteAbsence(_ failure: LinkFailure) {
         absence = absence ?? .since(network.now)
         guard case .since(let start) = absence,
@@ -252,13 +250,13 @@ final class PeerLink {
         ]
     }
 
-    // MARK: the owner's orders
+    // MARK: calls from the network
 
     func tick() {
         current?.tick()
     }
 
-    /// Leaves the old address at once and dials the new one.
+    /// Closes the connection to the old address at once, and dials the new one.
     func move(to address: PeerAddress) {
         stop(.peersChanged)
         status.address = address
@@ -266,7 +264,7 @@ final class PeerLink {
         dial()
     }
 
-    /// Ends for good; nothing happens afterwards.
+    /// Closes the link permanently, with no further attempts to reconnect.
     func remove(_ failure: LinkFailure) {
         stop(failure)
         enter(.removed)

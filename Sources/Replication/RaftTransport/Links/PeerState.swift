@@ -1,13 +1,13 @@
-/// Where this node stands with the connection on which it sends to a peer.
+/// The state of this node's outbound connection to a peer.
 package enum PeerState: Hashable, Sendable {
-    /// TCP is being connected; then ``greeting`` or ``waiting(_:)``.
+    /// The TCP connection is being established.
     case dialling
-    /// The handshake is under way; then ``connected`` or ``waiting(_:)``.
+    /// The handshake is in progress.
     case greeting
-    /// Frames flow; then ``waiting(_:)``.
+    /// The handshake has succeeded, and frames can be sent.
     case connected
-    /// The last attempt or connection ended so, and the next dial is due; then ``dialling``.
+    /// The last attempt or connection ended with this failure, and a redial is scheduled.
     case waiting(LinkFailure)
-    /// The peer is no longer one.
+    /// The node was removed from the set of peers.
     case removed
 }
