@@ -164,7 +164,7 @@ let node: [Target] = [
     ),
 ]
 
-/// What runs in a store.
+/// The agent that runs in a shop, and its API for tills.
 let store: [Target] = [
     module("AgentCore", in: "Sources/Store", imports: ["Bytes", "Ledger"]),
     module(
@@ -251,7 +251,7 @@ let program: [Target] = [
     executable("estoque", in: "Sources/Program", imports: ["CLI"]),
 ]
 
-/// Simulation, load and the demo, which no module above imports.
+/// The simulator, load generators and the demo, which no product module imports.
 let laboratory: [Target] = [
     module("FreePorts", in: "Sources/Laboratory"),
     module("Histories", in: "Sources/Laboratory", imports: ["Ledger"]),
@@ -280,7 +280,7 @@ let laboratory: [Target] = [
     ),
 ]
 
-/// Tests, and what they share.
+/// The test targets and their shared helpers.
 let testing: [Target] = [
     module("TestSupport", in: "Tests", imports: ["Bytes"]),
     executable("WireEcho", in: "Tests", imports: ["GRPCWire", .nioCore, .nioPosix]),
@@ -480,7 +480,7 @@ let package = Package(
     ].flatMap { $0 }
 )
 
-// For `cluster/test --quick`: the targets that need no package.
+// For `cluster/test --quick`: keep only the targets that need no third-party package.
 if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
     let helpers = [
@@ -493,7 +493,7 @@ if Context.environment["BUILD_CORES_ONLY"] != nil {
     package.dependencies = []
 }
 
-/// Whoever depends on this package with `traits: []` fetches no others than these, and what they need.
+/// The only packages, with their own dependencies, that a user fetches who depends on this one with `traits: []`.
 let packagesOfClient = [
     "swift-asn1", "swift-certificates", "swift-crypto", "swift-nio", "swift-nio-http2",
     "swift-nio-ssl", "swift-protobuf",
@@ -511,10 +511,11 @@ for target in package.targets {
 for target in package.targets where ![.system, .plugin, .binary].contains(target.type) {
     guard !["CChecksum", "CProgram", "CLinux"].contains(target.name) else { continue }
     target.swiftSettings = [
-        // The mistakes that tests switch on; nothing of them is in a release build.
+        // Enables the bugs that tests can switch on, which are compiled out of release builds.
         .define("KNOWN_BUGS", .when(configuration: .debug)),
-        // Specializes generic code of other modules: without it the rules reach rows through witness tables.
-        // It passes over a function that has a key path to something internal, so the rules write closures.
+        // Specializes generic code from other modules; without it the ledger's rules access rows through witness
+        // tables. The optimizer skips a function that uses a key path to an internal property, so the rules use
+        // closures instead.
         .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
         .swiftLanguageMode(.v6),
         .treatAllWarnings(as: .error),
@@ -524,8 +525,8 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
         .enableUpcomingFeature("InferIsolatedConformances"),
         .enableUpcomingFeature("ImmutableWeakCaptures"),
     ]
-    // The node must get the replica core specialized. The compiler does that only for public functions, and only if
-    // the modules that they use are imported publicly.
+    // `ReplicaCore` must be specialized for the node. The compiler does that only for public functions, and only if the
+    // modules that they use are imported publicly.
     guard !["Replica", "LedgerMachine"].contains(target.name) else { continue }
     target.swiftSettings?.append(.enableUpcomingFeature("InternalImportsByDefault"))
 }
@@ -538,7 +539,7 @@ if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
         "JournalFeed",
         "AgentCore", "Doubles", "Histories", "Simulation",
     ]
-    // A debug build's assertions stay. With threads a whole module makes the files that SwiftPM expects.
+    // Keep the debug assertions. `-num-threads` makes a whole-module build emit the object files that SwiftPM expects.
     let flags = [
         "-O", "-assert-config", "Debug", "-whole-module-optimization", "-num-threads", "2",
     ]

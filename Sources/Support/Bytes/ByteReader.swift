@@ -1,4 +1,4 @@
-/// A cursor that keeps its bytes, and gives nil past their end.
+/// A cursor that owns its bytes, and whose reads return nil past their end.
 package struct ByteReader {
     private struct End: ReadingError {
         static func ended(at offset: Int) -> End { End() }
@@ -21,7 +21,7 @@ package struct ByteReader {
     package var remaining: Int { end - offset }
     package var isAtEnd: Bool { remaining == 0 }
 
-    /// Little-endian.
+    /// Reads a little-endian integer.
     @_specialize(where Number == UInt32)
     @_specialize(where Number == UInt64)
     package mutating func integer<Number: FixedWidthInteger & BitwiseCopyable>(

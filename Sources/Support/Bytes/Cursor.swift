@@ -1,13 +1,13 @@
-/// How a codec calls what can be wrong with any bytes.
+/// A codec's error type, which can express that the input ended too early or has trailing bytes.
 public protocol ReadingError: Error {
     static func ended(at offset: Int) -> Self
     static func goesOn(at offset: Int, by count: Int) -> Self
 }
 
-/// A place in borrowed bytes, moved by reading; every read is checked against their end.
+/// A read position in borrowed bytes, with a bounds check on every read.
 ///
-/// Each codec extends it with its own values. The bytes are handed to each call, since a value that keeps a span
-/// can't be stored yet.
+/// Each codec extends it with readers for its own values. The bytes are passed to each call, because Swift can't yet
+/// store a span in an ordinary value.
 public struct Cursor<Failure: ReadingError>: Sendable {
     @usableFromInline var current: Int
     @usableFromInline let end: Int
@@ -30,7 +30,7 @@ public struct Cursor<Failure: ReadingError>: Sendable {
         }
     }
 
-    /// Moves past `count` bytes and gives where they began.
+    /// Advances past `count` bytes, and returns the offset at which they start.
     @inlinable @inline(__always)
     public mutating func skip(_ count: Int, _ bytes: RawSpan) throws(Failure) -> Int {
         guard count >= 0, count <= remaining(in: bytes) else { throw .ended(at: bytes.byteCount) }
@@ -43,7 +43,7 @@ public struct Cursor<Failure: ReadingError>: Sendable {
         bytes.unsafeLoad(fromByteOffset: try skip(1, bytes), as: UInt8.self)
     }
 
-    /// Little-endian.
+    /// Reads a little-endian integer.
     @inlinable @inline(__always)
     public mutating func integer<Number: FixedWidthInteger & BitwiseCopyable>(
         _ bytes: RawSpan
@@ -54,7 +54,7 @@ public struct Cursor<Failure: ReadingError>: Sendable {
         )
     }
 
-    /// Seven bits a byte, least significant first; nil for more than 64 bits.
+    /// Reads a varint (seven bits per byte, least significant first); returns nil if it exceeds 64 bits.
     @inlinable public mutating func base128(
         _ bytes: RawSpan
     ) throws(Failure) -> (value: UInt64, isShortest: Bool)? {
@@ -62,7 +62,7 @@ public struct Cursor<Failure: ReadingError>: Sendable {
         var shift: UInt64 = 0
         while true {
             let next = try byte(bytes)
-            // The tenth byte has room for the topmost bit only.
+            // The tenth byte may hold only the highest bit.
             guard shift < 63 || next <= 1 else { return nil }
             value |= UInt64(next & 0x7F) << shift
             if next & 0x80 == 0 { return (value, next != 0 || shift == 0) }

@@ -1,6 +1,6 @@
-/// What all codecs write, into room that was made for it (`append(addingCapacity:)`).
+/// Writers that all codecs share, for space that was reserved with `append(addingCapacity:)`.
 extension OutputSpan<UInt8> {
-    /// Seven bits a byte, least significant first.
+    /// Appends a varint: seven bits per byte, least significant first.
     @inlinable public mutating func append(varint value: UInt64) {
         var rest = value
         while rest > 0x7F {
@@ -22,12 +22,12 @@ extension OutputSpan<UInt8> {
         }
     }
 
-    /// A text's UTF-8 alone.
+    /// Appends a string's UTF-8 bytes, without a length or a terminator.
     @inlinable public mutating func append(units text: String) {
         let copied: Void? = text.utf8.withContiguousStorageIfAvailable {
             append(copying: UnsafeRawBufferPointer($0))
         }
-        // A text of this platform is in one piece of memory.
+        // A fallback for strings that are not contiguous in memory; native Swift strings always are.
         if copied == nil { for unit in text.utf8 { append(unit) } }
     }
 
@@ -43,6 +43,6 @@ extension OutputSpan<UInt8> {
 }
 
 extension UInt64 {
-    /// What `append(varint:)` takes for it.
+    /// The number of bytes that `append(varint:)` writes for this value.
     @inlinable public var varintBytes: Int { (70 - (self | 1).leadingZeroBitCount) / 7 }
 }

@@ -22,17 +22,18 @@ static uint32_t crc32c_bitwise(uint32_t crc, const unsigned char *bytes, size_t 
 #include <arm_acle.h>
 #include <sys/auxv.h>
 #define FEATURE "crc"
-// The compiler builds for the first ARMv8, where the instruction is optional, so the kernel is asked.
+// The compiler targets baseline ARMv8, where the CRC instructions are optional, so check with the kernel at run time.
 #define HAS_FEATURE (getauxval(AT_HWCAP) & HWCAP_CRC32)
 #define AFTER_WORD __crc32cd
 #define AFTER_BYTE __crc32cb
 #endif
 
 #ifdef FEATURE
-// An instruction waits up to three cycles for the one before it, so three lanes are summed side by side: nearly a page.
+// A CRC instruction waits up to three cycles for the previous result, so three lanes are computed in parallel.
+// Together they cover almost a 4 KiB page.
 enum { LANE_BYTES = 1360 };
 
-// Multiplies by x to the power of a lane's bits, which is what that many zeros would do.
+// Advances a CRC over one lane of zero bytes, by multiplying it by x to the power of the lane's length in bits.
 static uint32_t after_zero_lane(uint32_t crc) {
     uint32_t product = 0, power = 0xD6A79573u;
     for (int bit = 31; bit >= 0; bit--) {

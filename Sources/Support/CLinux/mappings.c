@@ -15,7 +15,7 @@
 static void *page_of(const void *address) { return (void *)((uintptr_t)address & -(uintptr_t)getpagesize()); }
 
 bool estoque_can_write_mapped_page(const volatile void *address) {
-    // Linux before 5.14 answers EINVAL.
+    // Linux before 5.14 returns EINVAL, which counts as writable.
     return madvise(page_of((const void *)address), 1, MADV_POPULATE_WRITE) == 0 || errno != EFAULT;
 }
 
@@ -33,7 +33,7 @@ static void handle_bus_error(int number, siginfo_t *info, void *context) {
         sigaction(number, &previous_action, NULL);
         if (info->si_code <= 0) raise(number);
     }
-    // The return repeats the instruction that faulted.
+    // Returning from the handler retries the instruction that faulted.
     errno = saved_errno;
 }
 

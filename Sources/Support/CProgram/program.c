@@ -14,7 +14,7 @@
 static char **arguments;
 static int parent_death_signal;
 
-/// The system hands every constructor what it hands to main.
+/// Saves the arguments and the parent-death signal at startup; a constructor gets the same arguments as `main`.
 __attribute__((constructor)) static void remember(int count, char **values) {
     (void)count;
     arguments = values;

@@ -16,7 +16,7 @@ package indirect enum JSONValue: Equatable, Sendable {
     }
 
     package static func number(_ value: UInt64) -> JSONValue {
-        // Positions and versions are far below 2⁶³.
+        // Clamping loses nothing, because positions and versions are far below 2⁶³.
         .integer(Int64(clamping: value))
     }
 
@@ -24,7 +24,7 @@ package indirect enum JSONValue: Equatable, Sendable {
 
     package static func text(_ value: String?) -> JSONValue { value.map(string) ?? .null }
 
-    /// What people are told beside a result; no member where there is nothing.
+    /// Returns an object with a `notes` member of remarks for the user, or an empty object if there are no notes.
     package static func notes(_ notes: [String]) -> JSONValue {
         notes.isEmpty ? [:] : ["notes": .array(notes.map(string))]
     }
@@ -50,7 +50,7 @@ package indirect enum JSONValue: Equatable, Sendable {
     /// Returns this object with further members after its own.
     package func adding(_ others: [Member]) -> JSONValue { .object(members + others) }
 
-    /// One line of JSON (RFC 8259).
+    /// The value as one line of JSON (RFC 8259).
     package var rendered: String {
         var text = ""
         write(to: &text)
@@ -110,14 +110,14 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
 
     package init(booleanLiteral bool: Bool) { self = .bool(bool) }
 
-    /// An object with its keys in this order.
+    /// Creates an object whose members keep the order of the literal.
     package init(dictionaryLiteral elements: (String, JSONValue)...) {
         self = .object(elements.map { Member(name: $0, value: $1) })
     }
 
     package init(arrayLiteral elements: JSONValue...) { self = .array(elements) }
 
-    /// An object with the members of both, in this order.
+    /// Returns an object with the members of `left` followed by those of `right`; both must be objects.
     package static func + (left: JSONValue, right: JSONValue) -> JSONValue {
         guard case .object(let first) = left, case .object(let second) = right else {
             preconditionFailure("only objects have members to join")

@@ -1,16 +1,16 @@
 import CSQLite
 
-/// Appends rows whose keys follow each other to the end of a table.
+/// Appends rows with consecutive keys to the end of a table.
 ///
-/// Only the first is given its key. SQLite numbers the others by itself, which spares it a search for each: a third of
-/// their cost.
+/// Only the first row is given its key. SQLite numbers the others itself, which saves a B-tree search per row, a third
+/// of the cost.
 package final class BulkAppend {
     private let connection: Connection
     private let table: String
     private let first: Statement
     private let others: BulkInsert
 
-    /// `columns` are the names of those behind the key.
+    /// Prepares the statements; `columns` is the comma-separated list of the columns after the key.
     package init(_ connection: Connection, to table: String, columns: String) throws(DatabaseError)
     {
         let count = columns.split(separator: ",").count
@@ -27,7 +27,7 @@ package final class BulkAppend {
         )
     }
 
-    /// Appends a row for each key; `bind` binds the one with an index to the parameters from `first` on.
+    /// Appends one row for each key; `bind` binds the row at `index` to the parameters starting at `first`.
     package func run(
         _ keys: Range<UInt64>,
         bind: (_ index: Int, _ statement: Statement, _ first: Int32) -> Void
@@ -37,7 +37,7 @@ package final class BulkAppend {
         bind(0, first, 2)
         try first.run()
         try others.run(keys.count - 1) { bind($0 + 1, $1, $2) }
-        // Behind a stray row the others would have got keys that aren't theirs.
+        // If the table had a stray row with a higher key, SQLite has given the new rows the wrong keys.
         guard sqlite3_last_insert_rowid(connection.handle) == keys.upperBound - 1 else {
             throw DatabaseError(.corrupt, "\(table) has rows beyond \(key), where it should end")
         }

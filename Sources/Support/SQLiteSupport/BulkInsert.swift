@@ -1,12 +1,13 @@
-/// Inserts rows of one table, many with a statement as long as there are as many: beginning and ending
-/// a statement, and finding its place in the table, cost as much as a row.
+/// Inserts rows into one table, `rowsMax` per statement while that many remain.
+///
+/// Starting and ending a statement, and seeking in the table, cost as much as inserting one row.
 package final class BulkInsert {
     private let rowsMax: Int
     private let many: Statement
     private let one: Statement
     private let columns: Int32
 
-    /// `conflict` is what to do with rows that are there, in SQL; nothing lets the statement fail.
+    /// Prepares the statements; `conflict` is an SQL `ON CONFLICT` clause, without which a duplicate row is an error.
     package init(
         _ connection: Connection,
         into table: String,
@@ -16,14 +17,14 @@ package final class BulkInsert {
     ) throws(DatabaseError) {
         let row = "(" + repeatElement("?", count: columns).joined(separator: ", ") + ")"
         let rows = repeatElement(row, count: rowsMax).joined(separator: ", ")
-        // Else SQLite copies pages for each statement, to take back that one alone; a failure ends the transaction anyway.
+        // OR FAIL saves SQLite from copying pages to undo a single statement. A failure aborts the transaction anyway.
         many = try connection.prepare("INSERT OR FAIL INTO \(table) VALUES \(rows) \(conflict)")
         one = try connection.prepare("INSERT OR FAIL INTO \(table) VALUES \(row) \(conflict)")
         self.rowsMax = rowsMax
         self.columns = Int32(columns)
     }
 
-    /// Inserts `count` rows; `bind` binds the one with an index to the parameters from `first` on.
+    /// Inserts `count` rows; `bind` binds the row at `index` to the parameters starting at `first`.
     package func run(
         _ count: Int,
         bind: (_ index: Int, _ statement: Statement, _ first: Int32) -> Void

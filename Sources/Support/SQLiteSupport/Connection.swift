@@ -1,33 +1,35 @@
 import CSQLite
 import Glibc
 
-/// One connection to one database file, confined to one thread at a time.
+/// A connection to one SQLite database, which only one thread may use at a time.
 ///
-/// It is opened without SQLite's own mutexes: whoever holds the connection is its only user. It is closed
-/// with the last reference to it, statements among them; ``DatabaseUsers`` tells when that is done.
+/// It is opened without SQLite's own mutexes. It closes when the last reference is released, including those that its
+/// statements hold; ``DatabaseUsers`` lets a caller wait for that.
 package final class Connection {
-    /// The version of the SQLite that is linked.
+    /// The version of the linked SQLite library.
     package static var libraryVersion: String { String(cString: sqlite3_libversion()) }
 
-    /// What a connection is for.
+    /// Whether a connection may change the database.
     package enum Mode {
-        /// Reads and writes; the file is created when it is not there.
+        /// Reads and writes, and creates the file if it is missing.
         case write
-        /// Reads only. It still opens the file for writing, since readers of a write-ahead log mark
-        /// their place in its index.
+        /// Only reads.
+        ///
+        /// The file is still opened for writing, because readers record their read marks in the write-ahead log's
+        /// index.
         case read
     }
 
     let handle: OpaquePointer
     private let path: String
     private let user: String
-    /// It must outlive the handle.
+    /// Retained because the VFS must outlive the SQLite handle.
     private let checksumVFS: ChecksumVFS?
     private let walPagesSeen: UnsafeMutablePointer<Int32>
     /// Retained here because SQLite's progress handler points at it.
     private var workCounter: WorkCounter?
 
-    /// Opens a file; `user` is the name under which the connection is listed.
+    /// Opens a database; `user` is the name under which ``DatabaseUsers`` lists the connection.
     package convenience init(
         path: String,
         mode: Mode,
@@ -47,7 +49,7 @@ package final class Connection {
         if mode == .read { try execute("PRAGMA query_only = ON") }
     }
 
-    /// Opens a file that nobody changes: no locks are taken, and nothing is put beside it.
+    /// Opens a database that nothing will change, without taking locks or creating `-wal` and `-shm` files.
     package convenience init(immutable path: String) throws(DatabaseError) {
         let escaped = path.utf8.map { Self.isPlain($0) ? "\(UnicodeScalar($0))" : Self.escaped($0) }
         try self.init(
@@ -96,7 +98,7 @@ package final class Connection {
         if descriptor >= 0 { close(descriptor) }
     }
 
-    /// Whether a byte of a path stands for itself in a URI.
+    /// Returns whether a byte of a path needs no percent-encoding in a URI.
     private static func isPlain(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
@@ -119,18 +121,18 @@ package final class Connection {
         DatabaseUsers.remove(user, of: path)
     }
 
-    /// Runs one or more statements that give no rows.
+    /// Runs one or more statements that return no rows.
     package func execute(_ sql: String) throws(DatabaseError) {
         let code = sqlite3_exec(handle, sql, nil, nil, nil)
         guard code == SQLITE_OK else { throw DatabaseError(sqlite: code, on: handle, doing: sql) }
     }
 
-    /// Prepares a statement that will be kept.
+    /// Prepares a statement for repeated use.
     package func prepare(_ sql: String) throws(DatabaseError) -> Statement {
         try Statement(sql, on: self)
     }
 
-    /// The only column of the only row of a query.
+    /// Runs a query, and returns the first column of its first row as an integer.
     package func integer(_ sql: String) throws(DatabaseError) -> Int64 {
         let statement = try prepare(sql)
         guard try statement.step() else {
@@ -139,14 +141,13 @@ package final class Connection {
         return statement.integer(0)
     }
 
-    /// Pages in the write-ahead log after this connection's last transaction, once `countWalPages`
-    /// was called.
+    /// The number of pages in the write-ahead log after this connection's last commit; it needs `countWalPages`.
     package var walPages: Int { Int(walPagesSeen.pointee) }
 
-    /// Keeps this connection from copying the write-ahead log by itself, after a transaction or at its end.
+    /// Disables this connection's automatic checkpoints, both after a commit and on close.
     ///
-    /// For a file that several connections have open: ``Checkpoint`` tells why. One that has a file for
-    /// itself alone may copy its log when it likes.
+    /// Use it for a database that several connections share; `Checkpoint` explains why. A connection that has a
+    /// database to itself may checkpoint at any time.
     package func leaveLogAlone() {
         sqlite3_wal_autocheckpoint(handle, 0)
         estoque_sqlite3_set_checkpoint_on_close(handle, 0)
@@ -163,9 +164,8 @@ package final class Connection {
         }
     }
 
-    /// Removes the write-ahead log with the last connection to the file, if this is it.
-    ///
-    /// - Precondition: everything has been copied from it.
+    /// Makes SQLite delete the write-ahead log when this connection closes, if it is the database's last connection.
+    /// - Precondition: the whole write-ahead log has been checkpointed.
     package func removeLogOnClose() { estoque_sqlite3_set_checkpoint_on_close(handle, 1) }
 
     /// Runs a passive checkpoint, and returns whether the whole write-ahead log is now in the database file.
@@ -187,7 +187,7 @@ package final class Connection {
     /// Sets how long a statement waits for a lock that another connection holds.
     package func setBusyTimeout(milliseconds: Int32) { sqlite3_busy_timeout(handle, milliseconds) }
 
-    /// Counts on the hook that SQLite's automatic checkpoints would hang on.
+    /// Starts tracking `walPages` with SQLite's WAL hook, which replaces the hook for automatic checkpoints.
     package func countWalPages() {
         sqlite3_wal_hook(
             handle,
@@ -215,12 +215,12 @@ package final class Connection {
         )
     }
 
-    /// Between a BEGIN and its end, which after some errors comes by itself.
+    /// Whether a transaction is open; after some errors SQLite rolls back by itself.
     package var isInTransaction: Bool { sqlite3_get_autocommit(handle) == 0 }
 }
 
 extension Connection {
-    /// Runs `body` within a transaction: all of it is kept, or nothing.
+    /// Runs `body` in a transaction, which is committed on success and rolled back on an error.
     package func transaction<R>(
         _ begin: String = "BEGIN IMMEDIATE",
         _ body: () throws(DatabaseError) -> R
@@ -231,7 +231,7 @@ extension Connection {
             result = try body()
             try execute("COMMIT")
         } catch {
-            // After some errors SQLite has rolled back already; there is nothing to say about that.
+            // After some errors SQLite has already rolled back. A failed rollback must not hide the original error.
             if isInTransaction { try? execute("ROLLBACK") }
             throw error
         }
@@ -240,7 +240,7 @@ extension Connection {
 }
 
 extension Connection {
-    /// Reads as of one position: within the transaction under way, or else within one of its own.
+    /// Runs `body` on one consistent view of the database, in the open transaction or else in a new one.
     package func snapshot<R>(_ body: () throws(DatabaseError) -> R) throws(DatabaseError) -> R {
         if isInTransaction { return try body() }
         return try transaction("BEGIN", body)
@@ -248,9 +248,9 @@ extension Connection {
 }
 
 extension DatabaseError {
-    /// The error behind a result code of SQLite.
+    /// Creates an error from a SQLite result code.
     init(sqlite code: Int32, on handle: OpaquePointer?, doing what: String) {
-        // What the system said last in this thread: SQLite doesn't keep it for a COMMIT that fails.
+        // Read this thread's errno now, because SQLite doesn't record it for a failed COMMIT.
         let number = errno
         let said = Code(errno: number)
         var text = handle.map { String(cString: sqlite3_errmsg($0)) } ?? "out of memory"
@@ -260,11 +260,12 @@ extension DatabaseError {
         let kind: Code =
             switch code & 0xFF {
             case SQLITE_FULL: .full
-            // SQLite knows of a write that finds the disk full; not of quotas, nor of new files.
+            // SQLite reports SQLITE_FULL only for ordinary writes, not for exceeded quotas or failures to create a
+            // file.
             case SQLITE_IOERR where said == .full:
                 Self.syncCodes.contains(code) ? .fullAtSync : .full
             case SQLITE_CANTOPEN: said
-            // The index of the write-ahead log is a file too, and finds no room to grow.
+            // The write-ahead log's index, the `-shm` file, had no space to grow.
             case SQLITE_IOERR where code == Self.indexSizeCode: .full
             case SQLITE_BUSY, SQLITE_LOCKED: .busy
             case SQLITE_IOERR, SQLITE_READONLY: .io
@@ -272,17 +273,16 @@ extension DatabaseError {
             case SQLITE_NOTADB: .unrecognizedFile
             default: .sqlite
             }
-        // One line, for logs and for the note of a halt.
+        // Keep the message on one line, for logs and for the halt record.
         let doing = what.split(whereSeparator: \.isNewline).joined(separator: " ")
         self.init(kind, sqliteCode: code, "\(text) (\(doing))")
     }
 
-    /// Whether the file is not what was written, so that a sound copy would help.
+    /// Whether the database file is corrupt, so that replacing it with an intact snapshot would help.
     package var isDamage: Bool { code == .corrupt || sqliteCode == SQLITE_NOTADB }
 
     /// SQLITE_IOERR_SHMSIZE, a macro that Swift does not import.
     private static let indexSizeCode = SQLITE_IOERR | 19 << 8
-    /// SQLITE_IOERR_FSYNC and SQLITE_IOERR_DIR_FSYNC: what had been written may be gone, so trying again is
-    /// no cure.
+    /// SQLITE_IOERR_FSYNC and SQLITE_IOERR_DIR_FSYNC, after which written data may be lost, so a retry doesn't help.
     static let syncCodes = [SQLITE_IOERR | 4 << 8, SQLITE_IOERR | 5 << 8]
 }

@@ -1,10 +1,10 @@
 import Threads
 
-/// Who in this process has which database open.
+/// A registry of which databases are open in this process, and by whom.
 ///
-/// SQLite knows the files beside a database by their names alone. Whoever removes a database, or gives its name
-/// to another, asks here first whether anybody still has it open: every connection is listed from before it
-/// opens the file until SQLite has closed it.
+/// SQLite finds a database's `-wal` and `-shm` files by name alone. So code that deletes or replaces a database must
+/// first wait here until no connection has it open. Each connection is registered from before it opens the file until
+/// SQLite has closed it.
 package enum DatabaseUsers {
     private static let names = Monitor<[String: [String]]>([:])
 
@@ -20,9 +20,7 @@ package enum DatabaseUsers {
         }
     }
 
-    /// Waits until nobody has the file open.
-    ///
-    /// - Returns: Who still has, when the time was over before.
+    /// Waits until no connection has the database open; on a timeout, returns the names of those that still do.
     package static func wait(for path: String, within limit: Duration) -> [String] {
         let isFree = names.wait(timeout: limit) { $0[path] == nil ? true : nil }
         return isFree == true ? [] : names.current[path] ?? []

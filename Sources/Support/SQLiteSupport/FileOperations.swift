@@ -2,7 +2,7 @@ import Glibc
 
 /// The file system calls that SQLite leaves to its caller, with failures reported as ``DatabaseError``.
 package enum FileOperations {
-    /// Makes the entry of a file that was just created durable.
+    /// Syncs the directory that contains `path`, which makes a newly created file's name durable.
     package static func sync(containing path: String) throws(DatabaseError) {
         try withDescriptor(of: parent(of: path)) { descriptor, path throws(DatabaseError) in
             guard fsync(descriptor) == 0 else { throw failure("fsync", path) }
@@ -28,7 +28,7 @@ package enum FileOperations {
         }
     }
 
-    /// Up to so many bytes of a file; nil when there is none.
+    /// Reads up to `count` bytes of a file at `offset`; returns nil if the file doesn't exist.
     package static func read(
         _ path: String,
         at offset: Int,
@@ -46,7 +46,7 @@ package enum FileOperations {
         return Array(bytes.prefix(found))
     }
 
-    /// Writes a small file over what is there, durably.
+    /// Durably writes a small file, overwriting any existing contents in place.
     package static func write(_ bytes: [UInt8], to path: String) throws(DatabaseError) {
         let isNew = access(path, F_OK) != 0
         let descriptor = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o640)
@@ -59,10 +59,10 @@ package enum FileOperations {
         if isNew { try sync(containing: path) }
     }
 
-    /// Removes a file of which nothing is expected, not even that it is there.
+    /// Removes a file, and ignores all errors, including a missing file.
     package static func removeIfThere(_ path: String) { unlink(path) }
 
-    /// The room that the file system of a file has left for this process.
+    /// Returns the free bytes available to this process on the file system that contains `path`.
     package static func freeBytes(at path: String) throws(DatabaseError) -> Int {
         var status = statvfs()
         let directory = parent(of: path)
@@ -89,7 +89,7 @@ package enum FileOperations {
 
     package static func failure(_ call: String, _ path: String) -> DatabaseError {
         let code = errno
-        // After a sync that failed, what had been written may be gone: trying again is no cure.
+        // After a failed sync the written data may be lost, so the error must not look like one that can be retried.
         var kind = DatabaseError.Code(errno: code)
         if call == "fsync" { kind = kind == .full ? .fullAtSync : .io }
         return DatabaseError(kind, "\(call) \(path): \(String(cString: strerror(code)))")
@@ -97,7 +97,7 @@ package enum FileOperations {
 }
 
 extension DatabaseError.Code {
-    /// Of a call to the system that has failed.
+    /// Classifies the `errno` of a failed system call.
     init(errno code: Int32) {
         switch code {
         case ENOSPC, EDQUOT: self = .full

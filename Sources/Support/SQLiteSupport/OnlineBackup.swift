@@ -21,11 +21,11 @@ package final class OnlineBackup {
     }
 
     deinit {
-        // Its result repeats what the last step has thrown.
+        // Ignore the result, which only repeats the error that the last step threw.
         sqlite3_backup_finish(handle)
     }
 
-    /// Copies so many pages more; true when all are copied.
+    /// Copies up to `pages` more pages, and returns true once the whole database is copied.
     package func step(pages: Int32) throws(DatabaseError) -> Bool {
         switch sqlite3_backup_step(handle, pages) {
         case SQLITE_DONE: return true

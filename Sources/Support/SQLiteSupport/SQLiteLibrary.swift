@@ -1,16 +1,16 @@
 import CLinux
 import CSQLite
 
-/// What is set for the whole process.
+/// The process-wide configuration of SQLite.
 enum SQLiteLibrary {
     private static let isConfigured: Void = {
-        // To count its memory SQLite takes one lock at each allocation, in all threads: the loop would wait for the writer
-        // and the readers, which run at a lower priority.
+        // Memory statistics make SQLite take a global lock on every allocation. The event loop would then wait for the
+        // writer and reader threads, which run at a lower priority.
         estoque_sqlite3_count_no_memory()
         // SQLite maps the index of each write-ahead log, the `-shm` file.
         estoque_retry_refused_mapped_writes()
     }()
 
-    /// To be called before anything else of SQLite.
+    /// Configures SQLite once; call it before any other SQLite function.
     static func configure() { isConfigured }
 }

@@ -1,11 +1,11 @@
 import CSQLite
 
-/// A prepared statement that is kept and used again and again.
+/// A prepared statement that is kept for repeated use.
 ///
-/// Columns count from 0 and parameters from 1, as in SQLite. A failed binding is remembered and
-/// thrown by the next step, so that rows are bound without a `try` each.
+/// Columns count from 0 and parameters from 1, as in SQLite. A failed binding is remembered and thrown by the next
+/// `step`, so that each `bind` needs no `try`.
 package final class Statement {
-    /// SQLite copies what it is given: `SQLITE_TRANSIENT`, a macro that Swift does not import.
+    /// `SQLITE_TRANSIENT`, a macro that Swift does not import, which makes SQLite copy a bound value.
     private static let copied = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
 
     private let handle: OpaquePointer
@@ -39,14 +39,14 @@ package final class Statement {
         }
     }
 
-    /// Ends the use of the statement's rows, and with it the read transaction they were read in.
+    /// Resets the statement for reuse, which also ends its implicit read transaction.
     package func reset() {
-        // Its result repeats what the last step has thrown.
+        // Ignore the result, which only repeats the error that the last step threw.
         sqlite3_reset(handle)
         failedBinding = SQLITE_OK
     }
 
-    /// Runs a statement that gives no rows.
+    /// Runs a statement that returns no rows.
     package func run() throws(DatabaseError) {
         defer { reset() }
         _ = try step()
@@ -96,7 +96,7 @@ package final class Statement {
         note(sqlite3_bind_blob64(handle, index, bytes, UInt64(bytes.count), Self.copied))
     }
 
-    /// Binds bytes without copying them: they must stay until the statement has run.
+    /// Binds bytes without copying them, so they must stay valid until the statement has run.
     @inline(__always)
     package func bind(_ index: Int32, borrowing bytes: UnsafeRawBufferPointer) {
         guard !bytes.isEmpty else { return note(sqlite3_bind_zeroblob(handle, index, 0)) }
@@ -129,7 +129,7 @@ package final class Statement {
         return String(decoding: UnsafeBufferPointer(start: start, count: count), as: UTF8.self)
     }
 
-    /// The column's bytes, valid until the next step or reset.
+    /// Calls `body` with the column's bytes, which are valid only until the next step or reset.
     package func withBytes<R>(
         _ column: Int32,
         _ body: (UnsafeRawBufferPointer) throws(DatabaseError) -> R

@@ -4,12 +4,12 @@ import Synchronization
 package final class Handoff<Value>: Sendable {
     private let value: Mutex<Value?>
 
-    /// Nobody else may have the value any more.
+    /// Takes ownership of the value, to which the caller must keep no reference.
     package init(_ value: sending Value) {
         self.value = Mutex(value)
     }
 
-    /// The value; nil once it was taken.
+    /// Returns the value on the first call, and nil afterwards.
     package func take() -> sending Value? {
         value.withLock { value in
             let taken = value

@@ -5,7 +5,7 @@
 package final class IOWorker: Sendable {
     private struct State {
         var waiting: [@Sendable () -> Void] = []
-        /// Of the call that is under way.
+        /// When the running call started; nil if no call is running.
         var begunAt: ContinuousClock.Instant?
         var isDismissed = false
     }
@@ -22,7 +22,9 @@ package final class IOWorker: Sendable {
 
     deinit { state.update { $0.isDismissed = true } }
 
-    /// Nil when it takes too long; and at once, without the call, while an earlier one does.
+    /// Runs `body` on the worker's thread and returns its result, or nil after the timeout.
+    ///
+    /// If an earlier call is already overdue, it returns nil at once without running `body`.
     package func call<R: Sendable>(_ body: @escaping @Sendable () -> R) -> R? {
         if let begunAt = state.current.begunAt, begunAt + timeout <= .now { return nil }
         let answer = Monitor<R?>(nil)
@@ -33,12 +35,12 @@ package final class IOWorker: Sendable {
         return answer.wait(timeout: timeout) { $0 }
     }
 
-    /// For a call that must be made however late, and that nobody waits for.
+    /// Queues `body` without waiting for it; it runs however long the earlier calls take.
     package func later(_ body: @escaping @Sendable () -> Void) {
         state.update { $0.waiting.append(body) }
     }
 
-    /// Something once there is a call, or none will come.
+    /// Returns the next call, `.some(nil)` if the thread should exit, or nil if it should keep waiting.
     private static func next(_ state: inout State) -> (@Sendable () -> Void)?? {
         state.begunAt = state.waiting.isEmpty ? nil : .now
         if !state.waiting.isEmpty { return state.waiting.removeFirst() }

@@ -1,16 +1,15 @@
 import Glibc
 
-/// A value that several threads share, with the means to wait until it is as one wants it.
+/// A value behind a mutex and a condition variable, so that threads can wait for it to change.
 ///
-/// `Mutex` from Synchronization has no condition to wait for, and these threads may block.
+/// `Mutex` from Synchronization has no condition variable. Only threads that may block should wait on a monitor.
 package final class Monitor<Value: Sendable>: @unchecked Sendable {
-    // Proof for @unchecked Sendable: `value` is read and written between lock and unlock of `mutex` only, and
-    // the two pointers never change; pthread's objects are made to be shared.
+    // Proof for @unchecked Sendable: `value` is accessed only while `mutex` is locked, the two pointers never change,
+    // and pthread objects are designed to be shared.
     private let mutex: UnsafeMutablePointer<pthread_mutex_t>
     private let condition: UnsafeMutablePointer<pthread_cond_t>
     private var value: Value
 
-    /// A monitor of a value that nobody waits for yet.
     package init(_ value: Value) {
         self.value = value
         mutex = .allocate(capacity: 1)
@@ -32,14 +31,14 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
         mutex.deallocate()
     }
 
-    /// Changes the value, and wakes whoever waits for a change.
+    /// Changes the value, and wakes all waiting threads.
     package func update<R>(_ body: (inout Value) -> R) -> R {
         pthread_mutex_lock(mutex)
         defer {
-            // In this order, or whoever is woken finds the lock taken, and has to be woken again.
+            // Unlock first, or a woken thread would find the mutex locked and have to be woken again.
             pthread_mutex_unlock(mutex)
             pthread_cond_broadcast(condition)
-            // One that has seen the change may drop its reference before this has returned.
+            // A thread that has seen the change may release its reference to the monitor before this call returns.
             extendLifetime(self)
         }
         return body(&value)
@@ -51,7 +50,7 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
         return value
     }
 
-    /// Waits until `body` gives something.
+    /// Waits until `body` returns a value other than nil, and returns that value.
     package func wait<R>(_ body: (inout Value) -> R?) -> R {
         pthread_mutex_lock(mutex)
         defer { pthread_mutex_unlock(mutex) }
@@ -61,12 +60,12 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
         }
     }
 
-    /// Waits until `body` gives something; nil if the time, where there is a bound, is over before.
+    /// Waits until `body` returns a value other than nil, or returns nil after `timeout`; a nil timeout waits for ever.
     package func wait<R>(timeout: Duration?, _ body: (inout Value) -> R?) -> R? {
         guard let timeout else { return wait(body) }
         var deadline = timespec()
         clock_gettime(CLOCK_MONOTONIC, &deadline)
-        // A time that is over could make negative nanoseconds, which the system refuses without giving up the lock.
+        // A negative timeout could give negative nanoseconds, which the system rejects without releasing the lock.
         let (seconds, attoseconds) = max(timeout, .zero).components
         let nanoseconds = deadline.tv_nsec + Int(attoseconds / 1_000_000_000)
         deadline.tv_sec += Int(seconds) + nanoseconds / 1_000_000_000

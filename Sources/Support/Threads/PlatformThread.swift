@@ -1,22 +1,21 @@
 import CLinux
 import Glibc
 
-/// A thread that may block: never one of Swift's cooperative pool, which must not.
+/// An operating system thread for blocking work, which must never run on Swift's cooperative pool.
 package final class PlatformThread: Sendable {
-    /// How much of the processors a thread may claim from others.
+    /// A thread's CPU scheduling priority.
     package enum Priority {
-        /// For short steps between waits that answers depend on: no more than others, but at once.
+        /// For short steps that clients' answers wait for: a normal share of CPU, but scheduled at once on waking.
         case prompt
         case normal
-        /// For work that follows behind the answers, and stops them if it falls too far behind: on a busy machine
-        /// it must still get about a quarter of a processor.
+        /// For work that trails the answers and blocks them if it lags too far; it gets about a quarter of a busy CPU.
         case following
-        /// For what somebody waits for who may wait longer than others.
+        /// For work whose caller can wait longer than other clients can.
         case modest
-        /// For work that nobody waits for.
+        /// For work that no client waits for, at the maximum niceness.
         ///
-        /// With less than all of it Linux more often lets such a thread, once it has its turn, keep a
-        /// whole slice of milliseconds while one that answers clients waits.
+        /// With a lower niceness, Linux more often lets such a thread run for a slice of several milliseconds while a
+        /// thread that answers clients waits.
         case background
     }
 
@@ -34,7 +33,7 @@ package final class PlatformThread: Sendable {
             isRunning.update { $0 = false }
         }
 
-        /// Lets go of the body, and of all that it holds, before it returns.
+        /// Runs the body, and releases it with everything that it captured before returning.
         @inline(never)
         private func runBody() {
             body?()
@@ -70,19 +69,19 @@ package final class PlatformThread: Sendable {
         pthread_detach(thread)
     }
 
-    /// Waits until the thread's body has returned, and what it held is gone: files that it had open are closed.
+    /// Waits until the thread's body has returned and released what it captured, so that its files are closed.
     package func join() {
         isRunning.wait { $0 ? nil : () }
     }
 
-    /// See ``join()``; false if the time was over before.
+    /// Waits as ``join()`` does, but at most for `limit`; returns false on a timeout.
     package func join(within limit: Duration) -> Bool {
         isRunning.wait(timeout: limit) { $0 ? nil : true } == true
     }
 
-    /// Of the calling thread.
+    /// Sets the priority of the calling thread.
     ///
-    /// A thread that wakes takes the processor from one that has asked for longer turns.
+    /// This includes its time slice, because a thread that wakes preempts one that has requested longer slices.
     package static func set(_ priority: Priority) {
         switch priority {
         case .prompt: estoque_ask_for_slice(200, false)
@@ -93,14 +92,15 @@ package final class PlatformThread: Sendable {
         }
     }
 
-    /// On Linux a "process" of `setpriority` is a thread, and 0 the calling one; failing to lower it
-    /// harms nobody.
+    /// Lowers the calling thread's priority, ignoring a failure.
+    ///
+    /// On Linux, `setpriority` with process 0 affects only the calling thread.
     private static func lowerPriority(niceness: CInt) {
         _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, niceness)
         estoque_ask_for_slice(4_000, true)
     }
 
-    /// Names the thread through its file, the one way that needs no GNU extension; it may fail.
+    /// Names the thread through `/proc`, the only way that needs no GNU extension; a failure is ignored.
     private static func setName(_ name: String) {
         let descriptor = open("/proc/thread-self/comm", O_WRONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return }

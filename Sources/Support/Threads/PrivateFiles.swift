@@ -1,26 +1,25 @@
 import Glibc
 
-/// Keeps files that name customers away from the other users of the machine.
+/// Keeps files that contain customer data from being read by the machine's other users.
 ///
 /// The permissions of the owner and the group are left as they are.
 package enum PrivateFiles {
     private static let others: mode_t = 0o007
 
-    /// Closes every file that this process and its children create from now on to other users.
+    /// Denies other users access to every file that this process and its children create from now on.
     package static func restrictNewFiles() { umask(umask(0o077) | others) }
 
-    /// Closes the entries of a directory that match one of the shell patterns, with all their contents.
-    ///
+    /// Denies other users access to the directory's entries that match one of the shell patterns, recursively.
     /// - Returns: The paths that are still open to other users, usually because another user owns them.
     package static func restrict(_ patterns: [String], in directory: String) -> [String] {
         names(in: directory).filter { matches($0, patterns) }
             .flatMap { restrictTree("\(directory)/\($0)") }
     }
 
-    /// Closes the matching entries, and the directory itself unless it is shared with other programs.
+    /// Denies other users access to the matching entries, and to the directory itself unless other programs share it.
     ///
-    /// A mistaken `--data /tmp` or `--data /var/lib` must not lock everybody out. The directory may also belong to root,
-    /// as a volume in Kubernetes does. In both cases its entries are protected by their own modes.
+    /// A mistaken `--data /tmp` or `--data /var/lib` must not lock everybody out. The directory may also belong to
+    /// root, as a volume in Kubernetes does. In both cases its entries are protected by their own modes.
     ///
     /// - Returns: The entries that are still open to other users.
     package static func restrictDataDirectory(

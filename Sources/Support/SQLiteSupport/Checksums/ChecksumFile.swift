@@ -5,7 +5,7 @@ import Synchronization
 ///
 /// Any thread may read, but only one at a time may write.
 final class ChecksumFile: Sendable {
-    /// Neighbouring numbers that the file doesn't have yet, as they will be stored.
+    /// Buffered checksums at consecutive indexes that are not yet written to the file, in their stored form.
     private struct Run {
         var first = 0
         var numbers: [UInt64] = []
@@ -39,9 +39,10 @@ final class ChecksumFile: Sendable {
         return stored == Self.stored(number) ? number : nil
     }
 
-    /// The number is read from here on, and written with its neighbours: at the latest by the next `set`.
+    /// Sets a checksum in memory, where readers see it at once; it is written with its neighbours, by the next `set` at
+    /// the latest.
     ///
-    /// It can't fail for the place that was noted last.
+    /// Buffering the same index as the previous call can't fail.
     func buffer(_ index: Int, as number: UInt32?) throws(DatabaseError) {
         let stored = number.map(Self.stored) ?? 0
         let isTaken = buffered.withLock { run in
@@ -59,13 +60,13 @@ final class ChecksumFile: Sendable {
         buffered.withLock { $0 = Run(first: index, numbers: [stored]) }
     }
 
-    /// Writes a number, after all that were noted.
+    /// Writes a checksum to the file, after flushing all buffered ones.
     func set(_ index: Int, to number: UInt32?) throws(DatabaseError) {
         try flush()
         try write(Run(first: index, numbers: [number.map(Self.stored) ?? 0]))
     }
 
-    /// Outside of the lock, so that no reader waits for it.
+    /// Writes the buffered checksums, outside the lock so that readers don't wait for the disk.
     private func flush() throws(DatabaseError) {
         try write(buffered.withLock { $0 })
         buffered.withLock { $0.numbers = [] }
@@ -73,7 +74,7 @@ final class ChecksumFile: Sendable {
 
     private func write(_ run: Run) throws(DatabaseError) {
         var done = 0
-        // A disk that fills takes a part, and says why only when it is given the rest.
+        // A disk that fills up accepts part of a write, and reports the error only on the next write.
         while done < 8 * run.numbers.count {
             let taken = run.numbers.withUnsafeBytes {
                 pwrite(

@@ -11,10 +11,10 @@ package final class ChecksumVFS: @unchecked Sendable {
     private let vfs = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
     private let current = Mutex<PageChecksums?>(nil)
 
-    /// By which a connection asks for it.
+    /// The name by which a connection selects this VFS.
     var name: UnsafePointer<CChar> { vfs.pointee.zName }
 
-    /// Those of the file that is the database now; a connection keeps the ones that it began with.
+    /// The checksums of the current database file; an open connection keeps the ones that it started with.
     var checksums: PageChecksums? {
         get { current.withLock { $0 } }
         set { current.withLock { $0 = newValue } }
@@ -45,7 +45,7 @@ package final class ChecksumVFS: @unchecked Sendable {
         vfs.deallocate()
     }
 
-    /// Starts checking the database at `path`, which nobody may have open.
+    /// Starts checking the database at `path`, which must not be open in any connection.
     ///
     /// `report` is called before checksums are dropped, so that a later failure can't hide the loss.
     package func beginChecking(
@@ -78,12 +78,12 @@ package final class ChecksumVFS: @unchecked Sendable {
     package var writes: Int { checksums?.writes.load(ordering: .relaxed) ?? 0 }
 }
 
-/// Why the pages of a database are accepted as they are, without checksums to verify them.
+/// The reason why a database's pages are accepted without checksums to verify them.
 package enum ChecksumGap: Equatable, Sendable {
-    /// The database has none yet. They are computed in the background.
+    /// The database has no checksums yet; they are computed in the background.
     case missing
-    /// They belonged to another state of the database. They are computed again in the background.
+    /// The checksums belonged to another state of the database; they are recomputed in the background.
     case dropped
-    /// Their file could not be created, so the database has none until it is opened again.
+    /// The checksum file could not be created, so the database has no checksums until it is reopened.
     case noSpace
 }

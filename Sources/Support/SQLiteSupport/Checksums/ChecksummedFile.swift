@@ -7,27 +7,29 @@ import Synchronization
 struct ChecksummedFile {
     typealias Handle = UnsafeMutablePointer<sqlite3_file>
 
-    /// What a write-ahead log can be told; SQLite leaves the numbers above 100 to others.
+    /// Custom file-control opcodes for the write-ahead log; SQLite leaves the numbers above 100 to applications.
     enum Control: Int32 {
         case beginBuffering = 1_000
         case endBuffering
     }
 
-    /// The file points at these, and so leads to the rest.
+    /// The wrapped I/O methods; the `sqlite3_file` points at this first field, which is how `of` finds the wrapper.
     private var methods: sqlite3_io_methods
     private let base: UnsafePointer<sqlite3_io_methods>
     private let file: Handle
     private let checksums: PageChecksums
     private let isLog: Bool
     private var unsyncedBytes = 0
-    /// During a commit.
+    /// The buffer for the write-ahead log's frames, which exists only during a commit.
     private var frameBuffer: FrameBuffer?
 
-    /// A disk takes writes in turn, so each sync of Raft's log would wait for a whole checkpoint, tens of
-    /// milliseconds, were that left to the sync at its end.
+    /// The number of written bytes after which the file is synced early.
+    ///
+    /// If a checkpoint were synced only at its end, each sync of the Raft log could queue behind it for tens of
+    /// milliseconds.
     private static let unsyncedBytesMax = 256 << 10
 
-    /// These two are from https://www.sqlite.org/walformat.html.
+    /// This constant and the next are from https://www.sqlite.org/walformat.html.
     private static let firstReadMarkSlot: Int32 = 3
     private static let indexRegionBytes: Int32 = 32 << 10
 
@@ -44,7 +46,7 @@ struct ChecksummedFile {
         methods.xSync = { ChecksummedFile.of($0).pointee.sync($1) }
         methods.xFileControl = { ChecksummedFile.of($0).pointee.control($1, $2) }
         methods.xShmLock = { ChecksummedFile.of($0).pointee.lockIndex($1, count: $2, flags: $3) }
-        // Where SQLite was built to map databases, pages would bypass `read`. This makes it fall back to reading.
+        // If SQLite was built to memory-map databases, pages would bypass `read`. This makes it fall back to reading.
         methods.xFetch = { _, _, _, page in
             page?.pointee = nil
             return SQLITE_OK
@@ -85,7 +87,7 @@ struct ChecksummedFile {
             return readFromWholePages(bytes, at: offset)
         }
         var code = readUnchecked(bytes, at: offset)
-        // All else is a header. A page that can't be read is no more sound than one that has changed.
+        // A read of any other size is of a header. A page that can't be read counts as corrupt, like one that changed.
         guard bytes.count == checksums.pageBytes else { return code }
         let page = UnsafeRawBufferPointer(bytes)
         let isValid =
@@ -138,7 +140,7 @@ struct ChecksummedFile {
         unsyncedBytes += bytes.count
         guard unsyncedBytes >= Self.unsyncedBytesMax else { return code }
         unsyncedBytes = 0
-        // No more than the kernel may do at any time: for the sums the checkpoint goes on.
+        // Bypass `sync`: this is only early writeback, and must not mark the checkpoint as finished for the checksums.
         return base.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)
     }
 

@@ -8,7 +8,8 @@ struct FrameBuffer {
     typealias Write = (_ bytes: UnsafeRawBufferPointer, _ offset: Int) -> Int32
 
     private static let headerBytes = 24
-    /// With one more frame, of any size, it is below the 128 KiB that SQLite's own files take at once.
+    /// The buffer's size limit; with one more frame of any size, a write stays below the 128 KiB that SQLite's VFS
+    /// accepts.
     private static let bytesMax = 60 << 10
 
     private let pageBytes: Int
@@ -17,10 +18,10 @@ struct FrameBuffer {
 
     init(pageBytes: Int) { self.pageBytes = pageBytes }
 
-    /// Where in the file that belongs which waits.
+    /// The byte range of the file that the buffered frames belong in.
     var extent: Range<Int> { start..<start + waiting.count }
 
-    /// Takes a write of SQLite's, and gives its result code.
+    /// Buffers or performs a write from SQLite, and returns its SQLite result code.
     mutating func take(_ bytes: UnsafeRawBufferPointer, at offset: Int, _ write: Write) -> Int32 {
         let follows = offset == extent.upperBound
         let lacksPage = !waiting.count.isMultiple(of: Self.headerBytes + pageBytes)
@@ -35,7 +36,7 @@ struct FrameBuffer {
         return SQLITE_OK
     }
 
-    /// What could not be written goes on waiting, so that no commit can pass it.
+    /// Writes the buffered frames; if that fails they stay buffered, so that no commit can be written ahead of them.
     mutating func flush(_ write: Write) -> Int32 {
         guard !waiting.isEmpty else { return SQLITE_OK }
         let code = waiting.withUnsafeBytes { write($0, start) }
@@ -43,16 +44,17 @@ struct FrameBuffer {
         return code
     }
 
-    /// A header's second number is the size of the database if its frame commits, and else zero.
+    /// Returns whether this is the header of a non-commit frame, in which the database size field is zero.
     private static func commitsNothing(_ header: UnsafeRawBufferPointer) -> Bool {
         header.count == headerBytes && header.loadUnaligned(fromByteOffset: 4, as: UInt32.self) == 0
     }
 }
 
 extension Connection {
-    /// Runs a COMMIT whose frames are gathered, if the file is guarded; one that fails must be rolled back.
+    /// Runs a COMMIT with its write-ahead log frames coalesced, if the database uses `ChecksumVFS`.
     ///
-    /// At no other time may frames wait: those of a transaction that was given up would be written over a later one's.
+    /// The caller must roll back a COMMIT that fails. Frames are buffered at no other time, because those of an
+    /// abandoned transaction could overwrite a later one's.
     package func bufferingFrames(_ commit: () throws(DatabaseError) -> Void) throws(DatabaseError) {
         controlLog(.beginBuffering)
         defer { controlLog(.endBuffering) }

@@ -9,24 +9,24 @@ import Threads
 /// has, and the log remains until both files are synced.
 final class PageChecksums: Sendable {
     let pageBytes: Int
-    /// The first that anybody has found.
+    /// The first damaged page that any connection has found.
     let damage = Monitor<DatabaseError?>(nil)
-    /// Into either file.
+    /// The number of writes to the database and to its write-ahead log.
     let writes = Atomic(0)
 
     private let path: String
     private let checksums: ChecksumFile
-    /// Whether a checkpoint has begun to write; locked while a page and its sum may differ.
+    /// Whether a checkpoint has started to write; the lock is held while a page and its checksum may differ.
     private let isCheckpointing = Mutex(false)
-    /// By the offset of the page in the log.
+    /// The checksums of the pages in the write-ahead log, by their byte offset in that log.
     private let frames = Mutex<[Int: UInt32]>([:])
 
-    /// Pages count from 1; this place names the log of a checkpoint that hasn't ended.
+    /// The slot that identifies the write-ahead log of an unfinished checkpoint; it is free because pages count from 1.
     private static let unfinished = 0
     /// The root page of the first table, which every transaction must change so that it identifies the database's state.
     private static let headerPage = 2
 
-    /// Opens the sums of a database that nobody has open; drops them if a program without sums has written it.
+    /// Opens the checksums of a closed database, and drops them if a program that keeps none has changed the database.
     init(
         of path: String,
         newFilePageBytes: Int,
@@ -49,7 +49,7 @@ final class PageChecksums: Sendable {
             hidden.insert(number)
             bytes.withUnsafeBytes { wroteFrame($0, at: offset) }
         }
-        // A checkpoint may have been cut off at any of these; the next one writes them again.
+        // A checkpoint may have been interrupted at any of these pages; the next checkpoint writes them again.
         for page in hidden {
             guard let known = checksums[page], case let actual = try storedChecksum(page),
                 actual != known
@@ -89,12 +89,12 @@ final class PageChecksums: Sendable {
 
     // MARK: - The database
 
-    /// Whether a page is what was written; `reread` fills it anew.
+    /// Returns whether a page matches its checksum, or has none; on a mismatch `reread` reads the page once more.
     func isValid(_ page: UnsafeRawBufferPointer, at offset: Int, reread: () -> Void) -> Bool {
         let number = offset / pageBytes + 1
         func matches() -> Bool { checksums[number].map { $0 == Self.checksum(page) } ?? true }
         if matches() { return true }
-        // A checkpoint may have been at it.
+        // A checkpoint may have been writing this page, so check again under the lock.
         let isValid = isCheckpointing.withLock { _ in
             reread()
             return matches()
@@ -103,7 +103,7 @@ final class PageChecksums: Sendable {
         return isValid
     }
 
-    /// Gives a page that has no sum the one of what `read` finds there; false if it has one.
+    /// Computes and stores the checksum of a page that has none, using `read` to load it; returns false if it has one.
     func adopt(
         _ page: UnsafeRawBufferPointer,
         at offset: Int,
@@ -117,7 +117,7 @@ final class PageChecksums: Sendable {
         return true
     }
 
-    /// Notes a page's sum, and lets `write` write it.
+    /// Records a page's new checksum, and calls `write` to write the page.
     func writing(
         _ page: UnsafeRawBufferPointer,
         at offset: Int,
@@ -137,7 +137,7 @@ final class PageChecksums: Sendable {
         }
     }
 
-    /// SQLite has synced the database, as it does once all of the log is in it.
+    /// Marks the checkpoint as finished, after SQLite has copied the whole write-ahead log and synced the database.
     func synced() throws(DatabaseError) {
         try isCheckpointing.withLock { (isCheckpointing) throws(DatabaseError) in
             try checksums.set(Self.unfinished, to: nil)
@@ -146,9 +146,9 @@ final class PageChecksums: Sendable {
         try checksums.sync()
     }
 
-    // MARK: - Its log
+    // MARK: - The write-ahead log
 
-    /// SQLite checks its own sums of the log only after a crash.
+    /// Records the checksum of a page in the write-ahead log, since SQLite verifies its own only after a crash.
     func wroteFrame(_ page: UnsafeRawBufferPointer, at offset: Int) {
         let checksum = Self.checksum(page)
         frames.withLock { $0[offset] = checksum }

@@ -37,7 +37,7 @@ package final class PageScrubber: Sendable {
         let walk = Walk(connect: connect, pace: pace, checksums: checksums, isStopping: isStopping)
         thread = PlatformThread(name: "store-patrol", priority: .background) {
             repeat {
-                // For want of room or of a descriptor: the next round may have it.
+                // A pass can fail for lack of disk space or file descriptors; the next pass tries again.
                 if (try? walk.round()) == true { report(nil) }
             } while walk.sleep(pace.pause)
             if let damage = checksums.damage.current { report(damage) }
@@ -56,9 +56,9 @@ package final class PageScrubber: Sendable {
         let checksums: PageChecksums
         let isStopping: Monitor<Bool>
 
-        /// False when it has ended early.
+        /// Reads and verifies every page once; returns false if the pass ended early.
         func round() throws(DatabaseError) -> Bool {
-            // By SQLite's descriptor: closing one of our own would take all locks that the process has on the file.
+            // Use SQLite's descriptor: closing one of our own would release all of this process's locks on the file.
             let connection = try connect()
             defer { withExtendedLifetime(connection) {} }
             var handle: ChecksummedFile.Handle?
@@ -75,7 +75,8 @@ package final class PageScrubber: Sendable {
                     pages.readUnchecked(page, at: offset) == SQLITE_OK
                 }
                 guard isNew || pages.read(page, at: offset) == SQLITE_OK else { return false }
-                // Until it has its sum a page is unprotected.
+                // Pages without a checksum are read at their own rate, because they are unprotected until they have
+                // one.
                 let rate =
                     isNew ? pace.unprotectedBytesPerSecond : pace.bytesPerSecond
                 owedSeconds += Double(page.count) / Double(rate)
@@ -86,7 +87,7 @@ package final class PageScrubber: Sendable {
             return true
         }
 
-        /// False when there is no more to do.
+        /// Sleeps, and returns false if the scrubber should stop, because it was told to or damage was found.
         func sleep(_ time: Duration) -> Bool {
             checksums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil }
                 == nil

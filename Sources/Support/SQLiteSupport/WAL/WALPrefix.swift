@@ -7,14 +7,14 @@ package struct WALPrefix {
     private static let headerBytes = 32
     private static let frameHeaderBytes = 24
 
-    /// Two numbers that change whenever the log begins anew; nil when its header is damaged.
+    /// The header's two salts, which change whenever the write-ahead log restarts; nil if the header is damaged.
     package let salts: UInt64?
     private let path: String
     private let pageBytes: Int
     private let isBigEndian: Bool
     private let checksum: Checksum
 
-    /// Reads the header; nil when there is no log, or nothing in it.
+    /// Reads the header; returns nil if the write-ahead log is missing or empty.
     package init?(of path: String) throws(DatabaseError) {
         guard let header = try FileOperations.read(path, at: 0, count: Self.headerBytes),
             !header.isEmpty
@@ -36,7 +36,7 @@ package struct WALPrefix {
         salts = isWhole ? UInt64(numbers[4]) << 32 | UInt64(numbers[5]) : nil
     }
 
-    /// Whether SQLite finds a transaction in it; without one, it reads the database file alone.
+    /// Returns whether SQLite would find a committed transaction in this log; if not, it reads only the database file.
     package func hasTransaction() throws(DatabaseError) -> Bool {
         guard let salts else { return false }
         var checksum = checksum
@@ -54,13 +54,14 @@ package struct WALPrefix {
             guard UInt64(numbers[2]) << 32 | UInt64(numbers[3]) == salts, numbers[0] != 0,
                 checksum == Checksum(numbers[4], numbers[5])
             else { return false }
-            // Only the last frame of a transaction tells the size of the database.
+            // Only a transaction's commit frame has a nonzero database size.
             if numbers[1] != 0 { return true }
             offset += count
         }
     }
 
-    /// Gives each page that was written since the log began anew, with its number and its place in the log.
+    /// Calls `body` for each page written since the write-ahead log last restarted, with its page number and byte
+    /// offset.
     func forEachPage(
         _ body: (_ number: Int, _ offset: Int, ArraySlice<UInt8>) -> Void
     ) throws(DatabaseError) {
@@ -78,7 +79,7 @@ package struct WALPrefix {
         }
     }
 
-    /// The sum that SQLite carries on from frame to frame.
+    /// SQLite's running checksum, which is carried from frame to frame.
     private struct Checksum: Equatable {
         private var first: UInt32
         private var second: UInt32

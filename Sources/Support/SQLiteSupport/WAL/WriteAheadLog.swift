@@ -1,11 +1,12 @@
 import Glibc
 
-/// The file of a write-ahead log, read without SQLite (sqlite.org/fileformat2.html, "The Write-Ahead Log").
+/// Detects damage in a write-ahead log, which it reads without SQLite (sqlite.org/fileformat2.html, "The Write-Ahead
+/// Log").
 ///
-/// SQLite reads it up to the first frame whose checksum is wrong, and takes that for its end. After a power cut
-/// it is: the last transaction is torn. But where each transaction is synced, the next one begins only once it
-/// is whole; so frames of a later one show that the damage came afterwards, and that SQLite would drop what was
-/// durable.
+/// SQLite treats the first frame with a wrong checksum as the end of the log. That is right after a power cut, which
+/// tears the last transaction. But if every transaction is synced, the next one starts only once the previous one is
+/// complete. So frames of a later transaction show that the damage came afterwards, and that SQLite would silently drop
+/// durable data.
 package struct WriteAheadLog: ~Copyable {
     private static let headerBytes = 32
     private static let frameHeaderBytes = 24
@@ -25,9 +26,9 @@ package struct WriteAheadLog: ~Copyable {
 
     deinit { close(descriptor) }
 
-    /// Whether the log beside a database lacks transactions for SQLite that were synced, each by itself.
+    /// Returns whether damage to a database's write-ahead log would make SQLite drop transactions that were synced.
     ///
-    /// Nobody may have the database open.
+    /// The database must sync every transaction, and must not be open in any connection.
     package static func hasLostTransactions(of database: String) throws(DatabaseError) -> Bool {
         // A commit whose sync failed may still be in the page cache, and must not be taken for durable.
         try FileOperations.evictFromCache(database + "-wal")
@@ -42,13 +43,13 @@ package struct WriteAheadLog: ~Copyable {
         }
         checksum.isBigEndian = header[3] & 1 == 1
         checksum.add(header[..<24])
-        // It is written alone, and synced before anything follows it.
+        // The header is synced before any frame is written, so a bad header is damage and not a torn write.
         guard checksum.matches(header[24...]) else { return true }
         let pageBytes = header[8..<12].reduce(0) { $0 << 8 | Int($1) }
         guard (512...65_536).contains(pageBytes) else { return true }
         let salts = header[16..<24]
         var offset = Self.headerBytes
-        /// Behind the first damaged frame: whether its transaction has ended by then.
+        /// `isWhole` holds until the first damaged frame; `hasEnded` is set once a commit frame is seen from there on.
         var isWhole = true
         var hasEnded = false
         while true {
@@ -68,7 +69,7 @@ package struct WriteAheadLog: ~Copyable {
             }
             guard isOfThisLog else { continue }
             if hasEnded { return true }
-            // The size of the database is in the last frame of a transaction.
+            // Only a transaction's commit frame has a nonzero database size.
             hasEnded = frame[4..<8].contains { $0 != 0 }
         }
     }
@@ -95,7 +96,7 @@ package struct WriteAheadLog: ~Copyable {
         return bytes
     }
 
-    /// The running sums over everything up to a frame.
+    /// SQLite's running checksum over the header and all frames so far.
     private struct Checksum {
         var isBigEndian = false
         private var first: UInt32 = 0
@@ -115,7 +116,7 @@ package struct WriteAheadLog: ~Copyable {
             return isBigEndian ? UInt32(bigEndian: word) : UInt32(littleEndian: word)
         }
 
-        /// The sums themselves are always big-endian.
+        /// Compares this checksum with a stored one, which is always big-endian.
         func matches(_ bytes: ArraySlice<UInt8>) -> Bool {
             bytes.withUnsafeBytes { bytes in
                 UInt32(bigEndian: bytes.loadUnaligned(as: UInt32.self)) == first
