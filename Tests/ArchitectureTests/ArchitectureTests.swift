@@ -50,11 +50,11 @@ import Testing
         #expect(try imports(in: module).subtracting(allowed).isEmpty)
     }
 
-    @Test func `the search for imports finds those of a module that is not pure`() throws {
+    @Test func `the import scanner finds the imports of a module that is not pure`() throws {
         #expect(try imports(in: "Node/Node").isSuperset(of: ["NIOCore", "Replica"]))
     }
 
-    /// These need no import, so the test above would miss them.
+    /// These features need no import, so checking a module's imports would miss them.
     @Test(arguments: pureModules)
     func `a pure module uses no clock, task, output or unseeded randomness`(module: String) throws {
         let forbidden = [
@@ -68,7 +68,9 @@ import Testing
     }
 
     @Test(arguments: ["Support", "Network", "Replication"])
-    func `the lower folders know nothing of the ledger`(folder: String) throws {
+    func `Support, Network and Replication import no module of the higher layers`(
+        folder: String
+    ) throws {
         let higher = try ["Ledger", "API", "Node", "Store", "Program"].flatMap(modules)
         #expect(try imports(in: folder).intersection(higher).isEmpty)
     }
@@ -76,7 +78,7 @@ import Testing
     @Test(arguments: [
         "Support", "Network", "Replication", "Ledger", "API", "Node", "Store", "Program",
     ])
-    func `the product imports nothing of the laboratory`(folder: String) throws {
+    func `no product module imports a Laboratory module`(folder: String) throws {
         #expect(try imports(in: folder).intersection(modules(in: "Laboratory")).isEmpty)
     }
 }

@@ -18,7 +18,7 @@ import Testing
     }
 
     @Test(arguments: [UInt64(1), 7, 8, 30, 59, 60, 1000])
-    func `deletes whole segments, keeps the rest, and knows where the log begins`(
+    func `compaction drops only whole segments, and records the log's new start`(
         through: UInt64
     ) throws {
         let fixture = LogFixture()
@@ -49,7 +49,9 @@ import Testing
         }
     }
 
-    @Test func `goes on again and again, with restarts in between`() throws {
+    @Test func `repeated compactions with restarts in between keep the log short and intact`()
+        throws
+    {
         let fixture = LogFixture()
         var log = try fixture.open()
         for index in UInt64(1)...300 {
@@ -66,7 +68,9 @@ import Testing
         #expect(try log.contents() == entries(first...300))
     }
 
-    @Test func `a crash at any point of it leaves the log before it or after it`() throws {
+    @Test func `a crash at any point of a compaction leaves the log either compacted or unchanged`()
+        throws
+    {
         let prepared = LogFixture()
         try filled(prepared).close()
         let image = prepared.disk.image()
@@ -87,7 +91,7 @@ import Testing
         }
     }
 
-    @Test func `a segment whose entries were all truncated later goes with its elders`() throws {
+    @Test func `compaction also drops a segment whose entries were all truncated`() throws {
         let fixture = LogFixture()
         let log = try filled(fixture, through: 30)
         let ticket = log.writtenTicket.rawValue
@@ -109,7 +113,10 @@ import Testing
         #expect(log.reader.firstIndex > 25)
     }
 
-    @Test func `rule 24: a reader goes on with what compaction has left`() throws {
+    @Test
+    func `rule 24: an existing reader can still read the entries that remain after a compaction`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try filled(fixture)
         let reader = log.reader
@@ -124,7 +131,9 @@ import Testing
         #expect(remainder == expected(first...60))
     }
 
-    @Test func `a frame larger than a segment on a full disk waits for space, too`() throws {
+    @Test func `a frame larger than a segment fails on a full disk, and can be retried later`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try fixture.open()
         let capacity = fixture.disk.usedBytes + 3000
@@ -143,7 +152,7 @@ import Testing
         #expect(try fixture.reopen(after: .everything).contents() == expected)
     }
 
-    @Test func `works on a full disk, and makes room`() throws {
+    @Test func `compaction works on a full disk, and frees space for further writes`() throws {
         let fixture = LogFixture()
         let log = try filled(fixture)
         fixture.disk.setCapacity(fixture.disk.usedBytes)
@@ -173,7 +182,7 @@ import Testing
         )
     }
 
-    @Test func `the loss of a segment that is still needed is noticed`() throws {
+    @Test func `recovery refuses a compacted log if any remaining segment is missing`() throws {
         let fixture = LogFixture()
         let log = try filled(fixture)
         let base = try #require(try log.compact(through: 30))
@@ -197,7 +206,9 @@ import Testing
 
 @Suite struct `A reset to a snapshot's position` {
     @Test(arguments: [LogPosition(index: 500, term: 9), LogPosition(index: 10, term: 1)])
-    func `empties the log, which goes on after it`(base: LogPosition) throws {
+    func `a reset empties the log, which then continues after the snapshot's position`(
+        base: LogPosition
+    ) throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, hardState: HardState(term: 9, vote: "n1")))
@@ -214,7 +225,9 @@ import Testing
         #expect(try fixture.reopen(after: .everything).contents() == new)
     }
 
-    @Test func `a crash at any point of it leaves the old log or the new one`() throws {
+    @Test func `a crash at any point of a reset leaves either the old log or the new empty one`()
+        throws
+    {
         let prepared = LogFixture()
         let log = try prepared.open()
         for index in UInt64(1)...40 { try log.write(batch(index, [entry(index)])) }

@@ -4,7 +4,9 @@ import RaftLog
 import Testing
 
 @Suite struct `Rule 1: one atomic, ordered batch` {
-    @Test func `crash at every byte of a write holding term 5 and an entry of term 5`() throws {
+    @Test func `a crash at any byte of a write never leaves its entries without its term and vote`()
+        throws
+    {
         let prepared = LogFixture()
         try prepared.open().write(
             batch(1, entries(1...3, term: 4), hardState: HardState(term: 4, vote: "n1"))
@@ -42,7 +44,10 @@ import Testing
         #expect(outcomes == [3, 4])
     }
 
-    @Test func `a write torn in any order of sectors is there whole or not at all`() throws {
+    @Test
+    func `a write whose sectors reach the disk in any order is recovered completely or not at all`()
+        throws
+    {
         let prepared = LogFixture(limits: LogLimits(segmentBytes: 16 << 10))
         try prepared.open().write(batch(1, entries(1...3)))
         let image = prepared.disk.image()
@@ -50,7 +55,7 @@ import Testing
         for seed in UInt64(0)..<200 {
             let fixture = LogFixture(disk: FaultyFileSystem(image: image), limits: prepared.limits)
             let log = try fixture.open()
-            // Two writes before one sync: parts of the second may outlive the first.
+            // Two writes before one sync: parts of the second may reach the disk although the first does not.
             try log.append([batch(1, entries(4...9, bytes: 300))])
             try log.append([batch(2, entries(10...20, bytes: 300))])
             let reopened = try fixture.reopen(after: .arbitrary(seed: seed))
@@ -58,7 +63,7 @@ import Testing
             #expect([3, 9, 20].contains(last))
             #expect(try reopened.contents().map(\.index) == Array(1...last))
             outcomes.insert(last)
-            // What was cut off must not come back, whatever is written there next.
+            // The discarded tail must not reappear, whatever is written over it next.
             try reopened.write(batch(1, [entry(last.rawValue + 1, term: 2)]))
             let again = try fixture.reopen(after: .everything)
             #expect(again.lastIndex == last.next)
@@ -67,7 +72,10 @@ import Testing
         #expect(outcomes == [3, 9, 20])
     }
 
-    @Test func `crash at every byte of a write that begins a segment`() throws {
+    @Test
+    func `a crash at any byte of a segment's first write leaves that write complete or absent`()
+        throws
+    {
         let prepared = LogFixture()
         let first = try prepared.open()
         try first.write(batch(1, entries(1...15)))
@@ -89,7 +97,7 @@ import Testing
         #expect(retained > 192 && outcomes == [15, 20])
     }
 
-    @Test func `a crash while a segment is begun leaves the log before it or with it`() throws {
+    @Test func `a crash around the start of a new segment loses no synced entry`() throws {
         for seed in UInt64(0)..<150 {
             let fixture = LogFixture()
             let log = try fixture.open()
@@ -108,7 +116,7 @@ import Testing
         }
     }
 
-    @Test func `a crash at any point of the first start leaves a directory that can be opened`()
+    @Test func `a crash at any point of creating the log leaves a directory that can be opened`()
         throws
     {
         for failing in 0..<12 {
@@ -128,7 +136,7 @@ import Testing
 }
 
 @Suite struct `Rule 13: first in, first out` {
-    @Test func `the ticket that is reported covers what was synced and nothing more`() throws {
+    @Test func `the durable ticket advances only to the last batch that was synced`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.append([batch(1, entries(1...1)), batch(2, entries(2...2))])
@@ -140,12 +148,12 @@ import Testing
     }
 
     @Test(arguments: 0..<6)
-    func `the ABA schedule: overwritten entries do not come back, wherever the sync was`(
+    func `a crash after repeated overwrites never brings back entries older than the last sync`(
         syncedBatches: Int
     ) throws {
         let schedule = [
             batch(1, entries(1...3, term: 1), hardState: HardState(term: 1)),
-            // Another leader's entries over those, and then the first leader's values again.
+            // A second leader overwrites those entries, and a third overwrites them again.
             batch(2, entries(2...3, term: 2), truncateFrom: 2, hardState: HardState(term: 2)),
             batch(3, truncateFrom: 2, hardState: HardState(term: 3)),
             batch(4, entries(2...2, term: 3)),
@@ -170,7 +178,10 @@ import Testing
 }
 
 @Suite struct `Rule 17: the first failure is the last word` {
-    @Test func `one EIO on fsync, then success: nothing is durable again`() throws {
+    @Test
+    func `after one failed sync the log refuses all further writes, even if the disk works again`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...2)))
@@ -194,7 +205,9 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 40])
-    func `one EIO on a write`(keptBytes: Int) throws {
+    func `an I/O error on a write stops the log, and leaves earlier entries intact`(
+        keptBytes: Int
+    ) throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...2)))
@@ -205,18 +218,18 @@ import Testing
         #expect(try fixture.reopen(after: .nothing).contents() == entries(1...2))
     }
 
-    @Test func `what a failed sync left in the cache is written again before it counts`() throws {
+    @Test func `recovery rewrites entries that a failed sync left only in the page cache`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...2)))
         try log.append([batch(2, entries(3...4))])
         fixture.disk.failSync(of: ".segment")
         #expect(throws: LogError.self) { try log.sync() }
-        // The process restarts and finds in the cache what never reached the disk.
+        // The restarted process finds data in the page cache that never reached the disk.
         let second = try fixture.reopen(after: .nothing)
         #expect(second.lastIndex == 4)
         #expect(second.recovered.report.rewrittenBytes > 0)
-        // Whatever it found it may have promised; a power cut must not take it.
+        // The node may now acknowledge what it found, so a power cut must not lose it.
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...4))
     }
 }

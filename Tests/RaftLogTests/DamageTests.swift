@@ -5,8 +5,7 @@ import TestSupport
 import Testing
 
 @Suite struct `Rule 19: damage is refused, only a torn tail is cut off` {
-    /// A disk whose log has three segments, what the log holds, and what it would hold without
-    /// its last frame.
+    /// A disk image of a log with three segments, with the log's entries both with and without its last frame.
     private struct Sample {
         var image: [String: [UInt8]]
         var contents: [Entry]
@@ -37,7 +36,8 @@ import Testing
         )
     }
 
-    @Test func `a power cut in a new segment doesn't hide damage to the end of the one before`()
+    @Test
+    func `a power cut in a new segment doesn't hide damage at the end of the previous segment`()
         throws
     {
         let fixture = LogFixture()
@@ -56,7 +56,7 @@ import Testing
         case refused
     }
 
-    /// Opens a damaged disk and says which of the allowed outcomes that gave.
+    /// Opens a damaged disk image, and returns which allowed outcome resulted, or nil for any other outcome.
     private func finding(_ image: [String: [UInt8]], of sample: Sample) throws -> Finding? {
         let fixture = LogFixture(disk: FaultyFileSystem(image: image))
         let log: LogStorage
@@ -78,7 +78,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `rule 19: flip each byte of three segments`(closed: Bool) throws {
+    func `rule 19: recovery never silently loses entries to a flipped byte in the log`(
+        closed: Bool
+    ) throws {
         let sample = try sample(closed: closed)
         var findings: [Finding: Int] = [:]
         for (path, bytes) in sample.image.sorted(by: { $0.key < $1.key }) {
@@ -95,14 +97,16 @@ import Testing
                 }
             }
         }
-        // After a clean end the mark knows of the last frame as well. After a power cut that took
-        // the mark back, that one frame cannot be told from a write that was never finished.
+        // After a clean close the watermark covers the last frame too. After a power cut that lost the watermark's
+        // update, damage to that one frame looks the same as an unfinished write.
         #expect(((findings[.withoutLastFrame] ?? 0) == 0) == closed)
         #expect((findings[.refused] ?? 0) > 1500)
         #expect((findings[.everything] ?? 0) > 100)
     }
 
-    @Test func `zeros in place of any sixteen bytes that were written are refused`() throws {
+    @Test func `recovery refuses a log in which any sixteen written bytes were replaced by zeros`()
+        throws
+    {
         let sample = try sample(closed: true)
         for number in 1...3 {
             let path = LogFixture.segment(number)
@@ -118,7 +122,10 @@ import Testing
         }
     }
 
-    @Test func `a file cut anywhere is refused unless only prepared space is gone`() throws {
+    @Test
+    func `recovery refuses a truncated segment file unless only preallocated space is missing`()
+        throws
+    {
         let sample = try sample(closed: true)
         for number in 1...3 {
             let path = LogFixture.segment(number)
@@ -135,7 +142,8 @@ import Testing
     }
 
     @Test(arguments: ["identity", "1", "2", "3"])
-    func `a missing file is refused`(name: String) throws {
+    func `recovery refuses a log whose identity file or any segment is missing`(name: String) throws
+    {
         let sample = try sample(closed: true)
         var image = sample.image
         let path = Int(name).map { LogFixture.segment($0) } ?? LogFixture.path(name)
@@ -144,7 +152,9 @@ import Testing
         #expect(try finding(image, of: sample) == .refused)
     }
 
-    @Test func `rule 19: the refusal names the file, the offset and the remedy`() throws {
+    @Test func `rule 19: the error for a damaged log names the file, the offset and the remedy`()
+        throws
+    {
         let sample = try sample(closed: true)
         let disk = FaultyFileSystem(image: sample.image)
         disk.corrupt(LogFixture.segment(2), at: 192 + 40, flipping: 1)
@@ -154,7 +164,7 @@ import Testing
         #expect(text.contains(LogDamage.remedy))
     }
 
-    @Test func `a refused log is left as it was`() throws {
+    @Test func `recovery changes nothing in a damaged log that it refuses`() throws {
         let sample = try sample(closed: true)
         let disk = FaultyFileSystem(image: sample.image)
         disk.corrupt(LogFixture.segment(3), at: 230, flipping: 16)
@@ -163,7 +173,9 @@ import Testing
         #expect(disk.image().filter { $0.key != LogFixture.path("lock") } == before)
     }
 
-    @Test func `the report names what was cut off`() throws {
+    @Test func `the recovery report gives the file, offset and size of a discarded torn write`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...2)))
@@ -178,7 +190,10 @@ import Testing
         #expect(try fixture.reopen(after: .everything).recovered.report.tornTail == nil)
     }
 
-    @Test func `random damage of any size never crashes, and never loses silently`() throws {
+    @Test
+    func `random damage to a segment never crashes recovery, and never loses entries silently`()
+        throws
+    {
         let sample = try sample(closed: true)
         var random = SplitMix(seed: 7)
         for _ in 0..<1500 {
@@ -197,7 +212,7 @@ import Testing
 }
 
 @Suite struct `Bytes from elsewhere are not taken for the log's` {
-    /// Puts bytes where the next frame would be, and opens the log.
+    /// Writes `bytes` into the first segment at `offset`, and opens the log.
     private func open(
         _ fixture: LogFixture,
         with bytes: some Collection<UInt8>,
@@ -215,7 +230,7 @@ import Testing
         return (try #require(bytes.lastIndex { $0 != 0 }) + 8) & ~7
     }
 
-    @Test func `a copy of an earlier frame`() throws {
+    @Test func `recovery discards a copy of an earlier frame at the end of the log`() throws {
         let fixture = LogFixture()
         try fixture.open().write(batch(1, entries(1...1)))
         let end = try end(of: fixture)
@@ -225,7 +240,7 @@ import Testing
         #expect(log.recovered.report.tornTail != nil)
     }
 
-    @Test func `the very frame that would follow, from a directory with another incarnation`()
+    @Test func `recovery discards a valid next frame that was copied from another log directory`()
         throws
     {
         let other = LogFixture()
@@ -241,7 +256,7 @@ import Testing
         let reopened = try open(fixture, with: frame, at: start)
         #expect(try reopened.contents() == entries(1...1))
 
-        // The same in the same incarnation is taken: the test's offsets are right.
+        // The same frame is accepted with a matching incarnation, which shows that the test's offsets are right.
         let twin = LogFixture()
         try twin.open(incarnation: 78).write(batch(1, entries(1...1)))
         #expect(try open(twin, with: frame, at: start).contents() == entries(1...2))

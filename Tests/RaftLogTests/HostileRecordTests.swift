@@ -4,9 +4,10 @@ import Testing
 
 @testable import RaftLog
 
-/// Frames whose checksums are right and whose contents are not.
+/// Frames with valid checksums but invalid contents.
 ///
-/// That takes a bug, or an attacker who knows the directory's incarnation. They must be refused, without a trap.
+/// Only a bug, or an attacker who knows the directory's incarnation, can produce them. Recovery must refuse them
+/// without trapping.
 @Suite struct `A hostile record` {
     private static let salt = LogSalt(incarnation: 77)
 
@@ -42,7 +43,7 @@ import Testing
         return bytes + [1]
     }
 
-    @Test func `that is a good one is taken`() throws {
+    @Test func `recovery accepts a hand-built frame whose contents are valid`() throws {
         #expect(try open(payload: Self.part(2, 4)).lastIndex == 3)
         #expect(try open(payload: Self.entryPart(length: 0, term: 3, index: 6)).lastIndex == 6)
         #expect(try open(payload: []).lastIndex == 5)
@@ -59,7 +60,9 @@ import Testing
         entryPart(length: 0, term: 3, index: 5), entryPart(length: 0, term: .max, index: 6),
         entryPart(length: 0, term: 3, index: .max),
     ])
-    func `that makes no sense is refused`(payload: [UInt8]) throws {
+    func `recovery refuses a frame with a valid checksum but invalid contents`(
+        payload: [UInt8]
+    ) throws {
         let error = #expect(throws: LogError.self) { try open(payload: payload) }
         guard case .damaged = error else {
             Issue.record("\(String(describing: error))")
@@ -67,7 +70,8 @@ import Testing
         }
     }
 
-    @Test func `of a newer format stops the start, with that as the reason`() throws {
+    @Test func `a segment in a newer format fails to open with an unsupported-format error`() throws
+    {
         let fixture = LogFixture()
         try fixture.open().write(batch(1, entries(1...1)))
         fixture.disk.corrupt(LogFixture.segment(1), at: 8, flipping: 2)

@@ -3,7 +3,10 @@ import RaftLog
 import Testing
 
 @Suite struct `A data directory` {
-    @Test func `of another cluster is refused, with both named`() throws {
+    @Test
+    func `opening another cluster's data directory fails with an error that names both clusters`()
+        throws
+    {
         let fixture = LogFixture()
         try fixture.open().close()
         let other = LogIdentity.Cluster(high: 1, low: 2)
@@ -21,21 +24,23 @@ import Testing
         #expect(text.contains("00000000000000010000000000000002"))
     }
 
-    @Test func `of another node is refused, with both named`() throws {
+    @Test func `opening another node's data directory fails with an error that names both nodes`()
+        throws
+    {
         let fixture = LogFixture()
         try fixture.open().close()
         let error = #expect(throws: LogError.self) { try fixture.open(node: "n2") }
         #expect(error == .wrongNode(directory: "/data", found: "n1", expected: "n2"))
-        // A refusal holds no lock.
+        // The failed attempt has released the lock.
         try fixture.open().close()
     }
 
-    @Test func `rule 19: that was wiped comes back with another incarnation`() throws {
+    @Test func `rule 19: a wiped data directory gets a new incarnation`() throws {
         #expect(try LogFixture().open(incarnation: 1).identity.incarnation == 1)
         #expect(try LogFixture().open(incarnation: 2).identity.incarnation == 2)
     }
 
-    @Test func `tells whose it is without being opened`() throws {
+    @Test func `a data directory's identity can be read without opening its log`() throws {
         let fixture = LogFixture()
         #expect(
             try LogStorage.identity(fileSystem: fixture.disk, directory: LogFixture.directory)
@@ -49,7 +54,7 @@ import Testing
         try log.close()
     }
 
-    @Test func `cannot be opened twice, until it is closed`() throws {
+    @Test func `a data directory cannot be opened a second time until it is closed`() throws {
         let fixture = LogFixture()
         let first = try fixture.open()
         let error = #expect(throws: LogError.self) { try fixture.open() }
@@ -59,7 +64,7 @@ import Testing
         #expect(second.failure == nil)
     }
 
-    @Test func `is free again when an open log is dropped`() throws {
+    @Test func `a data directory is unlocked when its open log is deallocated`() throws {
         let fixture = LogFixture()
         _ = try fixture.open()
         #expect(try fixture.open().failure == nil)

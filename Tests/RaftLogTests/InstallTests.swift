@@ -40,7 +40,10 @@ private func install(
         range.map { entry($0, term: $0 < 20 ? 1 : 2) }
     }
 
-    @Test func `begins the log anew, with the rest of the batch`() throws {
+    @Test
+    func `a snapshot install restarts the log, together with the batch's term, vote and entries`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try filled(fixture)
         let position = LogPosition(index: 100, term: 7)
@@ -59,7 +62,7 @@ private func install(
         }
     }
 
-    @Test func `keeps what follows the snapshot if it is told to`() throws {
+    @Test func `a snapshot install with keepsSuffix keeps the entries after the snapshot`() throws {
         let fixture = LogFixture()
         let log = try filled(fixture)
         let segments = log.reader.segmentCount
@@ -74,7 +77,10 @@ private func install(
         }
     }
 
-    @Test func `can't keep what does not follow from the snapshot`() throws {
+    @Test
+    func `a snapshot install with keepsSuffix fails if the log lacks the snapshot's position`()
+        throws
+    {
         let log = try filled(LogFixture())
         let error = #expect(throws: LogError.self) {
             try log.append([
@@ -88,7 +94,9 @@ private func install(
         #expect(log.failure != nil)
     }
 
-    @Test func `goes alone, in order with the batches around it`() throws {
+    @Test func `a snapshot install takes effect in order with the batches before and after it`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try filled(fixture)
         try log.append([
@@ -102,7 +110,9 @@ private func install(
     }
 
     @Test(arguments: [true, false])
-    func `is there whole or not at all after a crash at any point`(keepsSuffix: Bool) throws {
+    func `after a crash at any point a snapshot install is either complete or absent`(
+        keepsSuffix: Bool
+    ) throws {
         let prepared = LogFixture()
         try filled(prepared).close()
         let image = prepared.disk.image()
@@ -135,7 +145,10 @@ private func install(
         #expect(outcomes == [true, false])
     }
 
-    @Test func `waits for room on a full disk, and is then installed`() throws {
+    @Test
+    func `a snapshot install changes nothing on a full disk, and succeeds once there is space`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try filled(fixture)
         let big = entry(31, term: 3, bytes: 3000)
@@ -154,7 +167,7 @@ private func install(
         #expect(try fixture.reopen(after: .everything).contents() == [big])
     }
 
-    @Test func `extents say what each segment takes`() throws {
+    @Test func `the reader's extents give each segment's size and end index`() throws {
         let log = try filled(LogFixture())
         let extents = try log.reader.extents()
         #expect(extents.count == log.reader.segmentCount)
@@ -202,7 +215,7 @@ private final class RecordedInstallHook: SnapshotInstallHook {
 
     var calls: [String] { state.update { $0.calls } }
 
-    /// Waits for a call; false if it doesn't come in time.
+    /// Waits until `call` has been recorded; returns false on a timeout.
     func wait(for call: String) -> Bool {
         state.wait(timeout: Self.limit) { $0.calls.contains(call) ? true : nil } == true
     }
@@ -216,7 +229,7 @@ private final class RecordedInstallHook: SnapshotInstallHook {
         LogWriter(try fixture.open(), installHook: installHook) { installHook.note($0) }
     }
 
-    @Test func `exchanges the files before the log begins anew, and settles before it reports`()
+    @Test func `the log writer reports a snapshot install only after replacing and settling files`()
         throws
     {
         let fixture = LogFixture()
@@ -236,7 +249,9 @@ private final class RecordedInstallHook: SnapshotInstallHook {
         #expect(try reopened.contents() == entries(31...32, term: 2))
     }
 
-    @Test func `waits when the exchange finds the disk full, and asks again`() throws {
+    @Test func `the log writer retries replacing the snapshot's files while the disk is full`()
+        throws
+    {
         let fixture = LogFixture()
         let installHook = RecordedInstallHook()
         let full = LogError.noSpace(FileSystemError(.write, "/state", .noSpace))
@@ -252,7 +267,10 @@ private final class RecordedInstallHook: SnapshotInstallHook {
         )
     }
 
-    @Test func `rule 17: ends when the exchange fails, with the log as it was`() throws {
+    @Test
+    func `rule 17: the log writer stops, with the log unchanged, if a snapshot install fails`()
+        throws
+    {
         let fixture = LogFixture()
         let installHook = RecordedInstallHook()
         installHook.state.update { $0.failures = [.installFailed("no")] }
@@ -266,7 +284,7 @@ private final class RecordedInstallHook: SnapshotInstallHook {
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...3))
     }
 
-    @Test func `a sync that stalls holds everything behind it, and nothing is lost`() throws {
+    @Test func `a stalled sync delays all later batches, and loses none of them`() throws {
         let fixture = LogFixture()
         let installHook = RecordedInstallHook()
         let writer = try writer(fixture, installHook)

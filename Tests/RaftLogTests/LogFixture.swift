@@ -34,7 +34,7 @@ struct LogFixture {
         )
     }
 
-    /// Opens the log after a crash that takes `loss`.
+    /// Simulates a crash that loses the unsynced data given by `loss`, and reopens the log.
     func reopen(after loss: FaultyFileSystem.Loss) throws(LogError) -> sending LogStorage {
         disk.crash(loss)
         return try open()
@@ -50,7 +50,7 @@ struct LogFixture {
     }
 }
 
-/// A command entry whose payload depends on its place, so that a mix-up shows.
+/// Returns a command entry whose payload depends on its index and term, so that a mix-up is detected.
 func entry(_ index: UInt64, term: UInt64 = 1, bytes: Int = 20) -> Entry {
     let payload = (0..<bytes).map {
         UInt8(truncatingIfNeeded: index &* 31 &+ term &* 7 &+ UInt64($0))
@@ -63,7 +63,6 @@ func entries(_ range: ClosedRange<UInt64>, term: UInt64 = 1, bytes: Int = 20) ->
     range.map { entry($0, term: term, bytes: bytes) }
 }
 
-/// A batch of entries.
 func batch(
     _ ticket: UInt64,
     _ entries: [Entry] = [],
@@ -79,7 +78,7 @@ func batch(
 }
 
 extension LogStorage {
-    /// Everything that can be read.
+    /// Returns all entries in the log.
     func contents() throws(LogError) -> [Entry] {
         try reader.entries(
             from: reader.firstIndex,
@@ -88,7 +87,7 @@ extension LogStorage {
         )
     }
 
-    /// Writes and syncs each batch by itself.
+    /// Writes and syncs each batch separately.
     func write(_ batches: PersistBatch...) throws(LogError) {
         for batch in batches {
             try append([batch])

@@ -5,7 +5,7 @@ import Threads
 
 @testable import RaftLog
 
-/// Collects what a writer reports, lets a test wait for it, and can hold the writer's thread up.
+/// Records a `LogWriter`'s events, lets a test wait for them, and can block the writer's thread.
 private final class EventRecorder: Sendable {
     private struct State: Sendable {
         var events: [LogEvent] = []
@@ -36,7 +36,7 @@ private final class EventRecorder: Sendable {
         LogWriter(try fixture.open()) { recorder.record($0) }
     }
 
-    @Test func `writes in order, reports rising tickets, and closes with everything durable`()
+    @Test func `the log writer writes batches in order, and syncs all of them on close`()
         throws
     {
         let fixture = LogFixture()
@@ -55,7 +55,7 @@ private final class EventRecorder: Sendable {
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...300))
     }
 
-    @Test func `puts what gathered during one sync into one write and one sync`() throws {
+    @Test func `batches queued while the log writer is busy share one write and one sync`() throws {
         let fixture = LogFixture(limits: LogLimits(segmentBytes: 64 << 10))
         let recorder = EventRecorder()
         let writer = try start(fixture, recorder)
@@ -71,7 +71,7 @@ private final class EventRecorder: Sendable {
         #expect(writer.metrics.counters.syncs == 2)
     }
 
-    @Test func `bounds a group by its bytes`() throws {
+    @Test func `the log writer limits each group write to groupBytesMax`() throws {
         let fixture = LogFixture(limits: LogLimits(segmentBytes: 64 << 10, groupBytesMax: 1000))
         let recorder = EventRecorder()
         let writer = try start(fixture, recorder)
@@ -81,10 +81,10 @@ private final class EventRecorder: Sendable {
     }
 
     @Test(arguments: [0, 1, 5])
-    func `rule 17: after one EIO on fsync nothing is written or reported again`(
+    func `rule 17: after one failed sync the log writer never writes or reports anything again`(
         successes: Int
     ) throws {
-        // Without preparation in the background, whose syncs are not the log's.
+        // Turn off background preallocation, whose syncs would also count towards the injected fault.
         let limits = LogLimits(segmentBytes: 1024, prepareAheadBytes: .max)
         let fixture = LogFixture(limits: limits)
         let recorder = EventRecorder()
@@ -115,12 +115,12 @@ private final class EventRecorder: Sendable {
         let isUntouched = fixture.disk.image() == image
         #expect(isUntouched)
         #expect(writer.oldestPendingAge == nil)
-        // What had been reported is there, whatever the power cut takes.
+        // Every batch that was reported as durable survives a power cut.
         let left = try fixture.reopen(after: .everything)
         #expect(left.lastIndex >= LogIndex(UInt64(durable.count)))
     }
 
-    @Test func `rule 18: waits on a full disk, loses nothing, and goes on when there is space`()
+    @Test func `rule 18: the log writer waits on a full disk, and loses nothing`()
         throws
     {
         let fixture = LogFixture()
@@ -142,7 +142,7 @@ private final class EventRecorder: Sendable {
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...60))
     }
 
-    @Test func `closes while it waits for space`() throws {
+    @Test func `the log writer can be closed while it waits for disk space`() throws {
         let fixture = LogFixture()
         let recorder = EventRecorder()
         let writer = try start(fixture, recorder)
@@ -159,7 +159,7 @@ private final class EventRecorder: Sendable {
         #expect(try reopened.contents() == entries(1...last))
     }
 
-    @Test func `compacts and resets in order with the batches`() throws {
+    @Test func `the log writer performs compactions and resets in order with the batches`() throws {
         let fixture = LogFixture()
         let recorder = EventRecorder()
         let writer = try start(fixture, recorder)
@@ -183,7 +183,8 @@ private final class EventRecorder: Sendable {
         #expect(try fixture.reopen(after: .everything).contents() == [entry(101, term: 3)])
     }
 
-    @Test func `prepares the next segment before it is needed, and the next start uses it`() throws
+    @Test func `the log writer preallocates the next segment, which is still used after a restart`()
+        throws
     {
         let fixture = LogFixture(limits: LogLimits(segmentBytes: 4096, prepareAheadBytes: 512))
         let recorder = EventRecorder()
@@ -198,14 +199,14 @@ private final class EventRecorder: Sendable {
         #expect(isPrepared)
 
         let log = try fixture.reopen(after: .everything)
-        // Nothing can be made any more, and yet there is a segment to go on with.
+        // The disk is full now, but the preallocated segment can still be used.
         fixture.disk.setCapacity(fixture.disk.usedBytes)
         for index in UInt64(11)...50 { try log.write(batch(index, [entry(index)])) }
         #expect(log.reader.segmentCount == 2)
         #expect(try log.contents() == entries(1...50))
     }
 
-    @Test func `makes the synced mark durable when it is idle`() throws {
+    @Test func `the log writer syncs the watermark when it is idle`() throws {
         let fixture = LogFixture()
         let recorder = EventRecorder()
         let writer = try start(fixture, recorder)
@@ -214,14 +215,16 @@ private final class EventRecorder: Sendable {
         let deadline = ContinuousClock.now + EventRecorder.limit
         while fixture.disk.unsyncedBytes > 0, .now < deadline { _ = recorder.events }
         #expect(fixture.disk.unsyncedBytes == 0)
-        // With the mark durable, even a power cut does not hide damage to the last frame.
+        // With the watermark durable, even a power cut does not hide damage to the last frame.
         fixture.disk.crash(.everything)
         fixture.disk.corrupt(LogFixture.segment(1), at: 192 + 40, flipping: 1)
         #expect(throws: LogError.self) { try fixture.open() }
         writer.close()
     }
 
-    @Test func `that is dropped finishes its work and frees the directory`() throws {
+    @Test func `a deallocated log writer finishes its queued batches and unlocks the directory`()
+        throws
+    {
         let fixture = LogFixture()
         let recorder = EventRecorder()
         var writer: LogWriter? = try start(fixture, recorder)
@@ -235,7 +238,7 @@ private final class EventRecorder: Sendable {
 }
 
 @Suite struct `A histogram of times` {
-    @Test func `puts each duration below the bound of its bucket`() {
+    @Test func `TimeHistogram counts each duration in the first bucket whose bound covers it`() {
         var histogram = TimeHistogram()
         for duration in [
             Duration.zero, .microseconds(64), .microseconds(65), .seconds(1), .seconds(9),

@@ -4,7 +4,7 @@ import RaftLog
 import Testing
 
 @Suite struct `A disk that needs space to overwrite` {
-    /// Repeats a call that found no space, as the writer does, and counts the repeats.
+    /// Runs a call, retries it once if the disk was full, and returns the number of retries.
     private func repeating(_ log: LogStorage, _ call: () throws(LogError) -> Void) throws -> Int {
         do {
             try call()
@@ -17,7 +17,9 @@ import Testing
     }
 
     @Test(arguments: [0, 40])
-    func `any write may find no space, and the log goes on without a loss`(keptBytes: Int) throws {
+    func `the log loses nothing when any one write fails for lack of space and is retried`(
+        keptBytes: Int
+    ) throws {
         var repeats = 0
         for successes in 0..<70 {
             let fixture = LogFixture()
@@ -41,7 +43,7 @@ import Testing
         #expect(repeats > 30)
     }
 
-    @Test func `a mark that found no space is written later`() throws {
+    @Test func `a watermark that could not be written for lack of space is written later`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         let before = fixture.disk.image()[LogFixture.path("synced")]

@@ -16,7 +16,7 @@ import Testing
         )
     }
 
-    @Test func `a log is written, read from another thread meanwhile, closed and opened again`()
+    @Test func `a log on real files can be read while it is written, and then closed and reopened`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -49,7 +49,9 @@ import Testing
         #expect(try open(directory).base == base)
     }
 
-    @Test func `a second opener is refused, and names the directory`() throws {
+    @Test func `opening a log on real files twice fails with an error that names the directory`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let first = try open(directory)
         let error = #expect(throws: LogError.self) { try open(directory) }
@@ -58,7 +60,7 @@ import Testing
         try open(directory).close()
     }
 
-    @Test func `a flipped byte on disk is found`() throws {
+    @Test func `a flipped byte in a real segment file is detected when the log is opened`() throws {
         let directory = try TemporaryDirectory()
         let log = try open(directory)
         try log.write(batch(1, entries(1...3)), batch(2, entries(4...5)))
@@ -71,7 +73,7 @@ import Testing
         #expect(throws: LogError.self) { try open(directory) }
     }
 
-    @Test func `errors say which call failed on what`() throws {
+    @Test func `a file system error names the operation and the path that failed`() throws {
         let directory = try TemporaryDirectory()
         let fileSystem = PosixFileSystem()
         let missing = directory.path + "/missing"
@@ -87,7 +89,7 @@ import Testing
         #expect(try fileSystem.exists(missing) == false)
     }
 
-    @Test func `a full disk is told apart from a broken one`() throws {
+    @Test func `a write to a full device is reported as noSpace, not as a disk failure`() throws {
         // Every write to this device fails as on a full disk.
         let full = try PosixFileSystem().open("/dev/full", create: false)
         let error = #expect(throws: FileSystemError.self) {

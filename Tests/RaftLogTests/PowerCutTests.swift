@@ -6,7 +6,10 @@ import Testing
 @Suite struct `The power goes in the middle of a call` {
     private let three: [UInt8] = [1, 2, 3]
 
-    @Test func `that call and all that follow fail until the crash is over`() throws {
+    @Test
+    func `after a simulated power failure every file operation fails until the disk is restarted`()
+        throws
+    {
         let disk = FaultyFileSystem()
         let file = try disk.open("/a", create: true)
         try file.write(three.span.bytes, at: 0)
@@ -24,7 +27,7 @@ import Testing
         try again.sync()
     }
 
-    @Test func `a write that it interrupts may be there or not`() throws {
+    @Test func `a write that a simulated power failure interrupts may or may not survive`() throws {
         var lengths: Set<Int> = []
         for seed in 0..<40 as Range<UInt64> {
             let disk = FaultyFileSystem()
@@ -39,7 +42,7 @@ import Testing
         #expect(lengths.contains(0) && lengths.contains(2_048))
     }
 
-    @Test func `faults that have not struck can be taken back`() throws {
+    @Test func `injected faults that have not triggered yet can be cancelled`() throws {
         let disk = FaultyFileSystem()
         disk.failPower(after: 0)
         disk.failSync()

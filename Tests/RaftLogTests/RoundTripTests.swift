@@ -5,7 +5,9 @@ import Testing
 
 @Suite struct `A log that is opened again` {
     @Test(arguments: [FaultyFileSystem.Loss.nothing, .everything])
-    func `has what was synced`(loss: FaultyFileSystem.Loss) throws {
+    func `a reopened log has every entry, term and vote that was synced`(
+        loss: FaultyFileSystem.Loss
+    ) throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(
@@ -23,7 +25,7 @@ import Testing
         #expect(reopened.recovered.report.tornTail == nil)
     }
 
-    @Test func `is empty when it is new, and keeps its incarnation`() throws {
+    @Test func `a reopened new log is empty, and keeps its original incarnation`() throws {
         let fixture = LogFixture()
         #expect(try fixture.open(incarnation: 5).contents() == [])
         fixture.disk.crash(.everything)
@@ -34,7 +36,7 @@ import Testing
         #expect(reopened.recovered.lastIndex == 0)
     }
 
-    @Test func `goes on over many segments`() throws {
+    @Test func `a log keeps all its entries across many segments and restarts`() throws {
         let fixture = LogFixture()
         var log = try fixture.open()
         var ticket: UInt64 = 0
@@ -50,7 +52,9 @@ import Testing
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...200))
     }
 
-    @Test func `names the places of configurations that are left`() throws {
+    @Test func `recovery reports the indexes of the configuration entries that were not truncated`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try fixture.open()
         var all = entries(1...6)
@@ -60,7 +64,7 @@ import Testing
         #expect(reopened.recovered.configurationIndexes == [1, 3])
     }
 
-    @Test func `keeps entries of a kind that it does not know`() throws {
+    @Test func `a reopened log preserves entries of an unknown kind`() throws {
         let fixture = LogFixture()
         var strange = entry(1)
         strange.kind = EntryKind(rawValue: 200)
@@ -68,7 +72,9 @@ import Testing
         #expect(try fixture.reopen(after: .everything).contents() == [strange])
     }
 
-    @Test func `takes entries of every size, larger than a segment too`() throws {
+    @Test func `the log stores entries of every size, including those larger than a segment`()
+        throws
+    {
         let fixture = LogFixture()
         let log = try fixture.open()
         let all = [0, 1, 7, 8, 900, 5000, 3, 1023, 1024].enumerated().map {
@@ -79,7 +85,7 @@ import Testing
         #expect(try fixture.reopen(after: .everything).contents() == all)
     }
 
-    @Test func `continues when the segment size was changed meanwhile`() throws {
+    @Test func `a log stays usable when its segment size is changed between restarts`() throws {
         var fixture = LogFixture()
         try fixture.open().write(batch(1, entries(1...10)))
         fixture.limits = LogLimits(segmentBytes: 4096)
@@ -94,7 +100,9 @@ import Testing
 
 @Suite struct Truncation {
     @Test(arguments: [UInt64(1), 5, 29, 30, 31, 60])
-    func `drops the end, across segments, now and after a restart`(from: UInt64) throws {
+    func `truncation drops the end of the log across segments, and survives a restart`(
+        from: UInt64
+    ) throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         for index in UInt64(1)...60 { try log.write(batch(index, [entry(index)])) }
@@ -109,7 +117,7 @@ import Testing
         #expect(reopened.recovered.hardState == HardState(term: 4))
     }
 
-    @Test func `may come several times in one group`() throws {
+    @Test func `one group write can contain several truncations`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.append([
@@ -136,7 +144,9 @@ import Testing
         batch(1, entries(6...6, term: 2)),
         batch(2, hardState: HardState(term: 1)),
     ])
-    func `ends all writing`(wrong: PersistBatch) throws {
+    func `a batch that is inconsistent with the log stops all further writing`(
+        wrong: PersistBatch
+    ) throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...5, term: 2), hardState: HardState(term: 2)))
@@ -149,7 +159,7 @@ import Testing
         #expect(try fixture.reopen(after: .nothing).contents() == entries(1...5, term: 2))
     }
 
-    @Test func `is refused when it is larger than the limit`() throws {
+    @Test func `the log refuses a batch that is larger than batchBytesMax`() throws {
         var fixture = LogFixture()
         fixture.limits = LogLimits(segmentBytes: 1024, batchBytesMax: 2000)
         let log = try fixture.open()
@@ -167,7 +177,9 @@ import Testing
         return log
     }
 
-    @Test func `stops before the payloads exceed the limit, after one entry at least`() throws {
+    @Test func `a read stops before the payloads exceed the limit, but returns at least one entry`()
+        throws
+    {
         let reader = try log().reader
         for (limit, count) in [(0, 1), (19, 1), (39, 1), (40, 2), (400, 20), (1000, 48)] {
             let read = try reader.entries(from: 3, through: 60, payloadBytesMax: limit)
@@ -175,7 +187,8 @@ import Testing
         }
     }
 
-    @Test func `gives any range, and nothing beyond the end`() throws {
+    @Test func `a read returns any range of entries, and nothing beyond the end of the log`() throws
+    {
         let reader = try log().reader
         for first in UInt64(1)...50 {
             for last in first...50 {
@@ -191,7 +204,7 @@ import Testing
         #expect(reader.term(at: 51) == nil)
     }
 
-    @Test func `verifies what it reads`() throws {
+    @Test func `a read detects a corrupted entry by its checksum`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...3)))

@@ -6,7 +6,7 @@ import Testing
 @testable import RaftLog
 
 @Suite struct `Segments that the log no longer has` {
-    /// Entries 1 to 60 in segments of seven or so.
+    /// Returns the disk image of a log with the entries 1 to 60, about seven per segment.
     private static func filled() throws -> [String: [UInt8]] {
         let fixture = LogFixture()
         let log = try fixture.open()
@@ -15,7 +15,9 @@ import Testing
         return fixture.disk.image()
     }
 
-    @Test func `give their room to the next ones, so that a steady log takes no new`() throws {
+    @Test func `retired segments are reused, so a log of steady size needs no new disk space`()
+        throws
+    {
         let fixture = LogFixture(disk: FaultyFileSystem(image: try Self.filled()))
         let log = try fixture.open()
         _ = try log.compact(through: 20)
@@ -33,7 +35,7 @@ import Testing
     }
 
     @Test(arguments: [0, 100, 1024, 5000])
-    func `may hold anything, and be of any length`(bytes: Int) throws {
+    func `a spare segment file can be reused whatever its contents and length`(bytes: Int) throws {
         var image = try Self.filled()
         image[LogFixture.path("00000000000000000000.spare")] = .init(repeating: 0xA5, count: bytes)
         let fixture = LogFixture(disk: FaultyFileSystem(image: image))
@@ -50,7 +52,7 @@ import Testing
         #expect(try reopened.reader.extents().allSatisfy { $0.byteCount == 1024 })
     }
 
-    @Test func `are removed where the disk is too full to rename them`() throws {
+    @Test func `a retired segment is deleted if the disk is too full to rename it`() throws {
         let fixture = LogFixture(disk: FaultyFileSystem(image: try Self.filled()))
         let log = try fixture.open()
         let used = fixture.disk.usedBytes
@@ -60,7 +62,9 @@ import Testing
         try log.write(each: 61...70)
     }
 
-    @Test func `cost nothing that was durable, whenever the power goes`() throws {
+    @Test func `a power cut at any point of reusing a retired segment loses no durable entry`()
+        throws
+    {
         let image = try Self.filled()
         for calls in 0... {
             var hasLostPower = false
@@ -87,8 +91,8 @@ import Testing
         }
     }
 
-    /// The thread that prepares segments may find a spare before the writer has synced the directory.
-    @Test func `are wiped only once their old names can't come back`() throws {
+    /// The preallocator's thread may find a spare before the writer has synced the directory.
+    @Test func `a spare segment is zeroed only after its rename is durable`() throws {
         let image = try Self.filled()
         for calls in 0..<8 {
             for seed in UInt64(0)..<10 {
@@ -107,7 +111,9 @@ import Testing
         }
     }
 
-    @Test func `tell a reader whom they overtake that the entries are gone, not damaged`() throws {
+    @Test func `a read from a segment that is reused meanwhile fails as compacted, not as damaged`()
+        throws
+    {
         let fixture = LogFixture(disk: FaultyFileSystem(image: try Self.filled()))
         let log = Mutex(try fixture.open())
         let reader = log.withLock { $0.reader }
@@ -126,7 +132,7 @@ import Testing
 }
 
 extension LogStorage {
-    /// Writes and syncs each entry by itself.
+    /// Writes and syncs each entry separately.
     fileprivate func write(each indexes: ClosedRange<UInt64>) throws(LogError) {
         for index in indexes { try write(batch(writtenTicket.rawValue + 1, [entry(index)])) }
     }

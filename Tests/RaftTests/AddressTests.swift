@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// A mistyped address does not cost a new node its name (rules 8 and 19).
+/// A new node that was added with a mistyped address can be corrected without retiring its name (rules 8 and 19).
 struct AddressTests {
     private static let voters: [NodeID] = ["n1", "n2", "n3"]
 
@@ -34,7 +34,7 @@ struct AddressTests {
 
     /// The leader gives up on a silent learner after 100 ticks.
     @Test(arguments: [0, 95, 110], [nil, "n3"] as [NodeID?])
-    func `repeating the request corrects the address, before or after the leader gives up`(
+    func `adding a silent joining node again with another address corrects its address`(
         ticks: Int,
         old: NodeID?
     ) throws {
@@ -51,7 +51,7 @@ struct AddressTests {
         #expect(cluster.members("n2").voters == Self.voters.filter { $0 != old } + ["n4"])
     }
 
-    @Test func `the same address again is no correction`() throws {
+    @Test func `adding a joining node again with the same address is refused`() throws {
         let cluster = try clusterWithUnreachableSpare()
         request(join(at: "h:1", replacing: nil), in: cluster)
         request(join(at: "h:1", replacing: nil), in: cluster)
@@ -61,7 +61,9 @@ struct AddressTests {
         #expect(cluster.lastMembership("n1") == .refused(.alreadySo("n4")))
     }
 
-    @Test func `a learner keeps its address while it answers`() throws {
+    @Test func `a learner's address can be changed only after the learner has stopped answering`()
+        throws
+    {
         let cluster = try clusterWithUnreachableSpare()
         cluster.heal()
         request(.add("n4", address: "old:1", asLearner: true), in: cluster)
@@ -75,7 +77,7 @@ struct AddressTests {
     }
 
     @Test
-    func `a learner that had the whole log gets no vote before it answers at its new address`()
+    func `a caught-up learner is not promoted until it answers at its new address`()
         throws
     {
         let cluster = try clusterWithUnreachableSpare()
@@ -88,7 +90,7 @@ struct AddressTests {
         #expect(cluster.members("n1").voters == Self.voters)
     }
 
-    @Test func `a silent voter keeps its address`() throws {
+    @Test func `a voter's address cannot be changed, even while the voter is silent`() throws {
         let cluster = try clusterWithUnreachableSpare()
         cluster.isolate("n3")
         run(cluster, ticks: 11)
@@ -96,7 +98,7 @@ struct AddressTests {
         #expect(cluster.lastMembership("n1") == .refused(.alreadySo("n3")))
     }
 
-    @Test func `a learner that never answered is removed without losing its name`() throws {
+    @Test func `the name of a removed learner that never answered can be used again`() throws {
         let cluster = try clusterWithUnreachableSpare()
         request(join(at: "typo:1", replacing: nil), in: cluster)
         run(cluster, ticks: 110)
@@ -108,7 +110,7 @@ struct AddressTests {
         #expect(cluster.members("n2").voters == Self.voters + ["n4"])
     }
 
-    @Test func `a learner that has answered loses its name`() throws {
+    @Test func `the name of a removed learner that has answered is retired`() throws {
         let cluster = try clusterWithUnreachableSpare()
         cluster.heal()
         request(.add("n4", address: "h:1", asLearner: true), in: cluster)
@@ -116,7 +118,8 @@ struct AddressTests {
         #expect(cluster.members("n2").retired == ["n4"])
     }
 
-    @Test func `a demoted voter loses its name under a leader that never heard from it`() throws {
+    @Test func `removing a demoted voter retires its name, even if the leader never saw it`() throws
+    {
         let cluster = try clusterWithUnreachableSpare()
         request(.demote("n3"), in: cluster)
         cluster.isolate("n3")
@@ -127,7 +130,8 @@ struct AddressTests {
         #expect(cluster.members("n1").retired == ["n3"])
     }
 
-    @Test func `a node that was a voter without ever answering loses its name`() throws {
+    @Test func `removing a former voter retires its name, even if that node never answered`() throws
+    {
         let cluster = try clusterWithUnreachableSpare()
         request(.add("n4", address: "h:1", asLearner: true), in: cluster)
         request(.exactly(voters: Self.voters + ["n4"], learners: []), in: cluster)

@@ -1,10 +1,12 @@
 import Bytes
 import Testing
 
-/// What all codecs share.
+/// The byte-level helpers that all codecs share.
 struct BytesTests {
     @Test(arguments: 0..<64)
-    func `a varint is as long as was said, and is read again`(bit: Int) throws {
+    func `a varint has the length that varintBytes predicts, and decodes to the same number`(
+        bit: Int
+    ) throws {
         for number: UInt64 in [(1 << bit) - 1, 1 << bit, .max >> bit] {
             let bytes = [UInt8](capacity: 10) { $0.append(varint: number) }
             #expect(bytes.count == number.varintBytes)
@@ -15,7 +17,7 @@ struct BytesTests {
     }
 
     @Test(arguments: 0..<25)
-    func `the tail is what whole words leave over`(count: Int) {
+    func `a buffer's tail is the bytes after its last whole 8-byte word, as a number`(count: Int) {
         let bytes = (0..<count).map { UInt8(0xFF - $0) }
         let expected = bytes.suffix(count % 8).enumerated()
             .reduce(UInt64(0)) { $0 | UInt64($1.element) << (8 * $1.offset) }

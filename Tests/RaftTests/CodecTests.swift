@@ -2,7 +2,7 @@ import Bytes
 import Raft
 import Testing
 
-/// The codec: what is written is read, and hostile bytes give an error, never a trap.
+/// Encoded values decode unchanged, and malformed bytes cause an error and never a trap.
 struct CodecTests {
     static let configuration =
         Configuration(
@@ -47,13 +47,13 @@ struct CodecTests {
     }
 
     @Test(arguments: envelopes)
-    func `every message comes back as it was`(envelope: Envelope) throws {
+    func `every kind of Raft message survives encoding and decoding`(envelope: Envelope) throws {
         let bytes = encoded(envelope)
         #expect(try Envelope(decoding: bytes.span.bytes) == envelope)
     }
 
     @Test(arguments: envelopes)
-    func `every truncation of a message is an error`(envelope: Envelope) {
+    func `a message with missing or extra bytes fails to decode`(envelope: Envelope) {
         let bytes = encoded(envelope)
         for count in 0..<bytes.count {
             let cut = Array(bytes.prefix(count))
@@ -64,9 +64,9 @@ struct CodecTests {
         }
     }
 
-    /// A flipped byte may still be a message, but then exactly the one that these bytes encode.
+    /// A message with a flipped byte may still decode, but only to the message that those exact bytes encode.
     @Test(arguments: envelopes)
-    func `no flipped byte of a message traps, and what decodes encodes to the same bytes`(
+    func `a message with a flipped byte fails to decode or re-encodes to the same bytes`(
         envelope: Envelope
     ) {
         let bytes = encoded(envelope)
@@ -80,7 +80,7 @@ struct CodecTests {
         }
     }
 
-    @Test func `random bytes never trap`() {
+    @Test func `decoding random bytes never traps`() {
         var random = SplitMix64(seed: 1)
         for _ in 0..<5_000 {
             var bytes = (0..<random.next() % 80).map { _ in
@@ -95,7 +95,7 @@ struct CodecTests {
         }
     }
 
-    @Test func `an entry comes back as it was, wherever it stands`() throws {
+    @Test func `an entry survives encoding and decoding at any offset in a buffer`() throws {
         let entries = [
             Entry(term: 1, index: 1, kind: .noop, payload: []),
             Entry(term: 3, index: 2, kind: EntryKind(rawValue: 99), payload: [9, 8, 7]),
@@ -110,7 +110,7 @@ struct CodecTests {
         try cursor.expectEnd(bytes.span.bytes)
     }
 
-    @Test func `lengths are checked against the limits before anything is allocated`() {
+    @Test func `decoding checks declared lengths against the limits before allocating`() {
         var limits = CodecLimits()
         limits.payloadBytesMax = 10
         var bytes: [UInt8] = []
@@ -121,7 +121,7 @@ struct CodecTests {
             _ = try Entry(decoding: bytes.span.bytes, at: &cursor, limits: limits)
         }
 
-        // Four thousand million entries are claimed, and none is there.
+        // The message declares four billion entries, but contains none.
         let empty = Append(previous: .zero, commit: 0, entries: [])
         var message = encoded(Envelope(from: "a", to: "b", term: 1, message: .append(empty)))
         message.replaceSubrange((message.count - 4)..., with: [0xFF, 0xFF, 0xFF, 0xFF])
@@ -134,7 +134,7 @@ struct CodecTests {
         }
     }
 
-    @Test func `numbers that could overflow are refused`() {
+    @Test func `decoding rejects an index so large that it could overflow`() {
         var bytes = encoded(
             Envelope(
                 from: "a",
@@ -149,16 +149,16 @@ struct CodecTests {
         }
     }
 
-    @Test func `a configuration has one encoding, and no other is taken`() throws {
+    @Test func `a configuration decodes only from its canonical encoding`() throws {
         let bytes = Self.configuration.encoded
         #expect(try Configuration(payload: bytes) == Self.configuration)
-        // The first list is n1, n2: with the names exchanged it is not sorted.
+        // The first list is n1, n2, so swapping the names leaves it unsorted.
         var swapped = bytes
         swapped.swapAt(5, 8)
         #expect(throws: CodecError.badConfiguration(at: 1)) {
             try Configuration(payload: swapped)
         }
-        // A learner that votes as well.
+        // A node can't be both a voter and a learner.
         let twice = Configuration(voters: ["n1"], learners: ["n1"])
         #expect(twice == nil)
         #expect(throws: CodecError.trailingBytes(at: bytes.count)) {
@@ -166,7 +166,7 @@ struct CodecTests {
         }
     }
 
-    @Test func `without a level a configuration is written as it always was`() throws {
+    @Test func `a configuration at feature version 0 is written in the older encoding`() throws {
         let bytes = Self.configuration.encoded
         #expect(bytes.first == 2)
         let raised = Configuration(voters: ["n1"], level: 1)
@@ -180,7 +180,8 @@ struct CodecTests {
     }
 
     @Test(arguments: [("", false), ("n1", true), ("n 1", false), ("é", false), ("a\n", false)])
-    func `a node's name is printable`(name: String, isValid: Bool) {
+    func `a node name must be nonempty printable ASCII without spaces`(name: String, isValid: Bool)
+    {
         #expect((NodeID(name) != nil) == isValid)
     }
 

@@ -1,13 +1,13 @@
 import Raft
 import Testing
 
-/// Who can't apply doesn't lead where another can, and leads where nobody can.
+/// A node that can't apply entries leaves leadership to one that can, but leads if no node can.
 struct FitnessTests {
     private func threeWithLeader() throws -> Cluster {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.campaign("n1")
         #expect(cluster.stabilize())
-        // The answers to heartbeats say how far the others have applied.
+        // The heartbeat replies report the followers' applied indexes.
         beat(cluster, "n1")
         return cluster
     }
@@ -19,7 +19,9 @@ struct FitnessTests {
         }
     }
 
-    @Test func `a leader that can't apply hands over to one that can`() throws {
+    @Test func `a leader that can't apply entries transfers leadership to a follower that can`()
+        throws
+    {
         let cluster = try threeWithLeader()
         cluster.input("n2", .applyBlocked(true))
         beat(cluster, "n1")
@@ -32,18 +34,21 @@ struct FitnessTests {
         #expect(cluster["n3"].applied.last?.payload == Array("x".utf8))
     }
 
-    @Test func `it goes on leading where nobody can`() throws {
+    @Test
+    func `a leader that can't apply entries keeps leading until a follower is fit to take over`()
+        throws
+    {
         let cluster = try threeWithLeader()
         cluster.input("n2", .applyBlocked(true))
         cluster.crash("n3")
         beat(cluster, "n1", 10)
         cluster.input("n1", .applyBlocked(true))
-        // A node that doesn't answer is no better, whatever it said last.
+        // The crashed n3 is no candidate either, whatever it last reported.
         beat(cluster, "n1", 100)
         #expect(cluster.leader == "n1")
         #expect(cluster["n1"].status.term == 1)
         cluster.input("n2", .applyBlocked(false))
-        // It could be as it was a moment ago.
+        // n2 stays unfit for 100 ticks after it recovers, in case it gets blocked again.
         cluster.tick(["n2"], 99)
         beat(cluster, "n1")
         #expect(cluster.leader == "n1")
@@ -52,7 +57,9 @@ struct FitnessTests {
         #expect(cluster.leader == "n2")
     }
 
-    @Test func `who can't apply lets others win two elections, and then stands itself`() throws {
+    @Test func `a node that can't apply entries skips two elections, and then campaigns itself`()
+        throws
+    {
         let cluster = try threeWithLeader()
         cluster.input("n2", .applyBlocked(true))
         cluster.crash("n1")
@@ -66,7 +73,7 @@ struct FitnessTests {
         #expect(cluster.leader == "n2")
     }
 
-    @Test func `a single voter has nobody to wait for`() throws {
+    @Test func `a single voter becomes leader at once even if it can't apply entries`() throws {
         let cluster = try Cluster(["n1"])
         cluster.input("n1", .applyBlocked(true))
         cluster.timeout("n1")

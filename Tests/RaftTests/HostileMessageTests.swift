@@ -2,7 +2,7 @@ import Bytes
 import Raft
 import Testing
 
-/// Messages that no correct peer sends: they are refused, ignored or halt the node, and never trap.
+/// A message that no correct peer sends is refused, is ignored or halts the node, but never traps.
 struct HostileMessageTests {
     private func core(_ id: NodeID = "n1") throws -> RaftCore {
         let members = try #require(Configuration(voters: ["n1", "n2", "n3"]))
@@ -27,7 +27,7 @@ struct HostileMessageTests {
         )
     }
 
-    @Test func `a position that cannot be is ignored`() throws {
+    @Test func `an append with an impossible previous position is ignored`() throws {
         var core = try core()
         var effects = Effects()
         for previous in [LogPosition(index: 0, term: 5), LogPosition(index: 3, term: 0)] {
@@ -42,7 +42,7 @@ struct HostileMessageTests {
         }
     }
 
-    @Test func `entries that contradict the snapshot halt the node`() throws {
+    @Test func `entries that conflict with the node's snapshot halt the node`() throws {
         var core = try core()
         var effects = Effects()
         let entries = (5...6).map { index in
@@ -59,7 +59,7 @@ struct HostileMessageTests {
         }
     }
 
-    @Test func `a message for somebody else is ignored`() throws {
+    @Test func `a message addressed to another node is ignored`() throws {
         var core = try core()
         var effects = Effects()
         try core.run(
@@ -80,7 +80,7 @@ struct HostileMessageTests {
     }
 
     @Test(arguments: 0..<150)
-    func `no message traps, whatever its numbers, in any role`(seed: UInt64) throws {
+    func `messages with random field values never trap a node in any role`(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         var core = try core()
         var effects = Effects()

@@ -25,20 +25,23 @@ struct LedgerIDTests {
         #expect(status.configuration.configuration == Configuration(voters: ["n1"], ledger: ledger))
     }
 
-    @Test func `rule 30: a log that has entries keeps its identity`() throws {
+    @Test
+    func `rule 30: a leader whose log already has entries does not give the ledger a new identity`()
+        throws
+    {
         let status = try leader(with: testEntries([1])).status
         #expect(status.commitIndex == 2)
         #expect(status.configuration.configuration.ledger == .legacy)
     }
 
-    @Test func `the identity survives a change of members`() throws {
+    @Test func `the ledger's identity survives a membership change`() throws {
         let first = try #require(Configuration(voters: ["n1", "n2"], ledger: ledger))
         let changed = try first.entering([ConfigurationEdit(.remove, "n2")]).leaving()
         #expect(changed.ledger == ledger && changed.retired == ["n2"])
         #expect(try Configuration(payload: changed.encoded) == changed)
     }
 
-    @Test func `earlier releases see the identity as a retired name`() throws {
+    @Test func `earlier releases see the ledger's identity as a retired node name`() throws {
         let name: NodeID = "ledger=00000000000000abffffffffffffffff"
         let old = try #require(Configuration(voters: ["n1"], retired: ["a", name, "z"]))
         let new = try #require(Configuration(voters: ["n1"], retired: ["a", "z"], ledger: ledger))
@@ -46,7 +49,7 @@ struct LedgerIDTests {
         #expect(try Configuration(payload: old.encoded) == new)
     }
 
-    @Test func `only 32 lower-case hexadecimal digits are an identity`() {
+    @Test func `a ledger identity parses only from 32 lower-case hexadecimal digits`() {
         #expect(LedgerID(ledger.description) == ledger)
         for text in [
             "", "ab", ledger.description.uppercased(), "+" + ledger.description.dropFirst(),

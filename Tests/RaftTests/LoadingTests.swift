@@ -1,16 +1,18 @@
 import Raft
 import Testing
 
-/// Entries that a lagging peer needs and memory no longer holds.
+/// Loading entries from disk for a lagging peer, when they are not in the leader's memory.
 struct LoadingTests {
-    @Test func `a peer gets the rest although its acknowledgement overtook the reading`() throws {
+    @Test func `the leader loads the next entries if a peer acknowledges more during a disk read`()
+        throws
+    {
         var core = try leader(keeping: 0)
         var effects = try step(&core, .appendReply(.rejected(previous: 4, hint: hint(1))))
         effects = try step(&core, .appendReply(.accepted(match: 1, freeBytes: 1 << 20, applied: 1)))
         let load = try #require(effects.load.first)
         #expect(load.from == 2)
 
-        // An append from before the probe was acknowledged late: the peer has more than was thought.
+        // An append from before the probe is acknowledged late, so the peer has more than the leader assumed.
         effects = try step(&core, .appendReply(.accepted(match: 2, freeBytes: 1 << 20, applied: 1)))
         #expect(effects.load.isEmpty)
         effects = try run(
@@ -22,7 +24,9 @@ struct LoadingTests {
         #expect(effects.load.map(\.from) == [3])
     }
 
-    @Test func `a peer gets into the window although that moves on during the reading`() throws {
+    @Test func `one disk read brings a lagging peer up to the in-memory entries as they advance`()
+        throws
+    {
         var core = try leader(keeping: 3)
         _ = try step(&core, .appendReply(.rejected(previous: 4, hint: hint(1))))
         var effects = try step(
@@ -42,7 +46,7 @@ struct LoadingTests {
 
     private func hint(_ index: LogIndex) -> LogPosition { LogPosition(index: index, term: 1) }
 
-    /// A leader of three that keeps so few entries in memory which are durable and applied.
+    /// Returns the leader of three voters, which caches only `count` durable, applied entries in memory.
     private func leader(keeping count: Int) throws -> RaftCore {
         var limits = Limits()
         limits.windowEntriesMax = count

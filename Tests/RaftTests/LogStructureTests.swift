@@ -3,17 +3,19 @@ import Testing
 
 @testable import Raft
 
-/// The structures under the core, each against a plain array that does the same the slow way.
+/// Tests of the Raft core's data structures, mostly by comparison with a plain array.
 struct LogStructureTests {
     @Test(arguments: 0..<40)
-    func `the window agrees with a plain array`(seed: UInt64) {
+    func `LogWindow behaves like a plain array under random appends, truncations and drops`(
+        seed: UInt64
+    ) {
         var random = SplitMix64(seed: seed)
         var window = LogWindow(first: 1)
         var model: [Entry] = []
         var first: UInt64 = 1
         for _ in 0..<300 {
             let count = UInt64(model.count)
-            // From windows of a few entries to such as grow when they have gone round.
+            // Higher seeds append more often, so they also cover a ring that grows after it has wrapped around.
             switch random.next() % (4 + seed) {
             case 0 where count > 0:
                 let slot = random.next() % count
@@ -39,7 +41,7 @@ struct LogStructureTests {
         }
     }
 
-    @Test func `the window lets go of an entry when it drops it, not of many later`() {
+    @Test func `LogWindow releases an entry's payload as soon as it drops the entry`() {
         func address(_ bytes: [UInt8]) -> Int {
             bytes.withUnsafeBytes { Int(bitPattern: $0.baseAddress) }
         }
@@ -50,7 +52,7 @@ struct LogStructureTests {
             window.append(Entry(term: 1, index: window.end, kind: .command, payload: []))
         }
         window.drop(before: 2)
-        // Bytes that are still shared move when they are written.
+        // If the window still held the payload, this write would copy it to a new address.
         let before = address(payload)
         payload[0] = 1
         #expect(address(payload) == before)
@@ -90,7 +92,7 @@ struct LogStructureTests {
     }
 
     @Test(arguments: 0..<40)
-    func `term runs agree with a plain array`(seed: UInt64) {
+    func `TermRuns behaves like a plain array of terms under random operations`(seed: UInt64) {
         var random = SplitMix64(seed: seed)
         var runs = TermRuns(after: LogPosition(index: 3, term: 1))
         // model[i] is the term at index 3 + i; the first one is the snapshot's.
@@ -137,11 +139,11 @@ struct LogStructureTests {
         let expected =
             model.indices.last { base + UInt64($0) <= index && model[$0] <= term }
             .map { LogPosition(index: LogIndex(base + UInt64($0)), term: Term(model[$0])) }
-        // Nothing fits: the log's beginning is the only answer left.
+        // If no position qualifies, the result is the position before the log's first entry.
         #expect(runs.lastPosition(notAbove: requested) == expected ?? runs.snapshot)
     }
 
-    @Test func `flight is counted in appends and bytes`() {
+    @Test func `InFlight counts unacknowledged appends and their bytes against both limits`() {
         var flight = InFlight()
         var limits = Limits()
         limits.inFlightAppendsMax = 3
@@ -156,7 +158,10 @@ struct LogStructureTests {
         #expect(flight.isEmpty && flight.byteCount == 0)
     }
 
-    @Test func `a storage queue completes in order and forgets what was overwritten`() throws {
+    @Test
+    func `StorageQueue completes writes in order and never reports truncated entries as durable`()
+        throws
+    {
         var queue = StorageQueue(durableIndex: 2)
         let first = queue.issue(through: 5, at: 1)
         let second = queue.issue(through: 7, at: 2)
@@ -165,7 +170,7 @@ struct LogStructureTests {
         #expect(queue.oldestIssuedAt == 1)
         try queue.complete(first)
         #expect(queue.durableIndex == 3)
-        // A completion covers every earlier one.
+        // Completing a ticket also completes all earlier ones.
         try queue.complete(third)
         #expect(queue.durableIndex == 6)
         #expect(queue.isDone(second) && queue.isIdle)

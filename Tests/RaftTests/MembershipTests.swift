@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// What admins ask for, from the first entry to the last.
+/// Membership changes, from the operator's request to the final configuration.
 struct MembershipTests {
     private func lead(
         _ ids: [NodeID],
@@ -14,7 +14,7 @@ struct MembershipTests {
         return cluster
     }
 
-    @Test func `a new node learns first and is promoted by itself`() throws {
+    @Test func `a new node joins as a learner and is promoted to voter automatically`() throws {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         for _ in 0..<20 { cluster.propose("n1", "x") }
         cluster.change("n1", members: .add("n4", address: "10.0.0.4:7001", asLearner: false))
@@ -27,7 +27,7 @@ struct MembershipTests {
             #expect(cluster.members(id).address(of: "n4") == "10.0.0.4:7001")
             #expect(!cluster.members(id).isJoint)
         }
-        // The learner, the joint configuration, the one without the old voters.
+        // Three configurations: with the learner, then joint, then with only the new voters.
         #expect(
             cluster["n1"].events.count {
                 if case .configurationActivated = $0 { true } else { false }
@@ -35,7 +35,8 @@ struct MembershipTests {
         )
     }
 
-    @Test func `a level that was raised stays, whoever comes and goes`() throws {
+    @Test func `a raised feature version survives membership changes and cannot be lowered`() throws
+    {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.change("n1", members: .raise(level: 1))
         #expect(cluster.stabilize())
@@ -49,7 +50,7 @@ struct MembershipTests {
         }
     }
 
-    @Test func `whoever leads next carries on with a promotion`() throws {
+    @Test func `a new leader finishes the promotion that its predecessor started`() throws {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.cutLink("n1", "n4")
         cluster.change("n1", members: .add("n4", address: "", asLearner: false))
@@ -61,7 +62,7 @@ struct MembershipTests {
         #expect(cluster.members("n2").voters == ["n1", "n2", "n3", "n4"])
     }
 
-    @Test func `one node takes another one's place in one step`() throws {
+    @Test func `replacing a voter swaps the two nodes in a single joint configuration`() throws {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.crash("n3")
         cluster.change("n1", members: .replace("n3", with: "n4", address: ""))
@@ -78,7 +79,7 @@ struct MembershipTests {
         #expect(jointOnes.map(\.outgoing) == [["n1", "n2", "n3"]])
     }
 
-    @Test func `a voter becomes a learner, and a voter again`() throws {
+    @Test func `a voter can be demoted to learner and promoted again`() throws {
         let cluster = try lead(["n1", "n2", "n3"])
         cluster.change("n1", members: .demote("n3"))
         #expect(cluster.members("n1").learnersNext == ["n3"])
@@ -88,13 +89,13 @@ struct MembershipTests {
         cluster.timeout("n3")
         #expect(cluster["n3"].status.role == .follower)
         cluster.change("n1", members: .promote("n3"))
-        // It has everything, so nothing comes before the joint configuration.
+        // The learner has the whole log, so the joint configuration is appended at once.
         #expect(cluster.members("n1").isJoint)
         #expect(cluster.stabilize())
         #expect(cluster.members("n3").voters == ["n1", "n2", "n3"])
     }
 
-    @Test func `names of removed nodes are refused for ever`() throws {
+    @Test func `the name of a removed node can never be added again`() throws {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.change("n1", members: .remove("n3"))
         #expect(cluster.stabilize())
@@ -106,7 +107,7 @@ struct MembershipTests {
             cluster.change("n1", members: change)
             #expect(cluster.lastMembership("n1") == .refused(.retired("n3")))
         }
-        // Not even a leader that knows it only from a restart forgets.
+        // The name stays retired after a restart and a change of leader.
         for id: NodeID in ["n1", "n2"] { try cluster.restart(id) }
         cluster.campaign("n2")
         #expect(cluster.stabilize())
@@ -114,7 +115,10 @@ struct MembershipTests {
         #expect(cluster.lastMembership("n2") == .refused(.retired("n3")))
     }
 
-    @Test func `a change that would lose the quorum is refused`() throws {
+    @Test
+    func `a membership change is refused if too few of the new voters are alive for a quorum`()
+        throws
+    {
         let cluster = try lead(["n1", "n2", "n3"])
         cluster.crash("n3")
         for _ in 0..<12 {
@@ -142,7 +146,7 @@ struct MembershipTests {
             .tooMany
         ),
     ])
-    func `what makes no sense is refused by name`(
+    func `each invalid membership change is refused with its own reason, and appends nothing`(
         change: MembershipChange,
         refusal: MembershipRefusal
     ) throws {
@@ -155,7 +159,9 @@ struct MembershipTests {
         #expect(cluster.lastMembership("n2") == .refused(.notLeader(hint: "n1")))
     }
 
-    @Test func `a dead target is given up, and stays a learner that can be removed`() throws {
+    @Test func `a dead node's promotion is cancelled, and it stays a learner that can be removed`()
+        throws
+    {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.crash("n4")
         cluster.change("n1", members: .add("n4", address: "", asLearner: false))
@@ -172,7 +178,7 @@ struct MembershipTests {
         #expect(cluster.members("n3").learners.isEmpty)
     }
 
-    /// Four entries, and n4 joining, which has not applied any.
+    /// Returns a cluster with four entries, and a joining node n4 that has applied none of them.
     private func addWithoutApplying() throws -> Cluster {
         var limits = Limits()
         limits.unappliedEntriesMax = 2
@@ -187,7 +193,10 @@ struct MembershipTests {
         return cluster
     }
 
-    @Test func `a target that has everything but has not applied it gets no vote yet`() throws {
+    @Test
+    func `a joining node that has the whole log is not promoted until it has applied the log`()
+        throws
+    {
         let cluster = try addWithoutApplying()
         #expect(cluster["n1"].core.peerStatuses.last?.match == 5)
         #expect(cluster.members("n1").learners == ["n4"])
@@ -196,7 +205,7 @@ struct MembershipTests {
         #expect(cluster.members("n1").voters == ["n1", "n2", "n3", "n4"])
     }
 
-    @Test func `a target whose state machine is busy has more time, for as long as it lives`()
+    @Test func `the leader waits for a joining node that applies slowly, until it goes silent`()
         throws
     {
         let cluster = try addWithoutApplying()
@@ -207,7 +216,7 @@ struct MembershipTests {
         #expect(cluster["n1"].events.contains(.membershipGaveUp("n4", .noProgress)))
     }
 
-    /// Adds n4 to n1, n2 and n3, which no longer have the log that it lacks.
+    /// Adds n4 to a cluster whose leader has compacted away the entries that n4 needs.
     private func addWithoutLog() throws -> Cluster {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.isFetchManual = true
@@ -225,12 +234,14 @@ struct MembershipTests {
         }
     }
 
-    @Test func `a target that is brought a state has more time, for as long as it lives`() throws {
+    @Test func `the leader waits for a joining node that needs a snapshot, until it goes silent`()
+        throws
+    {
         let cluster = try addWithoutLog()
         run(cluster, ["n1", "n2", "n3"], ticks: 300)
         #expect(cluster["n1"].core.peerStatuses.last?.mode == .snapshot)
         #expect(cluster.members("n1").joining?.node == "n4")
-        // It dies over it; after ten election timeouts that is enough.
+        // n4 crashes during the download, and the leader gives up after ten election timeouts.
         cluster.crash("n4")
         run(cluster, ["n1", "n2", "n3"], ticks: 90)
         #expect(cluster.members("n1").joining?.node == "n4")
@@ -238,7 +249,10 @@ struct MembershipTests {
         #expect(cluster["n1"].events.contains(.membershipGaveUp("n4", .noProgress)))
     }
 
-    @Test func `a target that never gets its state is given up in the end`() throws {
+    @Test
+    func `the leader eventually cancels the promotion of a live node that never gets its snapshot`()
+        throws
+    {
         let cluster = try addWithoutLog()
         run(cluster, ["n1", "n2", "n3"], ticks: 9_990)
         #expect(cluster.members("n1").joining?.node == "n4")
@@ -246,7 +260,8 @@ struct MembershipTests {
         #expect(cluster["n1"].events.contains(.membershipGaveUp("n4", .noProgress)))
     }
 
-    @Test func `what another peer is brought is no progress of the target`() throws {
+    @Test func `another peer's snapshot progress does not extend a joining node's timeout`() throws
+    {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.isFetchManual = true
         cluster.isolate("n3")
@@ -264,7 +279,7 @@ struct MembershipTests {
             cluster.input("n1", .snapshotProgress(peer: "n4"))
             run(cluster, ["n1", "n2", "n3"], ticks: 1)
         }
-        #expect(cluster.members("n1").joining?.node == "n4", "its own progress counts")
+        #expect(cluster.members("n1").joining?.node == "n4", "n4's own progress counts")
         for _ in 0..<110 {
             cluster.input("n1", .snapshotProgress(peer: "n3"))
             run(cluster, ["n1", "n2", "n3"], ticks: 1)
@@ -272,7 +287,9 @@ struct MembershipTests {
         #expect(cluster["n1"].events.contains(.membershipGaveUp("n4", .noProgress)))
     }
 
-    @Test func `who is joining can be called back`() throws {
+    @Test func `a joining node can be removed while its promotion blocks other membership changes`()
+        throws
+    {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.crash("n4")
         cluster.change("n1", members: .add("n4", address: "", asLearner: false))
@@ -284,7 +301,10 @@ struct MembershipTests {
         #expect(cluster.members("n2").members == ["n1", "n2", "n3"])
     }
 
-    @Test func `a target that never keeps up is given up after ten rounds`() throws {
+    @Test
+    func `the leader cancels the promotion of a learner that is too slow in ten catch-up rounds`()
+        throws
+    {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.change("n1", members: .add("n4", address: "", asLearner: false))
         var rounds: Set<Int> = []

@@ -4,8 +4,8 @@ import Testing
 
 /// Rule 6: the arithmetic of majorities.
 struct QuorumTests {
-    /// Against the definition: the highest index that more than half of each set has.
-    @Test func `rule 6: the commit index agrees with brute force`() {
+    /// Compares with the definition: the highest index that more than half of each voter set has.
+    @Test func `rule 6: the quorum's commit index matches a brute-force calculation`() {
         var random = SplitMix64(seed: 6)
         for _ in 0..<20_000 {
             let voters = values(&random, countMax: 7)
@@ -23,7 +23,8 @@ struct QuorumTests {
         }
     }
 
-    @Test func `rule 6: an election agrees with brute force over the missing votes`() {
+    @Test
+    func `rule 6: an election's result matches a brute-force calculation over the missing votes`() {
         var random = SplitMix64(seed: 66)
         for _ in 0..<20_000 {
             let voters = ballots(&random, countMax: 5)

@@ -2,33 +2,38 @@ import Bytes
 import Raft
 import Testing
 
-/// Whole clusters under schedules drawn from a seed: loss, repeats, reordering, partitions, slow
-/// disks, crashes with what was durable only.
+/// Runs whole clusters under seeded random faults, with `Invariants` checking every step.
 ///
-/// `Invariants` watches every step.
+/// The faults are lost, duplicated and reordered messages, partitions, slow disks, and crashes that lose unsynced data.
 struct RandomScheduleTests {
     @Test(arguments: 0..<200)
-    func `three nodes keep every promise under any schedule, and recover`(seed: UInt64) throws {
+    func `three nodes keep Raft's safety invariants under random faults, and converge afterwards`(
+        seed: UInt64
+    ) throws {
         try Schedule(voters: 3, seed: seed).run(steps: 350)
     }
 
     @Test(arguments: 1000..<1080)
-    func `five nodes keep every promise under any schedule, and recover`(seed: UInt64) throws {
+    func `five nodes keep Raft's safety invariants under random faults, and converge afterwards`(
+        seed: UInt64
+    ) throws {
         try Schedule(voters: 5, seed: seed).run(steps: 500)
     }
 
     @Test(arguments: 2000..<2150)
-    func `members come and go, logs are compacted, and every promise is kept`(seed: UInt64) throws {
+    func `Raft stays safe under random faults, membership changes and log compaction`(
+        seed: UInt64
+    ) throws {
         try Schedule(voters: 3, spares: 3, seed: seed).run(steps: 600)
     }
 }
 
-/// One run.
+/// One seeded run of random steps and faults on a cluster.
 private final class Schedule {
     private let cluster: Cluster
     private var random: SplitMix64
     private var nextToken: UInt64 = 0
-    /// For each read, what was known to be committed somewhere when it was asked.
+    /// For each read's token, the highest commit index on any node when the read was issued.
     private var readFloors: [UInt64: LogIndex] = [:]
     private var checkedReads: [NodeID: Int] = [:]
 
@@ -121,7 +126,7 @@ private final class Schedule {
         cluster.read(id, nextToken)
     }
 
-    /// Linearizable: a confirmed read sees all that had committed anywhere when it was asked.
+    /// Checks linearizability: each confirmed read index covers everything committed before the read was issued.
     private func checkReads() {
         for id in cluster.ids {
             let reads = cluster[id].reads
@@ -133,7 +138,7 @@ private final class Schedule {
         }
     }
 
-    /// Faults end: within a bounded time all agree, and nothing acknowledged is missing.
+    /// Ends all faults, and checks that the nodes converge in bounded time without losing any committed entry.
     private func recover() throws {
         let committed = cluster.ids.flatMap { cluster[$0].applied }
         cluster.heal()

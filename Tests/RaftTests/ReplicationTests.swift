@@ -21,7 +21,9 @@ struct ReplicationTests {
         )
     }
 
-    @Test func `a drain of proposals is one write and one append a peer`() throws {
+    @Test func `proposals stepped before one flush share one log write and one append per peer`()
+        throws
+    {
         let cluster = try threeWithLeader()
         cluster.change("n1") { $0.isPersistManual = true }
         cluster.change("n1") { node in node.run((0..<100).map { _ in proposal(10) }) }
@@ -43,7 +45,9 @@ struct ReplicationTests {
         )
     }
 
-    @Test func `appends keep to their limits of entries and bytes`() throws {
+    @Test func `the leader splits entries into appends that respect the entry and byte limits`()
+        throws
+    {
         var limits = Limits()
         limits.appendEntriesMax = 10
         limits.appendBytesMax = 100
@@ -61,7 +65,10 @@ struct ReplicationTests {
         #expect(cluster["n2"].status.commitIndex == 37)
     }
 
-    @Test func `appends follow each other without waiting, up to the limits in flight`() throws {
+    @Test
+    func `the leader pipelines appends without waiting for replies, up to the in-flight limits`()
+        throws
+    {
         var limits = Limits()
         limits.inFlightAppendsMax = 3
         let cluster = try threeWithLeader(limits: limits)
@@ -70,7 +77,7 @@ struct ReplicationTests {
         #expect(cluster["n1"].core.peerStatuses.map(\.inFlightAppends) == [3, 3])
         cluster.deliver("n1", "n2", 1)
         cluster.deliver("n2", "n1")
-        // The rest goes in one batch now that one place is free.
+        // One in-flight slot is free again, so the remaining entries go out in one append.
         #expect(cluster.queue("n1", "n2").count == 3)
         #expect(cluster.stabilize())
         #expect(cluster["n2"].applied.count == 6)
@@ -84,7 +91,7 @@ struct ReplicationTests {
         #expect(bytes["n2"].applied.count == 6)
     }
 
-    @Test func `a lost append is found by the next heartbeat`() throws {
+    @Test func `a lost append is detected and resent after the next heartbeat`() throws {
         let cluster = try threeWithLeader()
         cluster.propose("n1", "lost")
         cluster.drop("n1", "n2")
@@ -96,7 +103,10 @@ struct ReplicationTests {
         #expect(cluster["n2"].applied.count == 3)
     }
 
-    @Test func `an unreachable peer is probed from what it acknowledged`() throws {
+    @Test
+    func `after a broken connection the leader probes the peer from its last acknowledged entry`()
+        throws
+    {
         let cluster = try threeWithLeader()
         cluster.propose("n1", "x")
         cluster.drop("n1", "n2")
@@ -106,7 +116,9 @@ struct ReplicationTests {
         #expect(cluster["n1"].events.contains(.peerModeChanged("n2", .probe)))
     }
 
-    @Test func `entries that memory no longer holds are loaded for a lagging peer`() throws {
+    @Test func `the leader loads entries from disk for a lagging peer when they are not in memory`()
+        throws
+    {
         var limits = Limits()
         limits.windowEntriesMax = 4
         limits.appendEntriesMax = 3
@@ -124,7 +136,9 @@ struct ReplicationTests {
         #expect(cluster["n3"].applied == cluster["n1"].applied)
     }
 
-    @Test func `a restarted node with a short memory applies from its log store`() throws {
+    @Test func `after a restart, committed entries that are not in memory are applied from disk`()
+        throws
+    {
         var limits = Limits()
         limits.windowEntriesMax = 2
         let settings = RaftConfiguration(id: "n1", limits: limits)
@@ -162,14 +176,16 @@ struct ReplicationTests {
         )
     }
 
-    @Test func `a lone commit is told at once, without a heartbeat`() throws {
+    @Test func `an idle leader sends a new commit index to its followers at once`() throws {
         let cluster = try threeWithLeader()
         cluster.propose("n1", "x")
         #expect(cluster.stabilize())
         for id in cluster.ids { #expect(cluster[id].status.commitIndex == 2) }
     }
 
-    @Test func `under load commits ride on appends`() throws {
+    @Test func `under load the commit index travels with appends instead of in extra messages`()
+        throws
+    {
         let cluster = try threeWithLeader()
         let before = cluster.sent.count
         for _ in 0..<50 {
@@ -184,7 +200,9 @@ struct ReplicationTests {
         #expect(cluster.sent.count - before - appends < appends + 8)
     }
 
-    @Test func `beyond the quota proposals are refused, and taken again once it is free`() throws {
+    @Test func `proposals beyond the limit of uncommitted bytes are refused until entries commit`()
+        throws
+    {
         var limits = Limits()
         limits.uncommittedBytesMax = 100
         let cluster = try threeWithLeader(limits: limits)
@@ -212,7 +230,9 @@ struct ReplicationTests {
         #expect(cluster["n2"].proposals.map(\.result) == [.refused(.notLeader(hint: "n1"))])
     }
 
-    @Test func `a deposed leader says so, and its uncommitted entries give way`() throws {
+    @Test func `a deposed leader reports losing leadership, and drops its uncommitted entries`()
+        throws
+    {
         let cluster = try threeWithLeader()
         cluster.isolate("n1")
         cluster.propose("n1", "doomed")
@@ -229,7 +249,7 @@ struct ReplicationTests {
         #expect(!cluster["n1"].applied.contains { $0.payload == Array("doomed".utf8) })
     }
 
-    /// Three entries behind the first, which one node has and does not apply.
+    /// Returns a cluster with three committed entries after the no-op, which `lagging` has but does not apply.
     private func threeWithEntries(heldAt lagging: NodeID) throws -> Cluster {
         var limits = Limits()
         limits.unappliedEntriesMax = 2
@@ -242,33 +262,40 @@ struct ReplicationTests {
         return cluster
     }
 
-    @Test func `rule 16: a transfer waits for a target that has not applied what it has`() throws {
+    @Test func `rule 16: a leadership transfer waits until the target has applied its log`() throws
+    {
         let cluster = try threeWithEntries(heldAt: "n3")
         cluster.input("n1", .transferLeadership(to: "n3"))
         for _ in 0..<3 {
             cluster.tick(["n1"])
             #expect(cluster.stabilize())
         }
-        #expect(cluster["n1"].core.peerStatuses.last?.match == 4, "its log has everything")
+        #expect(cluster["n1"].core.peerStatuses.last?.match == 4, "n3 has the whole log")
         #expect(cluster.leader == "n1")
         #expect(cluster["n1"].status.transferTarget == "n3")
         cluster.change("n3") { $0.releaseApply() }
-        // It says so with its answer to the next heartbeat.
+        // n3 reports its applied index in its reply to the next heartbeat.
         cluster.tick(["n1"])
         #expect(cluster.stabilize())
         #expect(cluster.leader == "n3")
     }
 
-    @Test func `rule 16: who has applied what it has is preferred where nobody is named`() throws {
+    @Test
+    func `rule 16: a transfer without a named target prefers a voter that has applied its log`()
+        throws
+    {
         let cluster = try threeWithEntries(heldAt: "n2")
-        // Heartbeats bring how far they are.
+        // The heartbeat replies report the followers' applied indexes.
         cluster.tick(["n1"])
         #expect(cluster.stabilize())
         cluster.input("n1", .transferLeadership(to: nil))
         #expect(cluster["n1"].transfers == [.started(target: "n3")])
     }
 
-    @Test func `a target may claim to have applied anything, and nothing overflows`() throws {
+    @Test
+    func `a transfer target that reports the largest possible applied index causes no overflow`()
+        throws
+    {
         let cluster = try threeWithLeader()
         let claim = HeartbeatReply(sequence: 0, applied: LogIndex(.max))
         cluster.inject(from: "n3", to: "n1", term: 1, .heartbeatReply(claim))
@@ -278,7 +305,7 @@ struct ReplicationTests {
         #expect(cluster.leader == "n3")
     }
 
-    @Test func `an acknowledgement of what was never sent is ignored`() throws {
+    @Test func `the leader ignores an acknowledgement of entries that it never sent`() throws {
         let cluster = try threeWithLeader()
         cluster.inject(
             from: "n2",

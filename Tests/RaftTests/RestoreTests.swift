@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rule 20: what the disk holds is the only truth on start, and must not contradict itself.
+/// Rule 20: a node starts only from the state on its disk, which must be consistent.
 struct RestoreTests {
     private let members = Configuration(voters: ["n1", "n2", "n3"]) ?? .empty
 
@@ -27,7 +27,7 @@ struct RestoreTests {
         #expect(status.durableIndex == 4)
     }
 
-    @Test func `a log may begin after a snapshot`() throws {
+    @Test func `a node can start from a log that begins after a snapshot`() throws {
         let core = try restore { state in
             state = RestoredState(
                 configuration: members,
@@ -45,7 +45,7 @@ struct RestoreTests {
         #expect(core.status.last.index == 7)
     }
 
-    @Test func `the last configuration in the log is active`() throws {
+    @Test func `after a restart the last configuration in the log is the active one`() throws {
         let other = try #require(Configuration(voters: ["n1", "n2"]))
         let core = try restore { state in
             state.tail[1] = Entry(term: 1, index: 2, kind: .configuration, payload: other.encoded)
@@ -59,7 +59,8 @@ struct RestoreTests {
             (2, .tailBroken(4)), (3, .tailBroken(9)), (5, .termsBroken(3)),
             (6, .unreadableConfiguration(3)), (7, .appliedOutsideLog(0)),
         ])
-    func `contradictions are refused`(damage: Int, error: RestoreError) {
+    func `a node refuses to start from inconsistent state on disk`(damage: Int, error: RestoreError)
+    {
         #expect(throws: error) {
             try restore { state in
                 switch damage {
@@ -81,7 +82,7 @@ struct RestoreTests {
         }
     }
 
-    @Test func `settings that contradict each other are refused`() {
+    @Test func `a node refuses to start with inconsistent timer settings`() {
         #expect(throws: RestoreError.badSettings) {
             try RaftCore(
                 RaftConfiguration(id: "n1", electionTicks: 1, heartbeatTicks: 1),

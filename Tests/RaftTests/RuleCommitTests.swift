@@ -4,7 +4,8 @@ import Testing
 
 /// Rules 5 to 7: what commits, and what may be truncated.
 struct RuleCommitTests {
-    @Test func `rule 6: two others may commit what the leader's own disk does not hold yet`() throws
+    @Test func `rule 6: two followers can commit an entry that is not yet durable on the leader`()
+        throws
     {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.campaign("n1")
@@ -13,14 +14,14 @@ struct RuleCommitTests {
         cluster.propose("n1", "x")
         #expect(cluster.stabilize())
         #expect(cluster["n1"].status.commitIndex == 2)
-        // It may apply it, too, but not store that (rule 29).
+        // The leader may also apply the entry, but must not persist the result yet (rule 29).
         #expect(cluster["n1"].applied.count == 2)
         #expect(cluster["n1"].core.durableIndex == 1)
         cluster.change("n1") { $0.persist() }
         #expect(cluster["n1"].core.durableIndex == 2)
     }
 
-    @Test func `rule 7: any order of a leader's appends, with repeats, gives a consistent prefix`()
+    @Test func `rule 7: reordered and duplicated appends never corrupt a follower's log`()
         throws
     {
         // The follower holds another leader's entries; the leader's appends overlap.
@@ -56,7 +57,7 @@ struct RuleCommitTests {
         }
     }
 
-    @Test func `rule 7: commit stays within what an append verified`() throws {
+    @Test func `rule 7: a follower commits only as far as an append has verified its log`() throws {
         // Entries 2 and 3 are a deposed leader's; the new leader's first append is empty.
         let cluster = try Cluster(["n1", "n2", "n3"], logs: ["n2": [1, 1, 1]])
         let append = Append(
@@ -68,7 +69,7 @@ struct RuleCommitTests {
         #expect(cluster["n2"].status.commitIndex == 1)
     }
 
-    @Test func `rule 7: a conflict at or below commit halts the node`() throws {
+    @Test func `rule 7: an append that conflicts with a committed entry halts the node`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"])
         let first = Append(previous: .zero, commit: 2, entries: testEntries([1, 1, 1]))
         cluster.inject(from: "n1", to: "n2", term: 1, .append(first))

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// Rules 1 to 4: promises, terms and votes.
+/// Rules 1 to 4: durability before replies, terms and votes.
 struct RuleElectionTests {
     @Test func `three nodes elect a leader, which commits its no-op everywhere`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"])
@@ -17,7 +17,9 @@ struct RuleElectionTests {
         }
     }
 
-    @Test func `rule 1: term and entries of one step are one write`() throws {
+    @Test func `rule 1: a new term and the entries that arrive with it are persisted in one write`()
+        throws
+    {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.change("n3") { $0.isPersistManual = true }
         let append = Append(previous: .zero, commit: 0, entries: testEntries([5]))
@@ -28,7 +30,10 @@ struct RuleElectionTests {
         #expect(batch.entries == testEntries([5]))
     }
 
-    @Test func `rule 3: a refused vote request still raises the term`() throws {
+    @Test
+    func `rule 3: a node adopts the higher term of a vote request even when it refuses the vote`()
+        throws
+    {
         let cluster = try Cluster(["n1", "n2", "n3"], logs: ["n1": [1, 1]])
         let request = VoteRequest(last: .zero, isForced: false)
         cluster.inject(from: "n2", to: "n1", term: 7, .voteRequest(request))
@@ -37,7 +42,7 @@ struct RuleElectionTests {
         #expect(cluster.queue("n1", "n2").map(\.term) == [7])
     }
 
-    @Test func `rule 3: a pre-vote's refusal carries the voter's term, and the asker adopts it`()
+    @Test func `rule 3: a refused pre-vote carries the voter's term, which the requester adopts`()
         throws
     {
         let cluster = try Cluster(
@@ -55,9 +60,9 @@ struct RuleElectionTests {
         #expect(cluster["n1"].status.role == .follower)
     }
 
-    /// The one with the long log must win, but the ones with the short log are at a higher term.
+    /// A node with the longer log must win, although the nodes with the shorter log are in a higher term.
     @Test(arguments: 1...20)
-    func `rule 3: a long log at a low term and a short one at a high term elect a leader`(
+    func `rule 3: a leader is elected even if the longest logs are on nodes in a lower term`(
         seed: UInt64
     ) throws {
         let cluster = try Cluster(
@@ -90,7 +95,8 @@ struct RuleElectionTests {
         )
     }
 
-    @Test func `rule 4: a candidate that lost doesn't hold a late leader against the winner`()
+    @Test
+    func `rule 4: a node that found the old leader late does not treat the next leader as late`()
         throws
     {
         let cluster = try Cluster(["n1", "n2", "n3"])
@@ -108,7 +114,7 @@ struct RuleElectionTests {
         )
     }
 
-    @Test func `rule 4: whoever may not campaign still forgets a leader that is gone`() throws {
+    @Test func `rule 4: a learner forgets a silent leader although it cannot campaign`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"], learners: ["n4"])
         cluster.campaign("n1")
         #expect(cluster.stabilize())
@@ -123,7 +129,7 @@ struct RuleElectionTests {
         #expect(cluster["n4"].status.leader == "n2")
     }
 
-    @Test func `a learner neither campaigns nor counts`() throws {
+    @Test func `a learner neither campaigns nor counts towards a quorum`() throws {
         let cluster = try Cluster(["n1", "n2"], learners: ["n3"])
         cluster.campaign("n3")
         cluster.timeout("n3")

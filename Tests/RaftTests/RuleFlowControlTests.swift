@@ -14,7 +14,7 @@ struct RuleFlowControlTests {
         return cluster
     }
 
-    /// Payload bytes that a node holds and has not made durable and applied.
+    /// Returns the payload bytes of a node's entries that are not yet both durable and applied.
     private func unsettled(_ node: TestNode) -> Int {
         var index = min(node.status.durableIndex, node.status.appliedIndex).next
         var bytes = 0
@@ -25,7 +25,7 @@ struct RuleFlowControlTests {
         return bytes
     }
 
-    @Test func `rule 25: a fast leader never overflows a slow follower, which loses nothing`()
+    @Test func `rule 25: a slow follower stays within its memory limit and still gets every entry`()
         throws
     {
         let freeBytes = 100
@@ -51,7 +51,9 @@ struct RuleFlowControlTests {
         #expect(cluster["n2"].terms == cluster["n1"].terms)
     }
 
-    @Test func `rule 25: it takes a prefix and says how much room it has`() throws {
+    @Test func `rule 25: a follower accepts only the entries that fit, and reports its free space`()
+        throws
+    {
         let cluster = try cluster(25)
         cluster.change("n2") { $0.isPersistManual = true }
         let entries = (2...5).map {
@@ -79,12 +81,12 @@ struct RuleFlowControlTests {
         )
     }
 
-    @Test func `rule 25: followers full of older terms' entries still let a new term commit`()
+    @Test func `rule 25: a new term commits even if followers' memory is full of older entries`()
         throws
     {
         var limits = Limits()
         limits.unsettledBytesMax = 10
-        // Four bytes an entry: two fit, and the leader has two that the others lack.
+        // Each entry has four bytes, so two fit, and the leader has entries that the others lack.
         let cluster = try Cluster(
             ["n1", "n2", "n3"],
             logs: ["n1": [1, 1, 1, 2, 2], "n2": [1, 1], "n3": [1, 1]],
@@ -95,14 +97,17 @@ struct RuleFlowControlTests {
         #expect(cluster["n2"].status.commitIndex == 6)
     }
 
-    @Test func `rule 25: a follower full of what it never acknowledged still gets going`() throws {
+    @Test
+    func `rule 25: a follower with full memory catches up after its acknowledgement was lost`()
+        throws
+    {
         let cluster = try cluster(25)
-        // A single entry fills it; that it has it stays unknown.
+        // A single entry fills n2's memory, and the leader never learns that n2 has it.
         cluster.cutLink("n2", "n1")
         cluster.propose("n1", String(repeating: "x", count: 500))
         #expect(cluster.stabilize())
         #expect(cluster["n2"].status.last.index == 2)
-        // More entries than the leader keeps in memory: where the logs agree is asked without any.
+        // These are more entries than the leader keeps in memory, so its probe will be an empty append.
         for _ in 0..<20 { cluster.propose("n1", "y") }
         #expect(cluster.stabilize())
         cluster.heal()
@@ -111,7 +116,9 @@ struct RuleFlowControlTests {
         #expect(cluster["n2"].status.last.index == 22)
     }
 
-    @Test func `rule 25: a single entry larger than all the room still gets through`() throws {
+    @Test func `rule 25: a single entry larger than a follower's memory limit is still replicated`()
+        throws
+    {
         let cluster = try cluster(25)
         cluster.propose("n1", String(repeating: "x", count: 500))
         cluster.propose("n1", String(repeating: "y", count: 500))

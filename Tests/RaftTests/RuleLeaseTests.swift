@@ -2,7 +2,7 @@ import Bytes
 import Raft
 import Testing
 
-/// Rule 15: reads on trust in clocks, which are off unless asked for.
+/// Rule 15: lease reads, which rely on clock rates and are off by default.
 struct RuleLeaseTests {
     private func three(_ lease: Lease?) throws -> Cluster {
         let cluster = try Cluster(["n1", "n2", "n3"], deadline: 10...19, lease: lease)
@@ -23,13 +23,15 @@ struct RuleLeaseTests {
         }
     }
 
-    @Test func `rule 15: without a lease every read costs a round`() throws {
+    @Test func `rule 15: without leases a linearizable read always waits for a heartbeat round`()
+        throws
+    {
         let cluster = try three(nil)
         heartbeat(cluster)
         #expect(!isServedAtOnce(cluster, 1))
     }
 
-    @Test func `rule 15: a lease runs from the sending of the confirmed round, less the drift`()
+    @Test func `rule 15: a lease runs from when its round was sent, less the clock drift`()
         throws
     {
         let cluster = try three(Lease(driftPerMille: 100))
@@ -41,14 +43,15 @@ struct RuleLeaseTests {
         cluster.tick(["n1"], 3)
         cluster.deliver(nil, "n1")
         #expect(isServedAtOnce(cluster, 2))
-        // Ten ticks of the slowest clock less one are seven of the fastest, from tick 1 on.
+        // Ten ticks less one on the slowest clock are seven on the fastest, counted from tick 1.
         cluster.tick(["n1"], 1)
         #expect(isServedAtOnce(cluster, 3))
         cluster.tick(["n1"], 2)
         #expect(!isServedAtOnce(cluster, 4))
     }
 
-    @Test func `rule 15: it is void before a transfer leaves, and for the rest of the term`() throws
+    @Test func `rule 15: starting a leadership transfer voids the lease for the rest of the term`()
+        throws
     {
         let cluster = try three(Lease(driftPerMille: 0))
         heartbeat(cluster)
@@ -61,14 +64,14 @@ struct RuleLeaseTests {
             cluster.tick(["n1"])
             #expect(cluster.stabilize())
         }
-        // Given up; but the order to campaign may still arrive at any time.
+        // The transfer is abandoned, but its `TimeoutNow` may still arrive at any time.
         #expect(cluster["n1"].events.contains(.transferAbandoned(to: "n2")))
         heartbeat(cluster)
         #expect(cluster["n1"].status.role == .leader)
         #expect(!isServedAtOnce(cluster, 3))
     }
 
-    @Test func `rule 15: a voter that heard of the leader keeps its vote, even across a restart`()
+    @Test func `rule 15: a voter that owes a lease grants no vote, even after a restart`()
         throws
     {
         let cluster = try three(Lease(driftPerMille: 0))
@@ -82,7 +85,7 @@ struct RuleLeaseTests {
             cluster.queue("n2", "n3").map(\.message) == [.voteReply(VoteReply(isGranted: false))]
         )
         cluster.drop()
-        // A higher term that comes another way makes it forget the leader, not what it owes it.
+        // A higher term in another kind of message makes n2 forget the leader, but it still honours the lease.
         cluster.inject(from: "n3", to: "n2", term: 5, .voteReply(VoteReply(isGranted: false)))
         cluster.inject(from: "n3", to: "n2", term: 5, request)
         #expect(
@@ -96,7 +99,8 @@ struct RuleLeaseTests {
         )
     }
 
-    @Test func `rule 15: nor does it give that vote to itself, though it finds the leader late`()
+    @Test
+    func `rule 15: a voter that owes a lease does not campaign, even if it finds the leader late`()
         throws
     {
         let cluster = try three(Lease(driftPerMille: 0))
@@ -112,10 +116,11 @@ struct RuleLeaseTests {
         }
     }
 
-    /// Clocks with their own rates and pauses: while none is off by more than the bound, no read is
-    /// stale.
+    /// Each node's clock has its own rate and pauses, but no rate is off by more than the configured drift.
     @Test(arguments: 0..<45)
-    func `rule 15: no stale read while clocks keep to the drift`(seed: UInt64) throws {
+    func `rule 15: lease reads are never stale while clock rates stay within the configured drift`(
+        seed: UInt64
+    ) throws {
         let drift = [0, 50, 200][Int(seed % 3)]
         let run = try LeaseRun(drift: drift, seed: seed)
         try run.run()
@@ -123,7 +128,7 @@ struct RuleLeaseTests {
     }
 }
 
-/// A cluster in which time is real and each node's clock has a rate of its own.
+/// A simulated cluster in which each node's clock runs at its own rate relative to real time.
 private final class LeaseRun {
     let cluster: Cluster
     var random: SplitMix64
@@ -133,7 +138,7 @@ private final class LeaseRun {
     var pausedUntil = [0, 0, 0]
     var token: UInt64 = 0
     var served = 0
-    /// When each message may arrive.
+    /// The simulated real time, in tenths of a tick.
     var now = 0
 
     init(drift: Int, seed: UInt64) throws {
@@ -152,7 +157,7 @@ private final class LeaseRun {
 
     func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
 
-    /// A tenth of a tick of real time each step; what a paused node missed is handed over first.
+    /// Advances real time by a tenth of a tick per step; a node that was paused gets its missed ticks first.
     func run() throws {
         for _ in 0..<1500 {
             now += 1
@@ -197,7 +202,7 @@ private final class LeaseRun {
             let before = cluster[id].reads.count
             token += 1
             cluster.read(id, token)
-            // Answered in the very step that asked: by lease.
+            // A read that is confirmed in the same step was served by the lease.
             for outcome in cluster[id].reads.dropFirst(before) where outcome.token.rawValue == token
             {
                 guard case .confirmed(let index) = outcome.result else { continue }

@@ -16,7 +16,9 @@ struct RuleMembershipTests {
 
     // MARK: - Rule 8
 
-    @Test func `rule 8: one change at a time, each on the configuration that was seen`() throws {
+    @Test func `rule 8: concurrent membership changes and those with a stale view are refused`()
+        throws
+    {
         let cluster = try lead(["n1", "n2", "n3"], spares: ["n4"])
         cluster.change("n1", members: .add("n4", address: "", asLearner: true), expecting: 7)
         #expect(cluster.lastMembership("n1") == .refused(.configurationMoved(to: 0)))
@@ -38,7 +40,10 @@ struct RuleMembershipTests {
 
     // MARK: - Rule 9
 
-    @Test func `rule 9: a learner that was promoted without its knowledge votes`() throws {
+    @Test
+    func `rule 9: a learner grants a vote, because it may have been promoted without knowing it`()
+        throws
+    {
         let cluster = try lead(["n1", "n2"], learners: ["n3"])
         cluster.inject(
             from: "n2",
@@ -54,7 +59,9 @@ struct RuleMembershipTests {
     // MARK: - Rule 10
 
     @Test(arguments: 0..<14)
-    func `rule 10: two nodes, remove the leader, cut at every message`(cutAfter: Int) throws {
+    func `rule 10: two nodes recover when the leader crashes at any point of its own removal`(
+        cutAfter: Int
+    ) throws {
         let cluster = try lead(["n1", "n2"])
         cluster.change("n1", members: .remove("n1"))
         #expect(cluster.members("n1").voters == ["n2"])
@@ -64,7 +71,7 @@ struct RuleMembershipTests {
             let (from, to) = ways[step % 2]
             cluster.deliver(from, to, 1)
         }
-        // What was under way is lost, and the leader dies for a while.
+        // The messages in flight are lost, and the leader is down for a while.
         cluster.drop()
         cluster.crash("n1")
         cluster.tick(["n2"], 60)
@@ -75,7 +82,7 @@ struct RuleMembershipTests {
         if cluster.members(leader).voters == ["n2"] {
             #expect(leader == "n2")
         } else {
-            // The change had not left n1: it is gone with what was not durable, or goes on.
+            // The change never reached n2, and was lost in n1's crash.
             #expect(cluster.members(leader).voters == ["n1", "n2"])
         }
     }

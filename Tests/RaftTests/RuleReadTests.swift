@@ -17,7 +17,7 @@ struct RuleReadTests {
         return cluster
     }
 
-    @Test func `rule 14: a lost round does not hold up the reads that follow`() throws {
+    @Test func `rule 14: a lost heartbeat round does not block later reads`() throws {
         let cluster = try threeWithLeader()
         cluster.read("n1", 1)
         cluster.drop()
@@ -28,7 +28,7 @@ struct RuleReadTests {
         #expect(results(cluster, "n1") == [1: .confirmed(1), 2: .confirmed(1)])
     }
 
-    @Test func `a read waits for the round before it no longer than a tick`() throws {
+    @Test func `a read waits at most one tick for the previous heartbeat round`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"], heartbeatTicks: 5)
         cluster.campaign("n1")
         #expect(cluster.stabilize())
@@ -43,13 +43,14 @@ struct RuleReadTests {
         #expect(results(cluster, "n1") == [1: .confirmed(1), 2: .confirmed(1)])
     }
 
-    @Test func `a read on a follower fails with a hint`() throws {
+    @Test func `a linearizable read on a follower fails and names the leader`() throws {
         let cluster = try threeWithLeader()
         cluster.read("n2", 1)
         #expect(results(cluster, "n2") == [1: .failed(.notLeader(hint: "n1"))])
     }
 
-    @Test func `a single voter answers reads at once`() throws {
+    @Test func `a single voter confirms reads at once after its first entry has committed`() throws
+    {
         let cluster = try Cluster(["n1"])
         cluster.change("n1") { $0.isPersistManual = true }
         cluster.campaign("n1")
@@ -63,7 +64,7 @@ struct RuleReadTests {
         #expect(results(cluster, "n1")[2] == .confirmed(1))
     }
 
-    @Test func `a learner's answers confirm nothing`() throws {
+    @Test func `a learner's heartbeat replies do not confirm a read`() throws {
         let cluster = try Cluster(["n1", "n2"], learners: ["n3"])
         cluster.campaign("n1")
         #expect(cluster.stabilize())

@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// Rules 11, 12, 24 and 26: a state in place of a log.
+/// Rules 11, 12, 24 and 26: catching up with a snapshot instead of the log.
 struct RuleSnapshotTests {
-    /// n1 leads, n3 was cut off, and n1's log no longer has what n3 lacks.
+    /// Returns a cluster whose leader n1 has compacted away the entries that n3 missed while it was cut off.
     private func withLaggard(
         _ ids: [NodeID] = ["n1", "n2", "n3"],
         entries: Int = 5
@@ -35,7 +35,8 @@ struct RuleSnapshotTests {
         )
     }
 
-    @Test func `a peer whose entries are gone is brought up by a snapshot, and goes on by the log`()
+    @Test
+    func `a peer that needs compacted entries gets a snapshot, and then continues with the log`()
         throws
     {
         let cluster = try withLaggard()
@@ -52,7 +53,10 @@ struct RuleSnapshotTests {
         #expect(cluster["n1"].core.peerStatuses.map(\.mode) == [.replicate, .replicate])
     }
 
-    @Test func `a peer gets one too when all that was on its way to it is lost and gone`() throws {
+    @Test
+    func `a peer gets a snapshot when its in-flight entries were lost and then compacted away`()
+        throws
+    {
         var limits = Limits()
         limits.inFlightAppendsMax = 1
         let cluster = try Cluster(["n1", "n2", "n3"], limits: limits)
@@ -72,13 +76,13 @@ struct RuleSnapshotTests {
 
     // MARK: - Rule 12
 
-    /// n3 has 1 1 2 2 2 and has committed the first two.
+    /// The log of n3 has the terms 1 1 2 2 2, and its first two entries are committed.
     @Test(arguments: [
         (LogPosition(index: 1, term: 1), 0), (LogPosition(index: 2, term: 1), 0),
         (LogPosition(index: 4, term: 2), 1), (LogPosition(index: 4, term: 3), 2),
         (LogPosition(index: 5, term: 2), 1), (LogPosition(index: 9, term: 3), 2),
     ])
-    func `rule 12: older, equal, inside, conflicting, beyond`(
+    func `rule 12: a follower installs a snapshot only if its log lacks that position`(
         position: LogPosition,
         expected: Int
     ) throws {
@@ -100,12 +104,12 @@ struct RuleSnapshotTests {
         let node = cluster["n3"]
         switch expected {
         case 0:
-            // At or below commit it is ignored, and the leader is told how far this node is.
+            // A snapshot at or below the commit index is ignored, and the reply carries that commit index.
             #expect(node.disk.installed.isEmpty)
             #expect(node.terms == [1, 1, 2, 2, 2])
             #expect(node.status.commitIndex == 2)
         case 1:
-            // The log holds the very position: it is committed, and nothing has to be brought.
+            // The log has the snapshot's exact position, so it commits up to there and fetches nothing.
             #expect(node.disk.installed.isEmpty)
             #expect(node.terms == [1, 1, 2, 2, 2])
             #expect(node.status.commitIndex == position.index)
@@ -126,7 +130,8 @@ struct RuleSnapshotTests {
 
     // MARK: - Rule 24
 
-    @Test func `rule 24: the log that a snapshot leads into is kept while it is in flight`() throws
+    @Test func `rule 24: the leader retains the log after a snapshot that a peer is fetching`()
+        throws
     {
         let cluster = try withLaggard()
         cluster.isFetchBlocked = true
@@ -136,7 +141,7 @@ struct RuleSnapshotTests {
         cluster.deliver(nil, "n1")
         cluster.deliver("n1", "n3")
         cluster.deliver("n3", "n1")
-        // The offer of 6@1 is out: what follows it stays, however much is committed meanwhile.
+        // The snapshot at 6@1 is offered, so the entries after it stay, however many commit meanwhile.
         for _ in 0..<9 { cluster.propose("n1", "y") }
         for _ in 0..<3 {
             cluster.deliver("n1", "n2")
@@ -147,7 +152,7 @@ struct RuleSnapshotTests {
         cluster.isFetchBlocked = false
         #expect(cluster.converge())
         #expect(cluster["n1"].core.neededByPeers == cluster["n1"].status.last.index)
-        // Whoever is silent for long is not waited for.
+        // The log is not retained for a peer that has been silent for a long time.
         cluster.crash("n3")
         for _ in 0..<101 {
             cluster.tick(["n1", "n2"])
@@ -158,7 +163,9 @@ struct RuleSnapshotTests {
         #expect(cluster["n1"].core.neededByPeers == cluster["n1"].status.last.index)
     }
 
-    @Test func `rule 24: a log compacted all the same leads to another snapshot`() throws {
+    @Test func `rule 24: a peer catches up even if the log is compacted past its offered snapshot`()
+        throws
+    {
         let cluster = try withLaggard()
         cluster.isFetchBlocked = true
         cluster.tick(["n1"])
@@ -176,7 +183,8 @@ struct RuleSnapshotTests {
 
     // MARK: - Rule 26
 
-    @Test func `rule 26: no campaign while a snapshot is pending`() throws {
+    @Test func `rule 26: a node does not campaign while it fetches or installs a snapshot`() throws
+    {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.isFetchManual = true
         cluster.inject(from: "n1", to: "n3", term: 2, offer(7, 2))
@@ -184,7 +192,7 @@ struct RuleSnapshotTests {
         cluster.tick(["n3"], 60)
         #expect(cluster["n3"].status.role == .follower)
         cluster.change("n3") { $0.run([.snapshotFetched(LogPosition(index: 7, term: 2))]) }
-        // In the middle of the exchange.
+        // The install is now waiting for the disk.
         cluster.timeout("n3")
         cluster.campaign("n3")
         cluster.tick(["n3"], 60)
@@ -192,7 +200,7 @@ struct RuleSnapshotTests {
         #expect(cluster["n3"].status.term == 2)
     }
 
-    @Test func `rule 26: a snapshot that can't be had no longer keeps a node from campaigning`()
+    @Test func `rule 26: a node may campaign again once its snapshot download has failed`()
         throws
     {
         let cluster = try Cluster(["n1", "n2", "n3"])

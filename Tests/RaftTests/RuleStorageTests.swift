@@ -3,7 +3,10 @@ import Testing
 
 /// Rules 13, 17 and 18: the disk is slow, late, or broken.
 struct RuleStorageTests {
-    @Test func `rule 13: what is overwritten within a drain is never written`() throws {
+    @Test
+    func `rule 13: an entry that is overwritten before the next flush is never written to disk`()
+        throws
+    {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.change("n2") { $0.isPersistManual = true }
         let senders: [NodeID] = ["n1", "n3"]
@@ -24,7 +27,7 @@ struct RuleStorageTests {
     }
 
     @Test(arguments: 0...4)
-    func `rule 13: delayed writes complete in order and acknowledge no more than they hold`(
+    func `rule 13: a follower with delayed writes acknowledges only entries on its disk`(
         delay: Int
     ) throws {
         let cluster = try Cluster(["n1", "n2", "n3"])
@@ -49,13 +52,13 @@ struct RuleStorageTests {
         #expect(cluster["n2"].applied.count == 13)
     }
 
-    @Test func `a ticket that was never issued halts the node`() throws {
+    @Test func `completing a log write that was never issued halts the node`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.input("n1", .storageDone(7))
         #expect(cluster["n1"].halt == .driverContract(.ticketNeverIssued(7)))
     }
 
-    @Test func `rule 17: a failed write silences the node for good`() throws {
+    @Test func `rule 17: after a failed log write the node never sends another message`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.campaign("n1")
         #expect(cluster.stabilize())
@@ -67,7 +70,7 @@ struct RuleStorageTests {
         #expect(cluster.queue("n2", "n1").isEmpty)
         var core = cluster["n2"].core
         var effects = Effects()
-        // One success after the failure changes nothing: what the write left behind is not known.
+        // A later success changes nothing, because the state that the failed write left on disk is unknown.
         for input in [Input.storageDone(9), .tick, .read(ReadToken(rawValue: 1))] {
             #expect(throws: FatalViolation.self) { try core.step(input, into: &effects) }
         }
@@ -75,7 +78,9 @@ struct RuleStorageTests {
         #expect(effects.send.isEmpty && effects.sendAfter.isEmpty && effects.persist.isEmpty)
     }
 
-    @Test func `rule 17: what was gathered in the drain that fails does not leave either`() throws {
+    @Test func `rule 17: a failed log write also discards the messages that were ready to be sent`()
+        throws
+    {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.campaign("n1")
         #expect(cluster.stabilize())
@@ -97,7 +102,8 @@ struct RuleStorageTests {
         #expect(effects.readOutcomes.map(\.result) == [.failed(.leadershipLost)])
     }
 
-    @Test func `rule 18: a follower's stuck disk stops neither heartbeats nor the others`() throws {
+    @Test func `rule 18: a follower's stalled disk causes no election and blocks no commit`() throws
+    {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.campaign("n1")
         #expect(cluster.stabilize())

@@ -5,7 +5,7 @@ import Testing
 @testable import RaftTransport
 
 @Suite struct ComponentTests {
-    /// Always the same numbers.
+    /// A deterministic random number generator.
     struct Dice: RandomNumberGenerator {
         var state: UInt64 = 1
         mutating func next() -> UInt64 {
@@ -14,7 +14,7 @@ import Testing
         }
     }
 
-    @Test func `pauses double up to the cap, shaken within their upper half`() {
+    @Test func `the redial delay doubles up to its cap, with random jitter in its upper half`() {
         var dice = Dice()
         var backoff = Backoff(first: .milliseconds(50), cap: .seconds(1))
         for full in [50, 100, 200, 400, 800, 1_000, 1_000] as [Int64] {
@@ -25,7 +25,7 @@ import Testing
         #expect(backoff.pause(using: &dice) <= .milliseconds(50))
     }
 
-    @Test func `two nodes with other dice do not dial in step`() {
+    @Test func `two nodes with different random seeds wait different times before redialling`() {
         var one = Dice(state: 1)
         var other = Dice(state: 2)
         var left = Backoff(first: .milliseconds(50), cap: .seconds(1))
@@ -33,7 +33,8 @@ import Testing
         #expect(left.pause(using: &one) != right.pause(using: &other))
     }
 
-    @Test func `a quiet connection speaks, a silent one is given up`() {
+    @Test func `an idle connection sends a keep-alive, and one that receives nothing is given up`()
+    {
         var liveness = Liveness(silentTicksMax: 8)
         #expect(liveness.tick() == .nothing)
         #expect(liveness.tick() == .sendKeepAlive)
@@ -44,7 +45,7 @@ import Testing
         #expect(liveness.tick() == .giveUp)
     }
 
-    @Test func `a throttle lets one line through and counts the rest`() {
+    @Test func `LogThrottle admits one line per interval and counts the suppressed ones`() {
         var throttle = LogThrottle(interval: .seconds(1))
         let start = NIODeadline.now()
         #expect(throttle.admit(at: start) == 0)
@@ -53,7 +54,7 @@ import Testing
         #expect(throttle.admit(at: start + .seconds(1)) == 2)
     }
 
-    @Test func `every bit of a frame is covered`() throws {
+    @Test func `a frame with any single flipped bit is never accepted`() throws {
         let frame = WireBytes.frame(3, [0, 1, 2, 3, 4, 5, 6, 7])
         let whole = try FrameHeader.next(in: frame.readableBytesSpan, at: 0, payloadBytesMax: 8)
         #expect(whole?.kind == 3 && whole?.payloadByteCount == 8)
@@ -61,7 +62,7 @@ import Testing
             var damaged = frame
             let byte = try #require(damaged.getInteger(at: bit / 8, as: UInt8.self))
             damaged.setInteger(byte ^ 1 << (bit % 8), at: bit / 8)
-            // Refused, or, if its length grew, not yet complete.
+            // The frame is either refused or, if its declared length grew, still incomplete.
             let read = try? FrameHeader.next(
                 in: damaged.readableBytesSpan,
                 at: 0,
@@ -71,7 +72,7 @@ import Testing
         }
     }
 
-    @Test func `an announced length makes no room`() throws {
+    @Test func `a frame's declared length allocates no memory before its bytes arrive`() throws {
         var header = ByteBuffer()
         header.writeInteger(UInt32(8 << 20), endianness: .little)
         header.writeInteger(FrameHeader.formatVersion)
@@ -97,7 +98,10 @@ import Testing
         }
     }
 
-    @Test func `hello and welcome survive the wire, and every truncation is refused`() throws {
+    @Test
+    func `Hello and Welcome survive encoding and decoding, and every truncated one is refused`()
+        throws
+    {
         let rules = HandshakeRules(TestNode.configuration("a"))
         let hello = rules.hello(to: "the-other-one")
         var bytes = ByteBuffer()
@@ -109,7 +113,7 @@ import Testing
                 try Hello(reading: bytes.readableBytesSpan.extracting(first: count))
             }
         }
-        // What a later version may append is ignored.
+        // Extra fields that a later release may append are ignored.
         bytes.writeBytes([1, 2, 3])
         let longer = try Hello(reading: bytes.readableBytesSpan)
         #expect(longer == hello)
@@ -131,7 +135,7 @@ import Testing
         }
     }
 
-    @Test func `an address with colons is written in brackets`() {
+    @Test func `an IPv6 peer address is printed with its host in brackets`() {
         #expect(PeerAddress(host: "::1", port: 7).description == "[::1]:7")
         #expect(PeerAddress(host: "node-1.example", port: 7).description == "node-1.example:7")
         #expect(

@@ -6,7 +6,7 @@ import Testing
 @testable import RaftTransport
 
 @Suite struct HandshakeTests {
-    /// One way in which two nodes do not belong together, and the answer to it.
+    /// One kind of mismatch between two nodes' settings, with the refusal that it should cause.
     struct Mismatch: Sendable, CustomTestStringConvertible {
         let testDescription: String
         let reason: Refusal.Reason
@@ -28,7 +28,9 @@ import Testing
     ]
 
     @Test(arguments: mismatches)
-    func `a dialler that doesn't belong is told why`(_ mismatch: Mismatch) async throws {
+    func `a dial with the wrong cluster, version or peer name is refused with the reason`(
+        _ mismatch: Mismatch
+    ) async throws {
         let lines = LogLines()
         let a = try await TestNode.start("a", logger: lines.logger) {
             $0.versions = 4...5
@@ -37,7 +39,7 @@ import Testing
         let b = try await TestNode.start("b") { $0.versions = 4...6 }
         let peer = mismatch.dialledAs
         try await a.run { [address = b.address] in $0.setPeers([peer: address]) }
-        // Twice around, to see that only the first refusal is logged.
+        // Wait for two refusals, to check that only the first is logged.
         try await eventually {
             try await a.record { recorder in
                 recorder.states[peer, default: []].count { state in
@@ -58,7 +60,7 @@ import Testing
     }
 
     @Test(arguments: [(TimeAmount.zero, 1), (.hours(1), 0)])
-    func `a peer that stays away is warned of once`(
+    func `a peer that stays unreachable causes one warning, and only after the configured delay`(
         after time: TimeAmount,
         warnings: Int
     )
@@ -101,7 +103,9 @@ import Testing
         try await a.shutdown()
     }
 
-    @Test func `a node that the acceptor's owner doesn't know is refused`() async throws {
+    @Test func `a node that the listening node's delegate does not authorize is refused`()
+        async throws
+    {
         let a = try await TestNode.start("a")
         let b = try await TestNode.start("b")
         try await b.record { $0.verdict = { _, _ in .refused("no member") } }
@@ -116,7 +120,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a node that was removed is told so`() async throws {
+    @Test func `a removed node that dials a member is refused with the reason retired`()
+        async throws
+    {
         let a = try await TestNode.start("a")
         let b = try await TestNode.start("b")
         try await b.record { $0.verdict = { _, _ in .retired("a was removed") } }
@@ -129,7 +135,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `rule 19: a node with another data directory is refused on either side`()
+    @Test func `rule 19: a node with a wiped data directory is refused, whichever side dials`()
         async throws
     {
         let known = Incarnation(rawValue: 7)
@@ -169,7 +175,7 @@ import Testing
         }
     }
 
-    @Test func `the highest version that both know is spoken`() async throws {
+    @Test func `two nodes use the highest protocol version that both support`() async throws {
         let a = try await TestNode.start("a") { $0.versions = 1...5 }
         let b = try await TestNode.start("b") { $0.versions = 3...9 }
         try await a.meet(b)
@@ -180,7 +186,7 @@ import Testing
         try await b.shutdown()
     }
 
-    /// What a listener might say to a hello, and what the dialler makes of it.
+    /// Invalid replies to a `Hello`, each with the failure code that the dialling node should report.
     static let answers: [(ByteBuffer, String)] = [
         (ByteBuffer(string: "HTTP/1.1 400 Bad Request\r\n\r\n"), "damaged"),
         (WireBytes.frame(1, [1, 2, 3]), "out-of-place"),
@@ -199,7 +205,10 @@ import Testing
     ]
 
     @Test(arguments: answers)
-    func `a dialler trusts no wrong answer`(_ answer: ByteBuffer, _ code: String) async throws {
+    func `the dialling node rejects every invalid reply to its hello`(
+        _ answer: ByteBuffer,
+        _ code: String
+    ) async throws {
         let listener = try await RawListener.start(answer: answer)
         let a = try await TestNode.start("a")
         try await a.run { $0.setPeers(["b": listener.address]) }
@@ -208,7 +217,7 @@ import Testing
         try await listener.close()
     }
 
-    @Test func `an address at which something else answers is named as the likely cause`()
+    @Test func `if another protocol answers a dial, the error suggests checking the peer port`()
         async throws
     {
         let listener = try await RawListener.start(answer: Self.answers[0].0)
@@ -221,7 +230,7 @@ import Testing
         try await listener.close()
     }
 
-    @Test func `a listener that says nothing is given up`() async throws {
+    @Test func `a dial times out if the listener never answers the handshake`() async throws {
         let listener = try await RawListener.start(answer: ByteBuffer())
         let a = try await TestNode.start("a") { $0.limits.handshakeTimeout = .milliseconds(50) }
         try await a.run { $0.setPeers(["b": listener.address]) }

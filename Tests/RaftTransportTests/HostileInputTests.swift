@@ -6,7 +6,7 @@ import Testing
 @testable import RaftTransport
 
 @Suite struct HostileInputTests {
-    /// Bytes that must end their connection.
+    /// Invalid input that must close the connection on which it arrives.
     struct Attack: Sendable, CustomTestStringConvertible {
         let testDescription: String
         let bytes: ByteBuffer
@@ -66,18 +66,20 @@ import Testing
     ]
 
     @Test(arguments: attacks)
-    func `bad bytes end their own connection and no other`(_ attack: Attack) async throws {
+    func `invalid bytes close their own connection and leave other connections working`(
+        _ attack: Attack
+    ) async throws {
         let (a, b) = try await makePair()
         let socket = try await RawSocket.connect(to: b.address)
         await socket.writeIgnoringErrors(attack.bytes)
         try await eventually { socket.isClosed }
-        // A good frame behind the bad bytes would not have been believed either.
+        // No frame from the bad connection was delivered, and the good connection still works.
         try await expectUnharmed(a, b)
         try await a.shutdown()
         try await b.shutdown()
     }
 
-    @Test func `every byte of a valid stream is changed, and nothing false is believed`()
+    @Test func `corrupting any byte of a handshake and frame never gets a frame delivered`()
         async throws
     {
         let (a, b) = try await makePair()
@@ -98,7 +100,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `every truncation of a valid stream is survived`() async throws {
+    @Test func `a connection that ends at any byte of a valid stream does the node no harm`()
+        async throws
+    {
         let (a, b) = try await makePair()
         let stream = Self.hello + Self.frame
         for length in 0..<stream.readableBytes {
@@ -113,7 +117,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a stream that comes byte by byte is understood`() async throws {
+    @Test func `frames that arrive one byte at a time are reassembled`() async throws {
         let b = try await TestNode.start("b")
         let socket = try await RawSocket.connect(to: b.address)
         for byte in (Self.hello + Self.frame + Self.frame).readableBytesView {
@@ -126,14 +130,16 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a connection without a hello is closed in time`() async throws {
+    @Test func `an inbound connection that sends no hello is closed after the handshake timeout`()
+        async throws
+    {
         let b = try await TestNode.start("b") { $0.limits.handshakeTimeout = .milliseconds(40) }
         let socket = try await RawSocket.connect(to: b.address)
         try await eventually { socket.isClosed }
         try await b.shutdown()
     }
 
-    @Test func `more connections than allowed are closed at once`() async throws {
+    @Test func `inbound connections beyond the limit are closed at once`() async throws {
         let b = try await TestNode.start("b") { $0.limits.acceptedConnectionsMax = 2 }
         let first = try await RawSocket.connect(to: b.address)
         let second = try await RawSocket.connect(to: b.address)
@@ -151,7 +157,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `strangers fill no log`() async throws {
+    @Test func `many invalid connections in a row produce only one log line`() async throws {
         let lines = LogLines()
         let b = try await TestNode.start("b", logger: lines.logger)
         for _ in 0..<20 {

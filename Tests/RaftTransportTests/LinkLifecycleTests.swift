@@ -7,13 +7,13 @@ import Testing
 @testable import RaftTransport
 
 @Suite struct LinkLifecycleTests {
-    @Test func `a peer that restarts is found again`() async throws {
+    @Test func `a node reconnects to a peer that has restarted`() async throws {
         let (a, b) = try await makePair()
         try await b.shutdown()
         try await eventually { try await !a.isConnected(to: "b") }
         let outcome = try await a.send([1], to: "b")
         #expect(outcome == .dropped(.disconnected))
-        // Nothing listens there: refused by the system, not for ever.
+        // Nothing listens at that address now, so dials fail until the peer is back.
         try await eventually {
             if case .unreachable = try await a.lastFailure(to: "b") { true } else { false }
         }
@@ -27,7 +27,8 @@ import Testing
         try await again.shutdown()
     }
 
-    @Test func `peers come, move and go at run time`() async throws {
+    @Test func `peers can be added, moved to another address and removed at run time`() async throws
+    {
         let (a, b) = try await makePair()
         let c = try await TestNode.start("c")
         try await a.meet(b, c)
@@ -52,21 +53,25 @@ import Testing
         for node in [a, b, c, moved] { try await node.shutdown() }
     }
 
-    @Test func `what a removed peer sends is no longer heard`() async throws {
+    @Test func `a removed peer loses its inbound connection and is refused when it redials`()
+        async throws
+    {
         let (a, b) = try await makePair()
         try await b.record { $0.verdict = { _, _ in .refused("removed") } }
         try await b.run { $0.setPeers([:]) }
         try await eventually {
             try await a.lastFailure(to: "b") == .refused(Refusal(.unauthorized, "removed"))
         }
-        // The next attempt may already stand at the door, but nobody is inside.
+        // A new attempt may already be connecting, but none has passed the handshake.
         let insiders = try await b.run { network in network.accepted.compactMap(\.peer) }
         #expect(insiders.isEmpty)
         try await a.shutdown()
         try await b.shutdown()
     }
 
-    @Test func `a peer that takes nothing overflows once, within the bound`() async throws {
+    @Test func `the send buffer for a peer that stops reading is bounded, and overflows only once`()
+        async throws
+    {
         let listener = try await RawListener.start(
             answer: WireBytes.welcome(from: "b"),
             then: .stopReading
@@ -74,7 +79,7 @@ import Testing
         let a = try await TestNode.start("a") {
             $0.limits.payloadBytesMax = 100_000
             $0.limits.outboundBytesMax = 300_000
-            // Its signs of life aren't read either, and must not end the test.
+            // The listener sends no keep-alives, which must not close the connection during the test.
             $0.limits.silenceMax = .seconds(60)
         }
         try await a.run { $0.setPeers(["b": listener.address]) }
@@ -98,7 +103,7 @@ import Testing
         try await listener.close()
     }
 
-    @Test func `a payload over the limit is not sent, and what was queued before it is`()
+    @Test func `an oversized payload is dropped without affecting the frames queued around it`()
         async throws
     {
         let (a, b) = try await makePair { $0.limits.payloadBytesMax = 100 }
@@ -113,9 +118,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `an idle connection is kept alive from both ends`() async throws {
+    @Test func `keep-alives from both ends keep an idle connection open`() async throws {
         let (a, b) = try await makePair { $0.limits.silenceMax = .milliseconds(600) }
-        // Signs of life are all that flows: wait until there were enough of them to have outlived the limit.
+        // Only keep-alives are sent. Wait for enough of them to have outlasted the silence timeout.
         let before = try #require(try await a.status(of: "b")?.outbound)
         try await eventually {
             guard let now = try await a.status(of: "b")?.outbound else { return false }
@@ -129,7 +134,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a silent dialler is closed`() async throws {
+    @Test func `an inbound connection is closed when its peer goes silent`() async throws {
         let b = try await TestNode.start("b") { $0.limits.silenceMax = .milliseconds(50) }
         let socket = try await RawSocket.connect(to: b.address)
         try await socket.write(WireBytes.hello(from: "x", to: "b"))
@@ -139,7 +144,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a silent acceptor is given up`() async throws {
+    @Test func `an outbound connection is closed when its peer goes silent`() async throws {
         let listener = try await RawListener.start(answer: WireBytes.welcome(from: "b"))
         let a = try await TestNode.start("a") { $0.limits.silenceMax = .milliseconds(50) }
         try await a.run { $0.setPeers(["b": listener.address]) }
@@ -148,7 +153,8 @@ import Testing
         try await listener.close()
     }
 
-    @Test func `a newer connection of a node takes the place of its older one`() async throws {
+    @Test func `a new inbound connection from a node replaces that node's older one`() async throws
+    {
         let b = try await TestNode.start("b")
         let older = try await RawSocket.connect(to: b.address)
         try await older.write(WireBytes.hello(from: "x", to: "b"))
@@ -164,7 +170,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a dismissed peer loses its connection in the middle of a read`() async throws {
+    @Test func `dismissing a peer closes its connection before its next frame is delivered`()
+        async throws
+    {
         let b = try await TestNode.start("b")
         let socket = try await RawSocket.connect(to: b.address)
         try await socket.write(WireBytes.hello(from: "x", to: "b"))
@@ -180,7 +188,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a way out that is cut loses what is sent, and is whole again once mended`()
+    @Test func `a cut outbound link drops frames, and works again once it is restored`()
         async throws
     {
         let (a, b) = try await makePair()
@@ -196,7 +204,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a way in that breaks is told when it ends and when it is back`() async throws {
+    @Test func `the delegate is notified both when an inbound connection ends and when it returns`()
+        async throws
+    {
         let (a, b) = try await makePair()
         #expect(try await b.record { $0.interruptions } == [])
         try await b.run { $0.dismiss("a", because: "the cable is pulled") }
@@ -206,16 +216,16 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a way in that is cut hears nothing until it is mended`() async throws {
+    @Test func `a cut inbound link delivers no frames until it is restored`() async throws {
         let (a, b) = try await makePair {
             $0.limits.silenceMax = .milliseconds(80)
             $0.limits.handshakeTimeout = .milliseconds(80)
         }
         try await b.run { $0.cut(.inbound, "a") }
-        // On a busy machine there may have been time-outs before the cut: they don't count.
+        // Ignore any timeouts from before the cut, which can happen on a busy machine.
         try await a.record { $0.states = [:] }
         try await a.send([1], to: "b")
-        // The connection dies of silence, and a new one is not answered.
+        // The connection times out, and the next handshake gets no reply.
         try await eventually {
             try await a.record {
                 $0.states["b", default: []].contains(.waiting(.handshakeTimedOut))
@@ -233,7 +243,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `after the shutdown every socket is closed and nothing is told`() async throws {
+    @Test func `after shutdown all sockets are closed and the delegate is not called again`()
+        async throws
+    {
         let (a, b) = try await makePair()
         try await a.shutdown()
         let reported = try await a.record { $0.states.values.map(\.count) }

@@ -30,7 +30,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a long frame is told of while it arrives`() async throws {
+    @Test func `the delegate is notified of progress while a long frame arrives`() async throws {
         let node = try await TestNode.start("b")
         let socket = try await RawSocket.connect(to: node.address)
         let chunk = PeerNetworkLimits.progressBytes
@@ -68,7 +68,7 @@ import Testing
         for node in nodes { try await node.shutdown() }
     }
 
-    @Test func `nothing leaves before the flush, and then all of it as one batch`() async throws {
+    @Test func `queued frames are sent only on flush, and then as one batch`() async throws {
         let (a, b) = try await makePair { $0.flushesAutomatically = false }
         let waiting = try await a.run { network in
             for number in 0..<20 { network.send(kind: 1, to: "b") { $0.writeInteger(number) } }
@@ -87,7 +87,9 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `a payload of many reads arrives whole, and so does what follows it`() async throws {
+    @Test func `a payload that spans many socket reads arrives intact, as do the frames after it`()
+        async throws
+    {
         let (a, b) = try await makePair()
         let long = (0..<3_000_000).map { UInt8(truncatingIfNeeded: $0 &* 31) }
         try await a.run { network in
@@ -103,7 +105,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `an array's encoder finds its array empty each time`() async throws {
+    @Test func `sendEncoded gives its encoder an empty array on every call`() async throws {
         let (a, b) = try await makePair()
         try await a.run { network in
             network.sendEncoded(kind: 1, to: "b") { $0 += [1, 2, 3] }
@@ -116,7 +118,7 @@ import Testing
         try await b.shutdown()
     }
 
-    @Test func `the status tells what happened`() async throws {
+    @Test func `a link's status reports its state, frames, bytes and connects`() async throws {
         let (a, b) = try await makePair()
         try await a.send([1, 2, 3], to: "b")
         try await eventually { try await b.record { $0.frames.count } == 1 }

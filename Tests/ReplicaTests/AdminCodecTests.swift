@@ -7,7 +7,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// What admins ask and are told travels between nodes.
+/// The encoding of admin requests, their results and node statuses between nodes.
 @Suite struct AdminCodecTests {
     static let requests: [AdminRequest] = [
         .transferLeadership(to: nil), .transferLeadership(to: "n3"),
@@ -99,7 +99,7 @@ import Testing
     }
 
     @Test(arguments: requests)
-    func `a request comes back as it was`(request: AdminRequest) {
+    func `an admin request survives encoding and decoding`(request: AdminRequest) {
         var bytes: [UInt8] = []
         request.encode(into: &bytes)
         #expect(Self.request(bytes) == request)
@@ -109,7 +109,7 @@ import Testing
     }
 
     @Test(arguments: results)
-    func `a result comes back as it was`(result: AdminResult) {
+    func `an admin result survives encoding and decoding`(result: AdminResult) {
         var bytes: [UInt8] = []
         result.encode(into: &bytes)
         #expect(Self.result(bytes) == result)
@@ -119,14 +119,14 @@ import Testing
     }
 
     @Test(arguments: statuses)
-    func `a status comes back as it was, and cut off or prolonged it is none`(
+    func `a node status survives encoding, and fails to decode with missing or extra bytes`(
         status: NodeStatus
     ) throws {
         var bytes: [UInt8] = []
         StatusFrame(id: 77, status: status).encode(into: &bytes)
         let frame = try #require(Self.frame(bytes))
         #expect(frame.id == 77)
-        // Everything that a status has, by its names.
+        // Reflection compares every field of the status.
         #expect(String(reflecting: frame.status) == String(reflecting: Optional(status)))
         for count in bytes.indices where count != 8 {
             #expect(Self.frame(Array(bytes[..<count])) == nil)
@@ -134,7 +134,7 @@ import Testing
         #expect(Self.frame((bytes + [0])) == nil)
     }
 
-    @Test func `a question is a number alone`() throws {
+    @Test func `a status query is encoded as just its id, without a status`() throws {
         var bytes: [UInt8] = []
         StatusFrame(id: .max, status: nil).encode(into: &bytes)
         let frame = try #require(Self.frame(bytes))
@@ -142,7 +142,9 @@ import Testing
         #expect(frame.status == nil)
     }
 
-    @Test func `bytes of a status that were changed make another status or none, and no trap`() {
+    @Test
+    func `a node status with a flipped bit never traps, and never decodes to the original status`()
+    {
         var bytes: [UInt8] = []
         StatusFrame(id: 1, status: Self.statuses[1]).encode(into: &bytes)
         for place in 8..<bytes.count {

@@ -6,7 +6,7 @@ import Testing
     private static let limit = 65_536
     private static let transaction = 16_384
 
-    /// A replica that applies an entry in 5 µs, and waits as long as it is told to.
+    /// A simulated replica that applies an entry in 5 µs, and waits as long as `Backpressure` requires.
     private struct Applier {
         var backpressure = Backpressure(limit: limit)
         var backlog: Int
@@ -33,7 +33,7 @@ import Testing
     }
 
     @Test(arguments: [6, 15, 30], [1, 64, 512])
-    func `a slower database always has work, and never too much`(
+    func `backpressure keeps a slow database busy without letting its backlog reach the limit`(
         microsecondsPerEntry: Int,
         turn: Int
     ) {
@@ -50,18 +50,21 @@ import Testing
     }
 
     @Test(arguments: [1, 64, 512])
-    func `a transaction of two seconds doesn't pause applying`(turn: Int) {
+    func `a database commit that takes two seconds slows applying but doesn't pause it`(turn: Int) {
         var applier = Applier(backlog: Self.limit / 2)
         while applier.microseconds < 2_000_000 { applier.apply(turn) }
         #expect(!applier.backpressure.isPaused)
     }
 
-    @Test func `nobody waits up to half of the limit, and never for long`() {
+    @Test func `backpressure adds no wait up to half the backlog limit, and at most 200 ms beyond`()
+    {
         #expect(Applier(backlog: Self.limit / 2).microseconds == 0)
         #expect(Applier(backlog: 1_000_000).microseconds == 200_000)
     }
 
-    @Test func `a pause lasts until the backlog has halved`() {
+    @Test
+    func `once the backlog reaches its limit, applying stays paused until the backlog has halved`()
+    {
         var applier = Applier(backlog: Self.limit)
         for (backlog, isPaused) in [
             (Self.limit / 2 + 1, true), (Self.limit / 2, false), (Self.limit - 1, false),
@@ -73,7 +76,10 @@ import Testing
     }
 
     @Test(arguments: [(2, 1_000), (3, 500), (4, 0), (8, 0)])
-    func `the bulk window closes before anybody is slowed down`(eighths: Int, window: Int) {
+    func `the bulk window shrinks to zero before backpressure starts to delay applying`(
+        eighths: Int,
+        window: Int
+    ) {
         #expect(
             Applier(backlog: Self.limit * eighths / 8).backpressure.scale(window: 1_000) == window
         )

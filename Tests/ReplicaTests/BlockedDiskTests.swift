@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// A node whose ledger can't be written leaves the lead to others, and says so where there are none.
+/// A node that can't write its database gives up leadership, or refuses writes if no other node can lead.
 struct BlockedDiskTests {
     private func stocked(_ count: Int = 3) throws -> TestCluster {
         var cluster = try TestCluster(count)
@@ -16,7 +16,7 @@ struct BlockedDiskTests {
         return cluster
     }
 
-    /// Ticks until a command sent to `node` again and again is answered.
+    /// Resubmits a command to `node` on every tick, and returns the number of ticks until it is answered.
     private func outage(
         _ cluster: inout TestCluster,
         at node: NodeID
@@ -29,7 +29,10 @@ struct BlockedDiskTests {
         return nil
     }
 
-    @Test func `a full disk moves the lead before apply has to wait`() throws {
+    @Test
+    func `a leader whose disk is full transfers leadership at once, before applying is paused`()
+        throws
+    {
         var cluster = try stocked()
         let leader = try unwrap(cluster.leader)
         cluster.step(leader, .diskBlocked(true))
@@ -38,23 +41,23 @@ struct BlockedDiskTests {
         #expect(cluster.leader != leader)
     }
 
-    @Test func `apply that waits moves the lead, whatever the reason`() throws {
+    @Test func `a leader whose applying stays paused for any reason transfers leadership`() throws {
         var cluster = try stocked()
         let leader = try unwrap(cluster.leader)
         cluster.step(leader, .backlog(.pausing))
         let ticks = try unwrap(outage(&cluster, at: leader))
-        // Two election timeouts of 30 ticks, and a moment.
+        // Two election timeouts of 30 ticks, plus a small margin.
         #expect(ticks <= 70)
         #expect(cluster.leader != leader)
     }
 
-    @Test func `where no disk takes anything, writes are refused at once`() throws {
+    @Test func `when every node's disk is blocked, writes are refused at once`() throws {
         var cluster = try stocked()
         let leader = try unwrap(cluster.leader)
         for id in cluster.followers + [leader] {
             cluster.step(id, .diskBlocked(true))
             cluster.step(id, .backlog(.pausing))
-            // The leader hears of it with the answer to a heartbeat.
+            // The leader learns of the blocked disk from a heartbeat reply.
             cluster.run(ticks: 10)
         }
         cluster.run(ticks: 200)

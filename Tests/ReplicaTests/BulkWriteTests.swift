@@ -4,7 +4,7 @@ import Testing
 
 @testable import Replica
 
-/// The write scheduler inside whole replicas.
+/// The write scheduler as it behaves inside a cluster of replicas.
 @Suite struct BulkWriteTests {
     private func batch(_ token: UInt64, count: Int, in cluster: TestCluster) -> ReplicaInput {
         let commands = (0..<count).map { number in
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a sale at the leader finds one window of an import ahead of it`(
+    func `a sale at the leader waits behind at most one window of a bulk import`(
         importsAtLeader: Bool
     ) throws {
         var cluster = try TestCluster(3)

@@ -9,9 +9,9 @@ import Testing
 private let second: Int64 = 1_000_000
 private let days: Int64 = 3 * 86_400 * second
 
-/// What clients make of time: a hold lasts as long as it was asked for, whatever clocks show.
+/// Wrong clocks as clients experience them: a hold lasts for its requested time, whatever the clocks show.
 @Suite struct `Clocks that are wrong` {
-    /// A cluster with stock, which has compared its clocks.
+    /// Returns a cluster that has stock, and whose nodes have compared their clocks.
     private func stocked(_ count: Int) throws -> TestCluster {
         var cluster = try TestCluster(count)
         let leader = try cluster.electLeader()
@@ -29,7 +29,7 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
-    /// All nodes start again with the leader's log, and have applied none of it.
+    /// Restarts all nodes with the leader's log and an empty state.
     private func restartFromLog(_ cluster: inout TestCluster) throws {
         let old = try #require(cluster.leader.flatMap { cluster.nodes[$0] })
         let last = old.raftStatus.last.index.rawValue
@@ -39,7 +39,7 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
-    /// Takes a hold of three seconds; says after how many ticks it had ended everywhere.
+    /// Takes a three-second hold, and returns the number of ticks until it has expired on every node.
     private func ticksOfHold(_ hold: String, in cluster: inout TestCluster) throws -> Int {
         let leader = try #require(cluster.leader)
         let command = Command.reserve(hold, 1, "tea", at: "s1", ttl: 3_000)
@@ -53,7 +53,8 @@ private let days: Int64 = 3 * 86_400 * second
     }
 
     @Test(arguments: [days, -days])
-    func `a leader's step that the others don't share changes nothing`(step: Int64) throws {
+    func `a jump of only the leader's clock does not change how long holds last`(step: Int64) throws
+    {
         var cluster = try stocked(3)
         let leader = try #require(cluster.leader)
         let command = Command.reserve("long", 1, "tea", at: "s1", ttl: 60_000)
@@ -67,7 +68,7 @@ private let days: Int64 = 3 * 86_400 * second
             #expect(wrong.map(\.node) == [leader])
             #expect(wrong.allSatisfy { abs($0.microsecondsAhead - step) < second })
         }
-        // Whoever has the wrong clock doesn't lead any longer.
+        // The node with the wrong clock has given up leadership.
         cluster.run(ticks: 300)
         #expect(cluster.leader != nil && cluster.leader != leader)
         cluster.wallErrors = [:]
@@ -77,7 +78,10 @@ private let days: Int64 = 3 * 86_400 * second
         #expect(cluster.ids.allSatisfy { cluster.nodes[$0]?.clocks.verdict.wrong == [] })
     }
 
-    @Test func `holds last as long as ever while the log's time is days ahead`() throws {
+    @Test
+    func `holds last about their normal time while the log's time is days ahead of the clocks`()
+        throws
+    {
         var cluster = try stocked(3)
         for id in cluster.ids { cluster.wallErrors[id] = days }
         cluster.run(ticks: 150)
@@ -92,13 +96,13 @@ private let days: Int64 = 3 * 86_400 * second
                 let lead = try #require(cluster.nodes[id]?.logTimeLead)
                 #expect(abs(Int64(lead) - days) < 10 * second)
             }
-            // The next leader goes on from there.
+            // Cut off the leader, to check that the next one continues from the same log time.
             if let leader = cluster.leader { cluster.cut = [leader] }
             _ = try cluster.electLeader()
         }
     }
 
-    @Test func `time that a majority shares is the log's at once`() throws {
+    @Test func `the log's time jumps forward at once when a majority of clocks does`() throws {
         var cluster = try stocked(3)
         let leader = try #require(cluster.leader)
         let command = Command.reserve("long", 1, "tea", at: "s1", ttl: 60_000)
@@ -110,7 +114,9 @@ private let days: Int64 = 3 * 86_400 * second
     }
 
     @Test(arguments: [days, -days])
-    func `a ledger that began in a dispute keeps its promises when it ends`(step: Int64) throws {
+    func `a ledger created while clocks disagree keeps its holds and answers once they agree`(
+        step: Int64
+    ) throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let late = try #require(cluster.followers.last)
@@ -140,9 +146,9 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
-    /// Without a request it is the hold's end that the leader would stamp.
+    /// If no request is sent, the entry that the leader might wrongly stamp is the hold's expiry.
     @Test(arguments: ["n1", "n2"] as [NodeID], [true, false])
-    func `in a dispute a log that is yet to be applied keeps its time`(
+    func `after a restart with disagreeing clocks, the log keeps its own time`(
         ahead: NodeID,
         isAsked: Bool
     ) throws {
@@ -161,7 +167,9 @@ private let days: Int64 = 3 * 86_400 * second
         #expect(again.replayed && again.position == first.position)
     }
 
-    @Test func `a clock that steps while the first entry is under way moves nothing`() throws {
+    @Test func `a leader's clock jump while the first entry is in flight does not move log time`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         cluster.cut = [try #require(cluster.followers.last)]
@@ -178,7 +186,9 @@ private let days: Int64 = 3 * 86_400 * second
     }
 
     @Test(arguments: [days, -days])
-    func `two that disagree go on by the log's time`(step: Int64) throws {
+    func `when the clocks of a two-node cluster disagree, holds expire by the log's own time`(
+        step: Int64
+    ) throws {
         var cluster = try stocked(2)
         let leader = try #require(cluster.leader)
         cluster.wallErrors[leader] = step
@@ -189,9 +199,11 @@ private let days: Int64 = 3 * 86_400 * second
     }
 
     @Test(arguments: [1, 3])
-    func `with nobody to ask, a step counts once it has lasted`(count: Int) throws {
+    func `a leader with no other clock to compare accepts a clock jump only after a minute`(
+        count: Int
+    ) throws {
         var cluster = try TestCluster(count)
-        // The others are of a version that tells nothing.
+        // The other nodes act like an older release, which doesn't answer clock queries.
         cluster.tellsNoTime = Set(cluster.ids)
         let leader = try cluster.electLeader()
         cluster.run(ticks: 600)
@@ -208,7 +220,9 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
-    @Test func `a voter that is left alone knows that all clocks were set just before`() throws {
+    @Test func `log time does not jump when a voter is left alone just after all clocks were set`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let successor = try #require(cluster.followers.first)
@@ -228,7 +242,8 @@ private let days: Int64 = 3 * 86_400 * second
         #expect(next.logTime.microseconds - first.logTime.microseconds < second)
     }
 
-    @Test func `a hold lasts that is taken as soon as all nodes are back`() throws {
+    @Test func `a hold taken right after a long outage of all nodes does not expire early`() throws
+    {
         var cluster = try stocked(3)
         try restartFromLog(&cluster)
         cluster.pass(seconds: 3_600)
@@ -236,7 +251,7 @@ private let days: Int64 = 3 * 86_400 * second
         let leader = try cluster.electLeader()
         let hold = Command.reserve("first", 1, "tea", at: "s1", ttl: 60_000)
         let token = cluster.submit(hold, id: "first", at: leader)
-        // For how long nobody ran, nobody knows yet.
+        // The leader has no clock replies yet, so it doesn't know how long the cluster was down.
         cluster.run(ticks: 20)
         #expect(cluster.verdicts[token] == nil)
         cluster.losesTimes = false
@@ -245,7 +260,10 @@ private let days: Int64 = 3 * 86_400 * second
         #expect(state("first", in: cluster).allSatisfy { $0 == .held })
     }
 
-    @Test func `a node that starts with a wrong clock waits for what the others say`() throws {
+    @Test
+    func `a node that starts with a wrong clock uses the log's time until its peers report theirs`()
+        throws
+    {
         let cluster = try stocked(3)
         let leader = try #require(cluster.leader)
         let before = try #require(cluster.nodes[leader]?.machine.state.header.logTime.microseconds)
@@ -265,7 +283,7 @@ private let days: Int64 = 3 * 86_400 * second
     private let ids: [NodeID] = ["n1", "n2", "n3", "n4", "n5"]
     private let start = NodeInstant(nanoseconds: 50_000_000_000)
 
-    /// What the first of so many nodes makes of clocks that are wrong by these microseconds.
+    /// Returns the first node's verdict on a cluster whose clocks are off by the given microseconds.
     private func verdict(
         _ errors: [Int64],
         wayNanoseconds: UInt64 = 1_000_000
@@ -294,7 +312,7 @@ private let days: Int64 = 3 * 86_400 * second
             ([0, 0, 400_000, days, days], ["n4", "n5"], true),
         ] as [([Int64], [NodeID], Bool)]
     )
-    func `a majority says who is wrong`(
+    func `clocks that disagree with the majority are reported as wrong`(
         errors: [Int64],
         wrong: [NodeID],
         isOwnShared: Bool
@@ -310,19 +328,20 @@ private let days: Int64 = 3 * 86_400 * second
     }
 
     @Test(arguments: [[0, days], [0, days, 2 * days], [0, 0, days, days]] as [[Int64]])
-    func `without a majority no time counts`(errors: [Int64]) throws {
+    func `no time is agreed unless a majority of clocks agree`(errors: [Int64]) throws {
         let verdict = try verdict(errors)
         #expect(verdict.isDisputed && verdict.shared == nil && !verdict.isOwnShared)
     }
 
-    @Test func `on a slow line nobody is accused for what it took`() throws {
-        // Four seconds there and four back: what differs by less may be the way's.
+    @Test func `a clock difference that a slow link could explain is not reported as wrong`() throws
+    {
+        // Each direction takes four seconds, so a smaller difference may be just the link's delay.
         #expect(try verdict([3 * second, 0, 0], wayNanoseconds: 4_000_000_000).wrong.isEmpty)
         let wrong = try verdict([days, 0, 0], wayNanoseconds: 4_000_000_000)
         #expect(wrong.wrong.map(\.node) == ["n1"])
     }
 
-    @Test func `answers to another life, strangers and absurd times do no harm`() throws {
+    @Test func `stale clock replies, replies of non-members and extreme times do no harm`() throws {
         let configuration = try #require(Configuration(voters: Array(ids.prefix(3))))
         var clocks = ClockComparison(id: "n1")
         _ = clocks.time(wall: 5, now: start)
@@ -354,7 +373,8 @@ private let days: Int64 = 3 * 86_400 * second
         NodeInstant(nanoseconds: seconds * 1_000_000_000)
     }
 
-    @Test func `ahead by an hour, it is caught up with in ten and never goes back`() {
+    @Test
+    func `a log clock that is an hour ahead is corrected in ten hours without ever going back`() {
         var clock = LogClock()
         let hour: UInt64 = 3_600
         clock.applied(
@@ -363,7 +383,7 @@ private let days: Int64 = 3 * 86_400 * second
             isLeader: false
         )
         var last: UInt64 = 0
-        // Whatever the turns' rhythm.
+        // An odd step, because the result must not depend on how often the clock is read.
         for second in stride(from: 0, to: 10 * hour, by: 7) {
             let reading = clock.reading(now: at(second), shared: second * 1_000_000, own: 0)
             #expect(reading >= last)
@@ -375,10 +395,10 @@ private let days: Int64 = 3 * 86_400 * second
         #expect(last == end * 1_000_000)
     }
 
-    @Test func `many turns lose no time`() {
+    @Test func `very frequent readings of the log clock lose no time to rounding`() {
         var clock = LogClock()
         clock.applied(through: 1_000_000_000, now: start, isLeader: false)
-        // Turns a third of a microsecond apart.
+        // The readings are a third of a microsecond apart.
         for step in 0..<30_000 as Range<UInt64> {
             let now = NodeInstant(nanoseconds: step * 333)
             _ = clock.reading(now: now, shared: 5, own: 0)
@@ -387,7 +407,7 @@ private let days: Int64 = 3 * 86_400 * second
         #expect(end == 1_000_009_000)
     }
 
-    @Test func `a leader's own entries, which come back late, hold up nothing`() {
+    @Test func `applying its own entries after a delay does not set a leader's log clock back`() {
         var clock = LogClock()
         clock.applied(through: 1_000_000, now: start, isLeader: false)
         for step in 1...100 as ClosedRange<UInt64> {

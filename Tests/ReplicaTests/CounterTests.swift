@@ -17,7 +17,7 @@ private struct Counter: StateMachine {
     static func decode(_ bytes: [UInt8]) -> Int? { Int(String(decoding: bytes, as: UTF8.self)) }
 }
 
-/// The least that a driver does: tick, write the log, and carry messages.
+/// A minimal driver for three replicas, which only ticks, completes log writes and delivers messages.
 private struct Counters {
     let ids: [NodeID] = ["n1", "n2", "n3"]
     var nodes: [NodeID: ReplicaCore<Counter>] = [:]
@@ -75,7 +75,7 @@ private struct Counters {
 
 @Suite struct CounterTests {
     @Test
-    func `the core replicates a counter, through a follower and across the loss of its leader`()
+    func `ReplicaCore replicates a counter, including forwarded writes and a change of leader`()
         throws
     {
         var cluster = try Counters()

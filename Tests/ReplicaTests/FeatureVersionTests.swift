@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// What earlier programs can't read is written once no member runs one.
+/// The feature version is raised only once every member runs a release that supports it.
 @Suite struct `Levels of entries` {
     private let raise = AdminRequest.change(.raise(level: 1), expecting: nil)
 
@@ -26,7 +26,9 @@ import Testing
         }
     }
 
-    @Test func `a member that wasn't met holds it up, and so does an earlier program`() throws {
+    @Test func `the feature version is not raised while a member's release is unknown or too old`()
+        throws
+    {
         var (cluster, leader) = try cluster()
         let others = cluster.ids.filter { $0 != leader }
         connect(4, [others[0]], to: leader, &cluster)
@@ -48,12 +50,14 @@ import Testing
         for id in cluster.ids {
             #expect(cluster.nodes[id]?.appliedConfiguration.configuration.level == 1)
         }
-        // Once more, with a member away: there is nothing left to do.
+        // Repeating the request succeeds even with a member down, because the version is already raised.
         cluster.step(leader, .peerUnreachable(others[0]))
         #expect(cluster.administer(raise, at: leader) == .accepted(position))
     }
 
-    @Test func `a member that is down counts with the program that it ran last`() throws {
+    @Test func `raising the feature version uses the last known release of a member that is down`()
+        throws
+    {
         var (cluster, leader) = try cluster()
         let away = try #require(cluster.followers.first)
         connect(4, cluster.ids, to: leader, &cluster)
@@ -69,7 +73,8 @@ import Testing
         }
     }
 
-    @Test func `a leader of an earlier program isn't asked`() throws {
+    @Test func `a request to raise the feature version is not forwarded to an older leader`() throws
+    {
         var (cluster, leader) = try cluster()
         let follower = try #require(cluster.followers.first)
         connect(3, [leader], to: follower, &cluster)
@@ -86,16 +91,16 @@ import Testing
         }
     }
 
-    @Test func `a node halts at a level that it doesn't know`() throws {
+    @Test func `a node halts when it applies a feature version that it doesn't support`() throws {
         var (cluster, leader) = try cluster()
         connect(4, cluster.ids, to: leader, &cluster)
         let unknown = MembershipChange.raise(level: 200)
         guard case .refused? = cluster.administer(.change(unknown, expecting: nil), at: leader)
         else {
-            Issue.record("a level was accepted that nobody here knows")
+            Issue.record("an unsupported feature version was accepted")
             return
         }
-        // As if a later program had led.
+        // Bypass the check, as if a leader of a later release had raised the version.
         cluster.nodes[leader]?.stepRaft(
             .changeMembership(
                 MembershipRequest(token: MembershipToken(rawValue: 1), change: unknown)

@@ -8,7 +8,7 @@ import Testing
 @Suite struct `The freshness certificate is true` {
     let second: UInt64 = 1_000_000_000
 
-    @Test func `every node's age stays within two intervals while all is well`() throws {
+    @Test func `every node's staleness bound stays within 100 ms in a healthy cluster`() throws {
         var cluster = try TestCluster(3)
         _ = try cluster.electLeader()
         cluster.run(ticks: 50)
@@ -21,12 +21,14 @@ import Testing
         }
     }
 
-    @Test func `before the first certificate the age is unknown`() throws {
+    @Test func `a node has no staleness bound until its first read round is confirmed`() throws {
         let cluster = try TestCluster(3)
         for id in cluster.ids { #expect(cluster.age(id) == nil) }
     }
 
-    @Test func `cut off, a follower's age grows as time passes`() throws {
+    @Test func `a follower's staleness bound grows while it is cut off, and recovers afterwards`()
+        throws
+    {
         var cluster = try TestCluster(3)
         _ = try cluster.electLeader()
         cluster.run(ticks: 50)
@@ -41,13 +43,14 @@ import Testing
         #expect(try #require(cluster.age(alone)) < second)
     }
 
-    @Test func `a deposed leader certifies neither itself nor the follower stuck with it`() throws {
+    @Test func `the staleness bound keeps growing on a leader and a follower in a minority`() throws
+    {
         var cluster = try TestCluster(5)
         let old = try cluster.electLeader()
         cluster.run(ticks: 50)
         let stuck = try #require(cluster.followers.first)
         let others = cluster.ids.filter { $0 != old && $0 != stuck }
-        // The two sides hear nothing of each other, but `stuck` goes on hearing its old leader.
+        // The two sides are partitioned, but `stuck` still gets messages from its old leader.
         var minority = cluster
         minority.cut = Set(others)
         let ages = [old, stuck].compactMap { minority.age($0) }
@@ -62,7 +65,9 @@ import Testing
         }
     }
 
-    @Test func `a claim is never younger than the newest acknowledged write it lacks`() throws {
+    @Test func `a node's staleness bound always covers the acknowledged writes that it lacks`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         cluster.run(ticks: 50)
@@ -81,7 +86,8 @@ import Testing
         }
     }
 
-    @Test func `a certificate waits for apply, and the newest counts`() {
+    @Test
+    func `the staleness proof advances only when its read index is applied, and never goes back`() {
         var certificate = StalenessProof()
         certificate.confirm(index: 5, requestedAt: NodeInstant(nanoseconds: 10), applied: 4)
         #expect(certificate.completeAsOf == nil)
@@ -138,7 +144,7 @@ import Testing
         #expect(cluster.reads[ticket] == .timedOut)
     }
 
-    @Test func `a session read waits for its position`() throws {
+    @Test func `a session read waits until its position is applied`() throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let next = try #require(cluster.nodes[leader]?.appliedIndex.next)

@@ -23,7 +23,9 @@ import Testing
     }
 
     @Test(arguments: [[0], [1], [0, 1], [1, 2]])
-    func `rule 28: is given a copy as long as one node is sound`(places: [Int]) throws {
+    func `rule 28: damaged databases are repaired by snapshot as long as one node is intact`(
+        places: [Int]
+    ) throws {
         var (cluster, leader) = try stocked()
         let damaged = places.map { ([leader] + cluster.followers)[$0] }
         for id in damaged { damage(id, &cluster) }
@@ -37,7 +39,10 @@ import Testing
         #expect(digests.allSatisfy { $0 == digests[0] })
     }
 
-    @Test func `rule 28: counts for the majority meanwhile, and applies nothing`() throws {
+    @Test
+    func `rule 28: a node with a damaged database counts for the quorum, but applies nothing`()
+        throws
+    {
         var (cluster, leader) = try stocked()
         let damaged = cluster.followers[0]
         cluster.cut = [cluster.followers[1]]
@@ -49,7 +54,7 @@ import Testing
         #expect(cluster.nodes[damaged]?.appliedIndex == applied)
     }
 
-    @Test func `rule 28: halts when it is alone`() throws {
+    @Test func `rule 28: a single-node cluster halts when its database is damaged`() throws {
         var cluster = try TestCluster(1)
         let only = try cluster.electLeader()
         cluster.nodes[only]?.step(.stateDamaged("page 7"), now: NodeInstant(nanoseconds: 0))

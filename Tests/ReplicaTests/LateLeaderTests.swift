@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// A node whose line has become poor doesn't go on leading, nor does it disturb others.
+/// A leader whose link has become slow is replaced, and a follower with a slow link doesn't disturb the others.
 struct LateLeaderTests {
     private func threeWithLeader() throws -> (cluster: TestCluster, leader: NodeID) {
         var cluster = try TestCluster(3)
@@ -14,8 +14,8 @@ struct LateLeaderTests {
         return (cluster, leader)
     }
 
-    /// Ever more waits before the line, so that what was said comes ever later, but never stops coming.
-    @Test func `a leader that is heard ever later is replaced`() throws {
+    /// The link's queue keeps growing, so the leader's messages arrive later and later, but never stop arriving.
+    @Test func `a leader whose messages are delayed more and more is replaced`() throws {
         var (cluster, leader) = try threeWithLeader()
         var ticks = 0
         while cluster.leader == leader, ticks < 300 {
@@ -30,8 +30,11 @@ struct LateLeaderTests {
         #expect(cluster.ids.allSatisfy { cluster.nodes[$0]?.raftStatus.leader == cluster.leader })
     }
 
-    /// As when all of them apply one long entry, and the leader is the last to be done.
-    @Test func `the time that followers were away is not held against their leader`() throws {
+    /// This happens when all nodes apply one long entry, and the leader is the last to finish.
+    @Test
+    func `time during which the followers were paused does not make their leader count as late`()
+        throws
+    {
         var (cluster, leader) = try threeWithLeader()
         let term = cluster.nodes[leader]?.raftStatus.term
         cluster.pass(seconds: 2)
@@ -43,7 +46,7 @@ struct LateLeaderTests {
         #expect(cluster.nodes[leader]?.raftStatus.term == term)
     }
 
-    /// All are away for so many seconds; then the leader, or both followers, stay silent.
+    /// All nodes pause for `seconds`; then either the leader or both followers stay silent for `silentTicks`.
     @Test(
         arguments: [
             (isApplying: true, seconds: 1, silentTicks: 95, staysLeader: true),
@@ -53,7 +56,7 @@ struct LateLeaderTests {
         ],
         [true, false]
     )
-    func `others get as long again for an entry as it took here`(
+    func `after a slow apply a node tolerates its peers' silence for equally long`(
         _ trial: (isApplying: Bool, seconds: Int, silentTicks: Int, staysLeader: Bool),
         isLeaderSlower: Bool
     ) throws {
@@ -69,7 +72,7 @@ struct LateLeaderTests {
     }
 
     @Test(arguments: [(10, false), (1_000, true)])
-    func `followers apply a long entry with their leader, though the next is on its way`(
+    func `the leader announces a large entry's commit at once, despite appends in flight`(
         lines: Int,
         isTold: Bool
     ) throws {
@@ -90,7 +93,9 @@ struct LateLeaderTests {
         }
     }
 
-    @Test func `a follower behind a poor line doesn't unseat a leader that others hear`() throws {
+    @Test func `a follower on a slow link doesn't depose a leader that the other nodes can reach`()
+        throws
+    {
         var (cluster, leader) = try threeWithLeader()
         let term = cluster.nodes[leader]?.raftStatus.term
         let far = try #require(cluster.followers.first)
@@ -102,7 +107,7 @@ struct LateLeaderTests {
         }
         #expect(cluster.leader == leader)
         #expect(cluster.nodes[leader]?.raftStatus.term == term)
-        // It asks the others now and then, and believes them.
+        // The follower requests pre-votes now and then, and follows the leader again when they are refused.
         #expect(without < 100, "\(without)")
     }
 }

@@ -6,9 +6,12 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Clients needn't notice that leadership is handed over on purpose.
+/// A deliberate leadership transfer should be invisible to clients.
 @Suite struct `Requests while leadership moves` {
-    @Test func `wait for the next leader`() throws {
+    @Test
+    func `a write submitted during a leadership transfer waits and is answered by the next leader`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let next = try #require(cluster.followers.first)
@@ -20,7 +23,9 @@ import Testing
         #expect(try !#require(cluster.answer(token)).outcome.isRefusal)
     }
 
-    @Test func `are committed before it does, though only the successor's disk is quick`() throws {
+    @Test func `pending writes commit before leadership moves, even if most disks are stalled`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let (next, third) = (cluster.followers[0], cluster.followers[1])
@@ -36,7 +41,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `are answered by the old leader, unless it applies no more`(goesOn: Bool) throws {
+    func `after a transfer the old leader answers its committed writes if it can apply them`(
+        goesOn: Bool
+    ) throws {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let next = cluster.followers[0]
@@ -58,7 +65,9 @@ import Testing
     }
 
     @Test(arguments: 0..<16 as Range<UInt64>)
-    func `are all done, once and in their order, wherever they come in`(seed: UInt64) throws {
+    func `writes sent to any node during a leadership change are all executed once and in order`(
+        seed: UInt64
+    ) throws {
         var random = SplitMix64(seed: seed)
         var cluster = try TestCluster(seed % 4 < 2 ? 3 : 5)
         let old = try cluster.electLeader()
@@ -87,8 +96,10 @@ import Testing
         }
     }
 
-    /// Of three that were forwarded, nothing is heard of the second.
-    @Test func `go to the next leader only where no later one may be done first`() throws {
+    /// Three writes are forwarded, and the second is lost on its way.
+    @Test func `a write that the old leader refused is retried only if that keeps writes in order`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let (next, third) = (cluster.followers[0], cluster.followers[1])
@@ -111,7 +122,7 @@ import Testing
         #expect(cluster.nodes[third]?.answeringLeader == next)
     }
 
-    @Test func `are sent elsewhere at once by a leader that was removed`() throws {
+    @Test func `a leader that was removed from the cluster refuses new writes at once`() throws {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         cluster.order(.change(.remove(old), expecting: nil), at: old)
@@ -121,7 +132,9 @@ import Testing
         #expect(cluster.verdicts[token] == .noLeader)
     }
 
-    @Test func `don't wait for the last word of a leader that was silent`() throws {
+    @Test func `writes forwarded to a silent leader become unknown once another leader is elected`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         cluster.cut.insert(old)
@@ -130,9 +143,12 @@ import Testing
         #expect(tokens.allSatisfy { cluster.verdicts[$0] == .unknown })
     }
 
-    /// The election that a transfer begins may be quicker than the answer of the leader that began it.
+    /// The election that a transfer starts can finish before the old leader's reply to the transfer request arrives.
     @Test(arguments: [true, false], [true, false])
-    func `hear the old leader out, but not for long`(isAtTarget: Bool, arrives: Bool) throws {
+    func `a follower waits only briefly for the old leader's reply to a transfer request`(
+        isAtTarget: Bool,
+        arrives: Bool
+    ) throws {
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let next = cluster.followers[0]
@@ -159,7 +175,7 @@ import Testing
 }
 
 extension TestCluster {
-    /// Has a leader begin what an admin asks; nothing is delivered yet.
+    /// Has the leader start an admin request, without delivering any of the resulting messages.
     fileprivate mutating func order(_ request: AdminRequest, at leader: NodeID) {
         let deadline = now.advanced(byNanoseconds: 2_000_000_000)
         step(leader, .administer(AdminToken(rawValue: 1_000_000), request, deadline: deadline))

@@ -6,7 +6,9 @@ import Testing
 @testable import Replica
 
 @Suite struct `A node that starts again` {
-    @Test func `takes no answer for its own that an earlier life had asked for`() throws {
+    @Test func `a restarted node ignores replies to the requests that it sent before the restart`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let follower = try #require(cluster.followers.first)
@@ -19,7 +21,7 @@ import Testing
         cluster.run(ticks: 20)
         let token = cluster.submit(.place("s1"), id: "second-life", at: follower)
         cluster.flush(follower)
-        // What the first life sent is on its way still, and is answered first.
+        // The request from before the restart is still in flight, and is answered first.
         cluster.inbox = earlier + cluster.inbox
         cluster.settle()
         cluster.run(ticks: 5)
@@ -38,7 +40,8 @@ import Testing
         #expect(request.id.text == "second-life")
     }
 
-    @Test func `alone, claims no age before it has applied its own log`() throws {
+    @Test func `a restarted single node is not up to date until it has applied its own log`() throws
+    {
         var entries: [Entry] = []
         for (place, command) in [Command.item("tea"), .place("s1")].enumerated() {
             var payload: [UInt8] = []
@@ -55,7 +58,7 @@ import Testing
         }
         var cluster = try TestCluster(1)
         let id = cluster.ids[0]
-        // The ledger's file had nothing yet when the last life ended; the log has all.
+        // The database was still empty when the node stopped, but the log has all entries.
         try cluster.restart(id, entries: entries, term: 1)
         while cluster.nodes[id]?.raftStatus.role != .leader {
             cluster.step(id, .tick)
@@ -70,8 +73,8 @@ import Testing
         #expect(cluster.nodes[id]?.isSoleAuthority == true)
     }
 
-    /// A learner may apply, and show, what its only voter has committed and not yet applied.
-    @Test func `with a learner beside it, a lone voter goes by its rounds`() throws {
+    /// A learner may apply and serve entries that the only voter has committed but not yet applied.
+    @Test func `a single voter with a learner needs read rounds for its staleness bound`() throws {
         var cluster = try TestCluster(1)
         let leader = try cluster.electLeader()
         _ = cluster.execute(.item("tea"), id: "1", at: leader)

@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Answers that a follower looks up for itself, since they are too long for the way from the leader.
+/// Answers that a follower looks up itself, because they are too large for the leader to send.
 struct LongAnswerTests {
     private var cluster: TestCluster
     private let leader: NodeID
@@ -20,7 +20,7 @@ struct LongAnswerTests {
         cluster.step(leader, .peerConnected(follower, version: PeerMessage.versions.upperBound))
     }
 
-    /// Gives a short command whose answer has a hold of so many lines so many times.
+    /// Creates a hold with `lines` lines, and returns a small batch whose answer repeats that hold `count` times.
     private mutating func extensions(_ count: Int, lines: Int) -> Command {
         let skus = (0..<lines).map { String(repeating: "x", count: 60) + "\($0)" }
         let lines = skus.map { StockLine($0, shop, 1) }
@@ -47,9 +47,11 @@ struct LongAnswerTests {
         (count: 1, lines: 1, isCongested: true, version: 13, isSent: true),
         (count: 1, lines: 20, isCongested: true, version: 12, isSent: true),
     ])
-    mutating func `what isn't sent is told once the follower has applied it`(
-        _ trial: (count: Int, lines: Int, isCongested: Bool, version: Int, isSent: Bool)
-    ) throws {
+    mutating func
+        `an answer too large to send is delivered once the follower has applied the entry`(
+            _ trial: (count: Int, lines: Int, isCongested: Bool, version: Int, isSent: Bool)
+        ) throws
+    {
         let command = extensions(trial.count, lines: trial.lines)
         cluster.isCongested = trial.isCongested
         cluster.step(leader, .peerConnected(follower, version: UInt16(trial.version)))
@@ -66,7 +68,10 @@ struct LongAnswerTests {
         #expect(cluster.nodes[follower]?.requestsInFlight == 0)
     }
 
-    @Test mutating func `a replay says that it is one`() throws {
+    @Test
+    mutating func
+        `an answer that a follower looks up for a repeated request is marked as replayed`() throws
+    {
         let command = extensions(1, lines: 20)
         cluster.isCongested = true
         var first = try #require(cluster.execute(command, id: "long", at: follower)?.answer)
@@ -75,7 +80,9 @@ struct LongAnswerTests {
         #expect(cluster.execute(command, id: "long", at: follower)?.answer == first)
     }
 
-    @Test mutating func `a follower that doesn't get there in time says that it doesn't know`() {
+    @Test
+    mutating func `a large answer that the follower cannot look up before the deadline is unknown`()
+    {
         let command = extensions(1, lines: 20)
         cluster.isCongested = true
         cluster.step(follower, .backlog(.pausing))

@@ -4,7 +4,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Whoever asks a follower waits for a lost leader's successor, and no longer.
+/// When the leader is lost, a request at a follower waits only until there is a new leader.
 struct LostLeaderTests {
     private var cluster: TestCluster
     private let leader: NodeID
@@ -25,13 +25,17 @@ struct LostLeaderTests {
         return ticket
     }
 
-    @Test mutating func `a write is answered by the next leader`() {
+    @Test
+    mutating func `a write at a follower that has lost its leader is answered by the next leader`()
+    {
         cluster.kill(leader, noticed: 1)
         #expect(cluster.execute(.item("tea"), id: "q1", at: follower)?.answer != nil)
     }
 
     @Test(arguments: [true, false])
-    mutating func `also when the last one has only fallen silent, or by that one`(isBack: Bool) {
+    mutating func `a write at a follower is answered once its silent leader returns or is replaced`(
+        isBack: Bool
+    ) {
         cluster.cut = [leader]
         cluster.run(ticks: 11)
         let token = cluster.submit(.item("tea"), id: "q1", at: follower)
@@ -44,7 +48,10 @@ struct LostLeaderTests {
         }
     }
 
-    @Test mutating func `so is an admin`() {
+    @Test
+    mutating func
+        `an admin request at a follower that has lost its leader is answered by the next leader`()
+    {
         cluster.kill(leader, noticed: 1)
         let result = cluster.administer(.change(.remove("n9"), expecting: nil), at: follower)
         guard case .refused = result else {
@@ -53,7 +60,10 @@ struct LostLeaderTests {
         }
     }
 
-    @Test mutating func `what comes between two connections goes by the second`() {
+    @Test
+    mutating func
+        `requests that arrive while the leader is disconnected are sent once it reconnects`()
+    {
         cluster.kill(leader, noticed: 1)
         let token = cluster.submit(.item("tea"), id: "q1", at: follower)
         let ticket = read()
@@ -67,7 +77,10 @@ struct LostLeaderTests {
         #expect(cluster.reads[ticket] == .ready)
     }
 
-    @Test mutating func `a read that went into the void is asked of the next leader`() throws {
+    @Test
+    mutating func `a read whose query to the leader was lost is retried with the next leader`()
+        throws
+    {
         cluster.cut = [leader]
         let ticket = read()
         _ = try cluster.electLeader()
@@ -75,7 +88,7 @@ struct LostLeaderTests {
         #expect(cluster.reads[ticket] == .ready)
     }
 
-    @Test mutating func `a read whose answer may be lost is asked for again`() {
+    @Test mutating func `a read is retried when the connection from the leader is interrupted`() {
         cluster.cut = [leader]
         let ticket = read()
         cluster.cut = []
@@ -84,13 +97,13 @@ struct LostLeaderTests {
         #expect(cluster.reads[ticket] == .ready)
     }
 
-    @Test mutating func `a leader that can't be dialled is replaced before a timeout`() {
+    @Test mutating func `a leader that can't be dialled is replaced before the election timeout`() {
         cluster.kill(leader, noticed: 2)
         cluster.run(ticks: 24)
         #expect(cluster.leader != nil)
     }
 
-    @Test mutating func `connections that break now and then unseat nobody`() {
+    @Test mutating func `connections that break occasionally and recover cause no election`() {
         let term = cluster.nodes[leader]?.raftStatus.term
         for _ in 0..<20 {
             cluster.kill(leader, noticed: 1)
@@ -101,7 +114,7 @@ struct LostLeaderTests {
         #expect(cluster.nodes[follower]?.raftStatus.term == term)
     }
 
-    @Test mutating func `nor does one follower that can't dial`() {
+    @Test mutating func `one follower that can't dial the leader causes no election`() {
         let term = cluster.nodes[leader]?.raftStatus.term
         for _ in 0..<300 {
             for _ in 0..<2 { cluster.step(follower, .peerUnreachable(leader)) }

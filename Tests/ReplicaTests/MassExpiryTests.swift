@@ -6,11 +6,11 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// The leader's ticks end a crowd of holds, between requests that never cease.
+/// The leader's tick entries expire a burst of holds while requests keep arriving.
 @Suite struct `A crowd of holds` {
     private static let holds = 1_500
 
-    /// All have just run out; a round trip takes so many ticks.
+    /// Returns a cluster with many holds that are about to expire, where a round trip takes `roundTrip` ticks.
     private func cluster(paced: Bool, roundTrip: UInt64) throws -> (TestCluster, NodeID) {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
@@ -29,7 +29,7 @@ import Testing
         return (cluster, leader)
     }
 
-    /// Has a request come with each tick of the clock until no hold is left; how many that took once they were due.
+    /// Submits a request on every clock tick until no hold is left, and returns the number of ticks with holds overdue.
     private func drain(_ cluster: inout TestCluster, _ leader: NodeID) throws -> Int {
         var count = 0
         for number in 0..<200 {
@@ -50,7 +50,9 @@ import Testing
     }
 
     @Test(arguments: [1, 4] as [UInt64])
-    func `ends by small portions, as soon between distant nodes`(roundTrip: UInt64) throws {
+    func `a burst of holds expires in small batches, just as fast between distant nodes`(
+        roundTrip: UInt64
+    ) throws {
         var (cluster, leader) = try cluster(paced: true, roundTrip: roundTrip)
         #expect(try drain(&cluster, leader) <= Self.holds / 64 + 2 * Int(roundTrip) + 2)
         cluster.run(ticks: 20)
@@ -59,13 +61,17 @@ import Testing
         for id in cluster.followers { #expect(self.portions(cluster, id) == portions) }
     }
 
-    @Test func `ends as earlier programs end it while they may be members`() throws {
+    @Test func `at an older feature version, holds expire in the large batches of older releases`()
+        throws
+    {
         var (cluster, leader) = try cluster(paced: false, roundTrip: 1)
         _ = try drain(&cluster, leader)
         #expect(portions(cluster, leader).max() == LedgerLimits.expiriesPerEntryMax)
     }
 
-    @Test func `gets its ticks from a leader that always has more to apply`() throws {
+    @Test func `a leader that always has more to apply still proposes ticks to expire holds`()
+        throws
+    {
         var (cluster, leader) = try cluster(paced: true, roundTrip: 1)
         for _ in 0..<30 where portions(cluster, leader).isEmpty { cluster.run(ticks: 1) }
         cluster.overworked = [leader]
@@ -77,7 +83,7 @@ import Testing
         #expect(cluster.nodes[leader]?.ticksInFlight == 4)
     }
 
-    @Test func `brings no more than four ticks into a log that commits nothing`() throws {
+    @Test func `a leader that cannot commit has at most four expiry ticks in flight`() throws {
         var (cluster, leader) = try cluster(paced: true, roundTrip: 1)
         for _ in 0..<30 where portions(cluster, leader).isEmpty { cluster.run(ticks: 1) }
         cluster.busy = Set(cluster.followers)

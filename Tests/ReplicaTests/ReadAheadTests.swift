@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Short commands are decoded before their turn; none may be applied in the place of another.
+/// Short commands are decoded ahead of their turn, and must still be applied at the right index.
 struct ReadAheadTests {
     private var cluster: TestCluster
     private let follower: NodeID
@@ -20,7 +20,7 @@ struct ReadAheadTests {
         cluster.cut = [follower]
     }
 
-    /// The n-th makes the n-th item; every eleventh is too long to be read ahead.
+    /// Returns the command that creates item `number`; every eleventh command is too long to be decoded ahead.
     private static func payload(_ number: Int) -> [UInt8] {
         let title = String(repeating: "x", count: number.isMultiple(of: 11) ? 500 : 1)
         let item = UpsertItem(sku: SKU(unchecked: "item-\(number)"), title: title)
@@ -34,7 +34,7 @@ struct ReadAheadTests {
         return bytes
     }
 
-    /// Commits them at the follower, which applies so many in a turn.
+    /// Commits the payloads at the follower, which applies `perTurn` entries in each turn.
     private mutating func commit(_ payloads: [[UInt8]], perTurn: Int) throws {
         let entries = payloads.enumerated().map { offset, payload in
             Entry(
@@ -69,12 +69,17 @@ struct ReadAheadTests {
     }
 
     @Test(arguments: [1, 3, 8, 9, 100])
-    mutating func `each is applied once and in order, wherever a turn ends`(perTurn: Int) throws {
+    mutating func `commands decoded ahead are each applied once and in order, wherever a turn ends`(
+        perTurn: Int
+    ) throws {
         try commit((1...40).map(Self.payload), perTurn: perTurn)
         #expect(try items() == (1...40).map { "item-\($0)" })
     }
 
-    @Test mutating func `one that can't be decoded halts the node in its turn`() throws {
+    @Test
+    mutating func
+        `an undecodable command halts the node only after the earlier commands are applied`() throws
+    {
         try commit((1...8).map { $0 == 5 ? [1, 99] : Self.payload($0) }, perTurn: 100)
         #expect(try items() == (1...4).map { "item-\($0)" })
         let index = leader.last.index.advanced(by: 5)

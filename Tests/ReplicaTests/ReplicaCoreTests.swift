@@ -35,7 +35,8 @@ import Testing
         #expect(!answer.replayed)
     }
 
-    @Test func `what was forwarded is unknown once the leader's answers may be lost`() throws {
+    @Test func `a forwarded write's outcome is unknown once the leader's connection breaks`() throws
+    {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
         let (requested, other) = (cluster.followers[0], cluster.followers[1])
@@ -48,7 +49,7 @@ import Testing
         }
     }
 
-    @Test func `requests that the driver lets gather are proposed together, and none is lost`()
+    @Test func `a leader holds back requests until proposalMin of them are queued, and loses none`()
         throws
     {
         var cluster = try stocked()
@@ -70,7 +71,7 @@ import Testing
     }
 
     @Test(arguments: [(3, [3, 3, 3, 1]), (5, [5, 5]), (0, Array(repeating: 1, count: 10))])
-    func `much that is committed is applied in turns, between which the node goes on`(
+    func `many committed entries are applied over several turns, each limited by its time budget`(
         timeForEntries: Int,
         expected: [Int]
     ) throws {
@@ -99,7 +100,7 @@ import Testing
         #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
     }
 
-    @Test func `the log gets new entries before earlier ones are applied, and gets them once`()
+    @Test func `a turn issues the log write for new entries once, before it applies earlier ones`()
         throws
     {
         var cluster = try TestCluster(1)
@@ -120,7 +121,9 @@ import Testing
         #expect(effects.verdicts.map(\.token) == [first])
     }
 
-    @Test func `applying that is put off waits for a later turn`() throws {
+    @Test func `committed entries stay unapplied until a turn in which the driver allows applying`()
+        throws
+    {
         var cluster = try TestCluster(1)
         let leader = try cluster.electLeader()
         let token = cluster.submit(.item("tea"), id: "q1", at: leader)
@@ -136,14 +139,18 @@ import Testing
         }
     }
 
-    @Test func `a request at a follower is forwarded once and answered there`() throws {
+    @Test func `a request at a follower is forwarded to the leader and answered by the follower`()
+        throws
+    {
         var cluster = try stocked()
         let follower = try #require(cluster.followers.first)
         let result = cluster.execute(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: follower)
         #expect(result?.answer != nil)
     }
 
-    @Test func `the same request at another node after a change of leader is a replay`() throws {
+    @Test func `a request repeated at a new leader gets the original answer, marked as replayed`()
+        throws
+    {
         var cluster = try stocked()
         let old = try #require(cluster.leader)
         let first = try unwrap(
@@ -160,7 +167,9 @@ import Testing
         #expect(again.position == first.position)
     }
 
-    @Test func `rule 22: what was sent and not answered is unknown, never tried again`() throws {
+    @Test func `rule 22: a write at an isolated leader has an unknown outcome, and is not retried`()
+        throws
+    {
         var cluster = try stocked()
         let old = try #require(cluster.leader)
         cluster.cut = [old]
@@ -174,10 +183,11 @@ import Testing
         let again = try unwrap(
             cluster.execute(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: leader)?.answer
         )
-        #expect(!again.replayed, "the lost one must not have been written")
+        #expect(!again.replayed, "the lost request must not have been written")
     }
 
-    @Test func `what was forwarded to a leader that is gone is unknown`() throws {
+    @Test func `a write forwarded to a leader that has disappeared gets an unknown outcome`() throws
+    {
         var cluster = try stocked()
         let old = try #require(cluster.leader)
         let follower = try #require(cluster.followers.first)
@@ -188,7 +198,7 @@ import Testing
         #expect(cluster.verdicts[token] == .unknown)
     }
 
-    @Test func `without a leader a request waits for one, and is refused in the end`() throws {
+    @Test func `without a leader a request waits for a while, and is then refused`() throws {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
         let alone = try #require(cluster.followers.first)
@@ -197,13 +207,13 @@ import Testing
         cluster.cut = Set(cluster.ids)
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: alone)
         cluster.run(ticks: 100)
-        #expect(cluster.verdicts[token] == nil, "it waits")
+        #expect(cluster.verdicts[token] == nil, "the request still waits for a leader")
         cluster.run(ticks: 150)
         #expect(cluster.verdicts[token] == .noLeader)
         #expect(leader != alone)
     }
 
-    @Test func `beyond the queue's bound requests are refused as overload`() throws {
+    @Test func `requests beyond the queue's limit are refused as overloaded`() throws {
         var cluster = try TestCluster(3) { $0.writes.waitingBytesMax = 4 * $0.writes.quantumBytes }
         let leader = try cluster.electLeader()
         var tokens: [SubmitToken] = []
@@ -221,7 +231,9 @@ import Testing
         )
     }
 
-    @Test func `while apply is paused nothing is answered, and everything after it`() throws {
+    @Test func `a request is not answered while applying is paused, only once applying resumes`()
+        throws
+    {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
         cluster.step(leader, .backlog(.pausing))
@@ -249,7 +261,9 @@ import Testing
         }
     }
 
-    @Test func `a storage failure halts the node and fails what waits`() throws {
+    @Test func `a storage failure halts the node, and its pending writes get an unknown outcome`()
+        throws
+    {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: leader)

@@ -5,7 +5,7 @@ import Testing
 @testable import Replica
 
 struct SendPaceTests {
-    /// n1 leads, and has been writing once a millisecond.
+    /// The `SendPace` of the leader n1, which has been writing once a millisecond.
     private struct Leader {
         var pace = SendPace()
         var term: Term = 1
@@ -33,7 +33,7 @@ struct SendPaceTests {
 
         var proposalMin: Int { pace.proposalMin(among: members, now: now) }
 
-        /// Who gets it at once.
+        /// Returns the peers to which the message would be sent without delay.
         mutating func send(_ message: Message) -> [NodeID] {
             members.members.dropFirst().filter {
                 let envelope = Envelope(from: "n1", to: $0, term: term, message: message)
@@ -53,7 +53,9 @@ struct SendPaceTests {
         }
     }
 
-    @Test func `the quickest follower gets entries at once, until it is overtaken`() throws {
+    @Test func `a busy leader sends entries without delay only to its currently fastest follower`()
+        throws
+    {
         var leader = try Leader()
         #expect(leader.append() == ["n2", "n3"])
         leader.record("n3", "n2", "n3", match: 5)
@@ -62,7 +64,10 @@ struct SendPaceTests {
         #expect(leader.append() == ["n2"])
     }
 
-    @Test func `of five voters two followers do, and no learner counts`() throws {
+    @Test
+    func `a busy leader of five voters sends entries at once to its two fastest voting followers`()
+        throws
+    {
         let voters: [NodeID] = ["n1", "n2", "n3", "n4", "n5"]
         var leader = try Leader(Configuration(voters: voters, learners: ["n6"]))
         leader.record("n6", "n5", match: 5)
@@ -71,14 +76,18 @@ struct SendPaceTests {
         #expect(leader.append() == ["n3", "n5"])
     }
 
-    @Test func `while two sets of voters decide, all of them do`() throws {
+    @Test func `in a joint configuration a busy leader sends entries at once to all voters`() throws
+    {
         let joint = Configuration(voters: ["n1", "n2", "n4"], outgoing: ["n1", "n2", "n3"])
         var leader = try Leader(joint)
         leader.record("n4", "n3", "n2", match: 5)
         #expect(leader.append() == ["n2", "n3", "n4"])
     }
 
-    @Test func `how far peers were in an earlier term counts for nothing`() throws {
+    @Test
+    func `peers' progress in an earlier term does not decide which get entries without delay`()
+        throws
+    {
         var leader = try Leader()
         leader.record("n2", match: 9)
         leader.term = 3
@@ -87,14 +96,18 @@ struct SendPaceTests {
         #expect(leader.append() == ["n3"])
     }
 
-    @Test func `a notice of a commit waits, and a heartbeat that asks for a reply never`() throws {
+    @Test func `a busy leader delays commit notices, but never a heartbeat that asks for a reply`()
+        throws
+    {
         var leader = try Leader()
         leader.record("n2", match: 5)
         #expect(leader.beat(sequence: 0) == [])
         #expect(leader.beat(sequence: 1) == ["n2", "n3"])
     }
 
-    @Test func `nothing waits while writes are apart, or only a few come in a row`() throws {
+    @Test func `a leader delays nothing while writes are infrequent or come only in a short burst`()
+        throws
+    {
         var leader = try Leader()
         leader.record("n2", match: 5)
         leader.write(40, milliseconds: 10)
@@ -104,7 +117,9 @@ struct SendPaceTests {
         #expect(leader.proposalMin == 1)
     }
 
-    @Test func `a few requests wait until a majority has the last write, or for a hold`() throws {
+    @Test func `a busy leader briefly holds a small batch until a majority has the previous write`()
+        throws
+    {
         var leader = try Leader()
         leader.record("n2", match: 9)
         #expect(leader.proposalMin == SendPace.worthAWrite)
@@ -116,7 +131,9 @@ struct SendPaceTests {
         #expect(try Leader(Configuration(voters: ["n1"], learners: ["n2"])).proposalMin == 1)
     }
 
-    @Test func `a follower's readers wait for no hold`() throws {
+    @Test func `messages to a follower are not delayed while its readers wait for a commit index`()
+        throws
+    {
         var leader = try Leader()
         leader.record("n2", match: 8)
         leader.pace.note(sent: .readIndexReply(id: 1, index: 8), to: "n3")
@@ -125,12 +142,14 @@ struct SendPaceTests {
         #expect(leader.append(commit: 9) == ["n2"])
     }
 
-    @Test func `nothing waits from a long entry to the notice of its commit`() throws {
+    @Test func `no message is delayed between sending a large entry and announcing its commit`()
+        throws
+    {
         var leader = try Leader()
         leader.record("n2", match: 9)
         #expect(leader.append(commit: 8, bytes: Entry.longPayloadBytes - 1) == ["n2"])
         #expect(leader.append(commit: 8, bytes: Entry.longPayloadBytes) == ["n2", "n3"])
-        // A reader that needs less changes nothing.
+        // A read that waits for a lower index does not end the fast sending early.
         leader.pace.note(sent: .readIndexReply(id: 1, index: 9), to: "n3")
         #expect(leader.beat(commit: 9, sequence: 0) == ["n2", "n3"])
         #expect(leader.beat(commit: 10, sequence: 0) == ["n2", "n3"])

@@ -5,12 +5,12 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Messages that take their lines much longer than an election timeout.
+/// Messages that take much longer than an election timeout to cross their link.
 struct SlowLinkTests {
-    /// 3 Mbit/s.
+    /// A slow link's rate in bytes per second, which is 3 Mbit/s.
     private static let thin: UInt64 = 375_000
 
-    /// Some 70 kB for each; that it is refused makes it no shorter.
+    /// Returns a command of `count` receipts of about 70 kB each; the ledger refuses it, but it is replicated in full.
     private static func receipts(_ count: Int) -> Command {
         let line = StockLine(String(repeating: "x", count: 64), "shop", 1)
         let receipt = Command.receive(Receive(lines: Array(repeating: line, count: 1_000)))
@@ -18,7 +18,7 @@ struct SlowLinkTests {
             ? receipt : .batch(Batch(commands: Array(repeating: receipt, count: count)))
     }
 
-    /// Runs until a request has its verdict; nil if a node that can be reached loses its leader before that.
+    /// Runs until a request has its verdict; returns nil if any reachable node loses its leader before then.
     private func verdict(
         of token: SubmitToken,
         in cluster: inout TestCluster
@@ -38,7 +38,7 @@ struct SlowLinkTests {
     }
 
     @Test(arguments: [false, true], [false, true])
-    func `rule 4: a long entry is committed by the leader that took it`(
+    func `rule 4: a large entry on a slow link is committed without a change of leader`(
         isForwarded: Bool,
         isOneDown: Bool
     ) throws {
@@ -53,7 +53,9 @@ struct SlowLinkTests {
         #expect(cluster.carriedBytes > 2 * Self.thin)
     }
 
-    @Test func `rule 4: a leader stays while the only follower catches up`() throws {
+    @Test func `rule 4: a leader stays while its only live follower catches up over a slow link`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let followers = cluster.followers
@@ -66,11 +68,14 @@ struct SlowLinkTests {
         cluster.lineRate = Self.thin
         let token = cluster.submit(.item("tea"), id: "next", at: leader)
         #expect(isAnswer(verdict(of: token, in: &cluster)))
-        // Signs of life don't have it sent again and again.
+        // The follower's signs of life must not make the leader resend the entries again and again.
         #expect((800_000..<2_000_000).contains(cluster.carriedBytes))
     }
 
-    @Test func `a line that is all but dead keeps no leader`() throws {
+    @Test
+    func `a leader is replaced if its link is too slow even to show progress on a large entry`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         cluster.lineRate = Self.thin / 10
@@ -80,7 +85,9 @@ struct SlowLinkTests {
     }
 
     @Test(arguments: [false, true])
-    func `only messages of consensus keep a follower with its leader`(isOfConsensus: Bool) throws {
+    func `only a partly received Raft message, and no other kind, postpones an election`(
+        isOfConsensus: Bool
+    ) throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let followers = cluster.followers

@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// One node's log is written late, or never.
+/// One node's log writes are delayed, or never finish.
 struct SlowLogTests {
     private var cluster: TestCluster
     private let leader: NodeID
@@ -28,7 +28,8 @@ struct SlowLogTests {
     }
 
     @Test
-    mutating func `rule 29: a leader answers before its log has an entry, and stores it after`()
+    mutating func
+        `rule 29: a leader answers before its own log sync, but writes the database after it`()
         throws
     {
         let logged = try answerAtOnce("tea", at: leader).position
@@ -48,7 +49,8 @@ struct SlowLogTests {
     }
 
     @Test
-    mutating func `rule 18: no sale waits for a leader whose log has stalled, or fails with it`()
+    mutating func
+        `rule 18: when the leader's log stalls, leadership moves and no write waits or fails`()
         throws
     {
         cluster.stallLog(of: leader)

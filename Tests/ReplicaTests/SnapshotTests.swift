@@ -7,7 +7,7 @@ import Testing
 @testable import Replica
 
 @Suite struct `A replica brings a state from another` {
-    /// n3 lacks what the others have compacted.
+    /// Returns a cluster in which one follower lacks entries that the others have compacted away.
     private func laggard(
         _ change: (inout ReplicaSettings) -> Void = { _ in }
     ) throws -> (cluster: TestCluster, lagging: NodeID) {
@@ -30,17 +30,20 @@ import Testing
         id.flatMap { cluster.nodes[$0]?.machine.state.digest() }
     }
 
-    @Test func `a node whose entries are gone is brought up, piece by piece`() throws {
+    @Test
+    func `a node that needs compacted entries catches up with a snapshot, sent chunk by chunk`()
+        throws
+    {
         var (cluster, lagging) = try laggard()
         cluster.run(ticks: 200)
         #expect(cluster.installs == [lagging])
         let leader = try #require(cluster.leader)
         #expect(cluster.nodes[lagging]?.appliedIndex == cluster.nodes[leader]?.appliedIndex)
         #expect(digest(cluster, lagging) == digest(cluster, leader))
-        // Four to feel the line, and then whole ones.
+        // Four growing chunks probe the link, and then the chunks have the standard size.
         let lengths = zip(cluster.requestedOffsets.dropFirst(), cluster.requestedOffsets).map(-)
         #expect(lengths.map { $0 >> 10 } == [16, 32, 64, 128] + Array(repeating: 256, count: 8))
-        // It goes on by the log, and answers like any other.
+        // The node continues with the log, and answers requests like any other.
         let result = cluster.execute(.receive(5, "tea", at: "s1"), id: "more", at: lagging)
         #expect(result?.answer != nil)
         cluster.run(ticks: 20)
@@ -48,17 +51,19 @@ import Testing
     }
 
     @Test(arguments: 1...13)
-    func `rule 23: drop the chunk N, and it goes on from there`(lost: Int) throws {
+    func `rule 23: a snapshot transfer resumes from a lost chunk, whichever chunk is lost`(
+        lost: Int
+    ) throws {
         var (cluster, lagging) = try laggard()
         cluster.lostChunks = [lost]
         cluster.run(ticks: 400)
         #expect(cluster.installs == [lagging])
-        // Each piece once, and the lost one twice: nothing begins anew.
+        // Each chunk is sent once and the lost one twice, so the transfer never restarts.
         #expect(cluster.sentChunks == Set(cluster.requestedOffsets).count + 1)
         #expect(cluster.requestedOffsets == cluster.requestedOffsets.sorted())
     }
 
-    @Test func `rule 23: a transfer that stands still is given up, and the leader offers again`()
+    @Test func `rule 23: a stalled snapshot transfer is abandoned, and the leader offers again`()
         throws
     {
         var (cluster, lagging) = try laggard { $0.snapshotRetriesMax = 2 }
@@ -68,7 +73,10 @@ import Testing
         #expect(cluster.requestedOffsets.count { $0 == 0 } >= 2)
     }
 
-    @Test func `rule 23: the leader that sends it dies, and the next one sends its own`() throws {
+    @Test
+    func `rule 23: if the leader dies during a snapshot transfer, its successor sends its own`()
+        throws
+    {
         var (cluster, lagging) = try laggard()
         let leader = try #require(cluster.leader)
         cluster.lostChunks = Set(2...400)
@@ -83,12 +91,13 @@ import Testing
         #expect(digest(cluster, lagging) == digest(cluster, next))
     }
 
-    @Test func `pieces leave no faster than the rate allows, and heartbeats are not held up`()
+    @Test
+    func `snapshot chunks are sent no faster than the rate limit, and don't delay heartbeats`()
         throws
     {
         var (cluster, lagging) = try laggard { $0.snapshotBytesPerSecond = 1_000_000 }
         let leader = try #require(cluster.leader)
-        // Of 2.5 MB at 1 MB/s (less the first burst) not much more than half is there after 1.2 s.
+        // At 1 MB/s plus the first burst, little more than half of the 2.5 MB has arrived after 1.2 s.
         cluster.run(ticks: 120)
         #expect(try #require(cluster.requestedOffsets.last) <= 1_500_000)
         #expect(cluster.installs.isEmpty)
@@ -97,11 +106,11 @@ import Testing
         #expect(cluster.installs == [lagging])
     }
 
-    @Test func `over a slow line no piece is sent twice, and the leader is heard between them`()
+    @Test func `on a slow link no snapshot chunk is sent twice, and heartbeats still get through`()
         throws
     {
         var (cluster, lagging) = try laggard()
-        // 2 Mbit/s: ten seconds for all.
+        // At 2 Mbit/s the whole snapshot takes ten seconds.
         cluster.lineRate = 250_000
         cluster.run(ticks: 100)
         for _ in 0..<1_100 where cluster.installs.isEmpty {
@@ -112,7 +121,8 @@ import Testing
         #expect(cluster.sentChunks == Set(cluster.requestedOffsets).count)
     }
 
-    @Test func `a peer that is late every other time still gets long pieces`() {
+    @Test func `a peer that is late with every other request still gets full-size snapshot chunks`()
+    {
         var length = AdaptiveChunkSize(standard: 256 << 10, bytesPerSecond: 64 << 20)
         var now = NodeInstant(nanoseconds: 0)
         for number in 0..<30 {
@@ -124,16 +134,16 @@ import Testing
         #expect(length.bytes == 256 << 10)
     }
 
-    @Test func `a long line is filled`() throws {
+    @Test func `snapshot chunks grow to use the bandwidth of a link with high latency`() throws {
         var (cluster, lagging) = try laggard()
-        // 100 Mbit/s take 2.4 s for it; a usual piece to each round trip would take 7 s more.
+        // At 100 Mbit/s the snapshot takes 2.4 s; one standard chunk per round trip would take 7 s more.
         (cluster.copyBytes, cluster.lineRate) = (30_000_000, 12_500_000)
         cluster.delays[lagging] = 60_000_000
         cluster.run(ticks: 500)
         #expect(cluster.installs == [lagging])
     }
 
-    @Test func `a new node gets the state, then the log, then its vote`() throws {
+    @Test func `a new node gets a snapshot, then the log, and then becomes a voter`() throws {
         var cluster = try TestCluster(3, spares: 1)
         let leader = try cluster.electLeader()
         _ = cluster.execute(.item("tea"), id: "1", at: leader)
@@ -161,7 +171,7 @@ import Testing
 }
 
 @Suite struct `Admins ask any node` {
-    @Test func `a transfer asked of a follower moves leadership`() throws {
+    @Test func `a leadership transfer that is requested at a follower moves leadership`() throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let target = try unwrap(cluster.followers.first)
@@ -172,7 +182,7 @@ import Testing
         #expect(cluster.leader != leader)
     }
 
-    @Test func `a refusal comes back with its reason`() throws {
+    @Test func `a refused admin request returns to the follower with its reason`() throws {
         var cluster = try TestCluster(3)
         _ = try cluster.electLeader()
         let follower = try unwrap(cluster.followers.first)
@@ -193,7 +203,7 @@ import Testing
         #expect(second.reason == .configurationMoved)
     }
 
-    @Test func `without a leader nothing is done, and that is said`() throws {
+    @Test func `an admin request fails with noLeader when the cluster has no leader`() throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let others = cluster.followers
@@ -204,7 +214,9 @@ import Testing
         )
     }
 
-    @Test func `a request whose leader is lost is unknown`() throws {
+    @Test func `an admin request forwarded to a leader that is then lost has an unknown outcome`()
+        throws
+    {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()
         let follower = try unwrap(cluster.followers.first)
@@ -222,7 +234,9 @@ import Testing
         .change(.replace("n1", with: "n2", address: "[::1]:9"), expecting: nil),
         .change(.exactly(voters: ["n1", "n2"], learners: ["n3"]), expecting: nil),
     ])
-    func `requests survive the wire, and nothing shorter is one`(request: AdminRequest) throws {
+    func `a forwarded admin request survives encoding, and every truncated one is refused`(
+        request: AdminRequest
+    ) throws {
         var bytes: [UInt8] = []
         PeerMessage.admin(id: 9, request).encode(into: &bytes)
         #expect(try PeerMessage(decoding: bytes.span.bytes) == .admin(id: 9, request))
@@ -254,13 +268,13 @@ import Testing
             )
         ),
     ])
-    func `messages survive the wire`(message: PeerMessage) throws {
+    func `peer messages survive encoding and decoding`(message: PeerMessage) throws {
         var bytes: [UInt8] = []
         message.encode(into: &bytes)
         #expect(try PeerMessage(decoding: bytes.span.bytes) == message)
     }
 
-    @Test func `a piece that sticks out of its whole is refused`() throws {
+    @Test func `a snapshot chunk that extends past the snapshot's end fails to decode`() throws {
         var bytes: [UInt8] = []
         let chunk = SnapshotChunk(
             offset: 3,

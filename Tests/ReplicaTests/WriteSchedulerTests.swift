@@ -4,7 +4,7 @@ import Testing
 
 @testable import Replica
 
-/// A scheduler in front of a log that commits when the test says so.
+/// A `WriteScheduler` in front of a fake log that commits only when the test calls `commit`.
 private struct Rig {
     struct Command: Hashable {
         let write: UInt64
@@ -14,7 +14,7 @@ private struct Rig {
     var scheduler: WriteScheduler
     var backpressure = Backpressure(limit: 1_000)
     var now = NodeInstant(nanoseconds: 10_000_000_000)
-    /// Everything that went to the log, in order.
+    /// All commands that were released to the log, in order.
     var log: [Command] = []
     var refused: [Command] = []
     private var inFlight: [Int?] = []
@@ -60,7 +60,7 @@ private struct Rig {
         turn()
     }
 
-    /// Answers everything in flight; `foreign` entries of another node's clients come first.
+    /// Answers all commands in flight, after `foreign` entries from another node's clients.
     mutating func commit(after milliseconds: UInt64 = 1, foreign: Int = 0) {
         index = index.advanced(by: foreign)
         for chunk in inFlight {
@@ -90,12 +90,12 @@ private struct Rig {
         inFlight += offsets.map { _ in chunk }
     }
 
-    /// Makes it a busy ledger, on which another client has just written.
+    /// Simulates a write by another client, which narrows the bulk window.
     mutating func share() { commit(foreign: 1) }
 }
 
 @Suite struct WriteSchedulerTests {
-    @Test func `a long batch alone gets the full window`() {
+    @Test func `a long batch gets the full bulk window while no other client writes`() {
         var rig = Rig()
         rig.submit(10_000)
         for _ in 0..<3 {
@@ -104,14 +104,14 @@ private struct Rig {
         }
     }
 
-    @Test func `a sale goes past a batch that names two other actors`() {
+    @Test func `a sale overtakes a long batch that belongs to other streams`() {
         var rig = Rig()
         rig.submit(10_000, streams: [1, 2])
         let sale = rig.submit(1, streams: [3])
         #expect(rig.log.last?.write == sale)
     }
 
-    @Test func `a short write of several streams waits only for its own streams`() {
+    @Test func `a short write in several streams waits only for earlier writes in those streams`() {
         var rig = Rig()
         let batch = rig.submit(3_000, streams: [1])
         let free = rig.submit(2, streams: [2, 3])
@@ -123,7 +123,9 @@ private struct Rig {
     }
 
     @Test(arguments: [false, true])
-    func `the window narrows while others write, at this node or at another`(isLocal: Bool) {
+    func `the bulk window narrows while other clients write, at this node or at another`(
+        isLocal: Bool
+    ) {
         var rig = Rig { $0.bulkShare = 100 }
         rig.submit(16_000)
         if isLocal { rig.submit(1) }
@@ -133,19 +135,22 @@ private struct Rig {
         #expect(rig.commandsInFlight == 2_048)
     }
 
-    @Test func `between distant nodes the window grows with the round trip`() {
+    @Test func `the bulk window grows with the round trip time between distant nodes`() {
         var rig = Rig { $0.bulkShare = 100 }
         rig.share()
         rig.submit(16_000)
         rig.commit(after: 20, foreign: 1)
         #expect(rig.commandsInFlight == 20 * 32)
-        // One slow commit says nothing about the distance.
+        // One slow commit must not widen the window, which follows the shortest round trip.
         rig.commit(after: 500, foreign: 1)
         #expect(rig.commandsInFlight == 20 * 32)
     }
 
     @Test(arguments: [(50, 1), (20, 4)] as [(Int, UInt64)])
-    func `bulk work leaves others their share of the time`(share: Int, pause: UInt64) {
+    func `bulk work pauses after each chunk, to leave other clients their share of the time`(
+        share: Int,
+        pause: UInt64
+    ) {
         var rig = Rig { $0.bulkShare = share }
         rig.share()
         rig.submit(1_000)
@@ -157,7 +162,8 @@ private struct Rig {
         #expect(rig.commandsInFlight > 0)
     }
 
-    @Test func `a hurried batch keeps the full window, and never pauses`() {
+    @Test func `a hurried batch keeps the full bulk window and never pauses, even if others write`()
+    {
         var rig = Rig()
         rig.share()
         rig.submit(10_000) { $0.priority = .hurried }
@@ -165,7 +171,7 @@ private struct Rig {
         #expect(rig.commandsInFlight == 2_048)
     }
 
-    @Test func `a store's facts don't wait for all of an import`() {
+    @Test func `a store's facts take turns with an import instead of waiting for all of it`() {
         var rig = Rig { $0.bulkShare = 100 }
         rig.share()
         rig.submit(10_000, streams: [1])
@@ -174,7 +180,9 @@ private struct Rig {
         #expect(rig.log.contains { $0.write == facts })
     }
 
-    @Test func `a database that is behind lets one bulk command through at a time`() {
+    @Test
+    func `while the database lags and others write, only one bulk command is in flight at a time`()
+    {
         var rig = Rig { $0.bulkShare = 100 }
         rig.share()
         rig.backpressure.update(backlog: 500, now: rig.now)
@@ -185,7 +193,8 @@ private struct Rig {
         }
     }
 
-    @Test func `128 MiB of long batches may wait, and sales still pass when it is full`() {
+    @Test
+    func `bulk writes beyond 128 MiB of waiting batches are refused, but a sale still passes`() {
         var rig = Rig()
         for _ in 0..<32 { rig.submit(64, bytes: 64 << 10) }
         #expect(rig.refused.isEmpty && rig.scheduler.waitingBytes == 128 << 20)
@@ -196,7 +205,7 @@ private struct Rig {
     }
 
     @Test
-    func `a start deadline applies only to a write that has not begun, and to what follows it`() {
+    func `a start deadline refuses only an unstarted write and the later writes of its stream`() {
         var rig = Rig()
         let soon = rig.after(100)
         rig.submit(3_000) { $0.startDeadline = soon }
@@ -208,7 +217,9 @@ private struct Rig {
     }
 
     @Test(arguments: 1...30 as ClosedRange<UInt64>)
-    func `each command is released or refused once, and streams keep their order`(seed: UInt64) {
+    func `the scheduler releases or refuses each command once, and keeps each stream in order`(
+        seed: UInt64
+    ) {
         var random = SplitMix(seed: seed)
         var rig = Rig {
             ($0.quantumBytes, $0.windowBytesMax, $0.waitingBytesMax) = (256, 1_024, 20_000)

@@ -1,7 +1,7 @@
 import Foundation
 import Glibc
 
-/// A small btrfs in a file, mounted for as long as the value lives.
+/// A small btrfs file system in an image file, which stays mounted as long as this object lives.
 ///
 /// When it is full, even overwriting a file fails.
 package final class CopyOnWriteDisk: Sendable {
@@ -29,7 +29,7 @@ package final class CopyOnWriteDisk: Sendable {
         rmdir(path)
     }
 
-    /// Writes all dirty pages, and takes all free space.
+    /// Flushes all dirty pages, and then uses up all free space.
     package func fill() throws {
         // Each commit of the file system releases blocks that earlier writes have replaced.
         try shell(

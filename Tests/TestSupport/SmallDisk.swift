@@ -1,16 +1,16 @@
 import Foundation
 import Glibc
 
-/// A file system in memory with a bound, mounted for as long as the value lives.
+/// An in-memory file system (tmpfs) of limited size, which stays mounted as long as this object lives.
 package final class SmallDisk: Sendable {
     package let path: String
     private let ballast: String
 
-    /// Why there is none: only root may mount a file system.
+    /// A failed system call; mounting fails, for example, unless the process runs as root.
     package struct Failure: Error {
         package let reason: String
 
-        /// What the last call of the system says.
+        /// Describes the failed call with the current `errno`.
         fileprivate init(_ what: String) {
             reason = "\(what): \(String(cString: strerror(errno)))"
         }
@@ -30,7 +30,7 @@ package final class SmallDisk: Sendable {
     }
 
     deinit {
-        // Files may be open for a moment yet; the mount goes with the last of them.
+        // Some files may still be open, so detach lazily; the mount disappears when the last one closes.
         umount2(path, Int32(MNT_DETACH))
         rmdir(path)
     }
@@ -38,19 +38,19 @@ package final class SmallDisk: Sendable {
     /// Whether this process may mount a file system.
     package static var isAvailable: Bool { (try? SmallDisk(bytes: 1 << 20)) != nil }
 
-    /// Takes all the room that there is, whoever else is writing meanwhile.
+    /// Uses up all free space, even while others are writing.
     package func fill() throws {
         let descriptor = open(ballast, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw Failure("open \(ballast)") }
         defer { close(descriptor) }
         let zeros = [UInt8](repeating: 0, count: 64 << 10)
-        // The last, smaller pieces go where a larger one no longer fits.
+        // Smaller writes fill the space in which a larger one doesn't fit.
         for count in [zeros.count, 4_096, 1] {
             while write(descriptor, zeros, count) > 0 {}
         }
     }
 
-    /// Takes the room but for so many bytes; nobody else may be writing.
+    /// Uses up all free space except `left` bytes; nothing else may write meanwhile.
     package func fill(leaving left: Int) throws {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else { throw Failure("statvfs \(path)") }
@@ -58,7 +58,7 @@ package final class SmallDisk: Sendable {
         try Data(count: max(0, freeBytes)).write(to: URL(filePath: ballast))
     }
 
-    /// Gives the room back.
+    /// Frees the space that `fill` used up.
     package func free() throws {
         try FileManager.default.removeItem(atPath: ballast)
     }

@@ -8,12 +8,12 @@ package struct SplitMix: RandomNumberGenerator, Sendable {
 
     package mutating func next() -> UInt64 { generator.next() }
 
-    /// One of the values; there must be one.
+    /// Returns a random element of `values`, which must not be empty.
     package mutating func pick<Value>(_ values: [Value]) -> Value {
         values[Int.random(in: 0..<values.count, using: &self)]
     }
 
-    /// True once in `count` times.
+    /// Returns true with a probability of 1 in `count`.
     package mutating func once(in count: Int) -> Bool {
         Int.random(in: 0..<count, using: &self) == 0
     }

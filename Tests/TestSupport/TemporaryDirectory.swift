@@ -1,6 +1,6 @@
 import Foundation
 
-/// A directory of a test's own, removed with the value that holds it.
+/// A private directory for one test, which is deleted when this object is released.
 package final class TemporaryDirectory: Sendable {
     package let path: String
 
@@ -15,6 +15,6 @@ package final class TemporaryDirectory: Sendable {
         try? FileManager.default.removeItem(atPath: path)
     }
 
-    /// A file or directory inside.
+    /// Returns the path of a file or directory inside this directory.
     package func path(_ name: String) -> String { path + "/" + name }
 }

@@ -1,4 +1,4 @@
-/// What a test waited for did not come.
+/// The error for a condition that a test waited for in vain.
 package struct TimedOut: Error, CustomStringConvertible {
     package let description: String
 
@@ -7,11 +7,12 @@ package struct TimedOut: Error, CustomStringConvertible {
     }
 }
 
-/// Asks again and again until there is a value; an error ends it at once, and the limit with `TimedOut`.
+/// Polls `value` until it returns something other than nil, and throws `TimedOut` after `limit`.
 ///
-/// The limit is for a test that has failed, and so a long one, for slow machines.
+/// An error from `value` ends the wait at once. The default limit is long to allow for slow machines, since only a
+/// failing test reaches it.
 package func eventually<Value>(
-    _ what: String = "what is waited for",
+    _ what: String = "the awaited condition",
     within limit: Duration = .seconds(120),
     fileID: String = #fileID,
     line: Int = #line,
@@ -27,9 +28,9 @@ package func eventually<Value>(
     }
 }
 
-/// Asks again and again until it is so.
+/// Polls until the condition is true, and throws `TimedOut` after `limit`.
 package func eventually(
-    _ what: String = "what is waited for",
+    _ what: String = "the awaited condition",
     within limit: Duration = .seconds(120),
     fileID: String = #fileID,
     line: Int = #line,

@@ -1,8 +1,8 @@
 import Raft
 
-/// A cluster of cores under a hand: nothing moves by itself.
+/// A cluster of Raft cores that the test drives by hand, so that nothing happens by itself.
 ///
-/// Links are queues, first in first out; every command ends with the checks of `Invariants`.
+/// Each link is a FIFO queue, and `Invariants` is checked after every step.
 final class Cluster {
     struct Link: Hashable {
         let from: NodeID
@@ -16,14 +16,14 @@ final class Cluster {
     private(set) var cut: Set<Link> = []
     private var nextMembershipToken: UInt64 = 0
     private(set) var invariants = Invariants()
-    /// How many messages of each kind were sent, lost ones included.
+    /// Every message that was sent, including those that were lost.
     private(set) var sent: [Envelope] = []
-    /// States can't be fetched for now.
+    /// Whether snapshot downloads currently fail.
     var isFetchBlocked = false
-    /// States are fetched only by hand.
+    /// Whether the test completes snapshot downloads itself, instead of the cluster doing so automatically.
     var isFetchManual = false
 
-    /// A cluster whose election deadlines are fixed, unless told otherwise.
+    /// Creates a cluster whose election deadlines are fixed by default.
     init(
         _ ids: [NodeID],
         learners: [NodeID] = [],
@@ -80,7 +80,7 @@ final class Cluster {
         invariants.check(self, after: id)
     }
 
-    /// Copies the states that a node is to fetch, if their leader has them.
+    /// Completes a node's pending snapshot downloads, or fails those that the leader can't serve.
     private func bringStates(to id: NodeID) {
         guard !isFetchManual else { return }
         for fetch in nodes[id]?.takeFetches() ?? [] {
@@ -117,7 +117,7 @@ final class Cluster {
         input(id, .read(ReadToken(rawValue: token)))
     }
 
-    /// Delivers one message as if it had just arrived; what it says is believed.
+    /// Delivers a message that the test made up, and turns off the invariant checks that assume real messages.
     func inject(from: NodeID, to: NodeID, term: Term, _ message: Message) {
         invariants.isEverythingReal = false
         input(to, .received(Envelope(from: from, to: to, term: term, message: message)))
@@ -127,7 +127,7 @@ final class Cluster {
         queues[Link(from: from, to: to)] ?? []
     }
 
-    /// Delivers what is queued now, at most `limit` a link, in the order of the nodes.
+    /// Delivers the currently queued messages, at most `limit` per link, in node order.
     func deliver(_ from: NodeID? = nil, _ to: NodeID? = nil, _ limit: Int = .max) {
         let counts = links(from, to).map { ($0, min(limit, queues[$0]?.count ?? 0)) }
         for (link, count) in counts {
@@ -150,7 +150,7 @@ final class Cluster {
         for link in links(from, to) { queues[link] = [] }
     }
 
-    /// Moves, repeats or removes queued messages of a link.
+    /// Lets `body` reorder, duplicate or remove the queued messages of a link.
     func rearrange(_ from: NodeID, _ to: NodeID, _ body: (inout [Envelope]) -> Void) {
         body(&queues[Link(from: from, to: to), default: []])
     }
@@ -158,7 +158,7 @@ final class Cluster {
     /// The active configuration of a node.
     func members(_ id: NodeID) -> Configuration { self[id].status.configuration.configuration }
 
-    /// What the node answered to the last change of members that it was asked for.
+    /// Returns the result of the node's most recent membership request.
     func lastMembership(_ id: NodeID) -> MembershipResult? { self[id].memberships.last?.result }
 
     func isolate(_ id: NodeID) {
@@ -185,7 +185,7 @@ final class Cluster {
         invariants.check(self, after: id)
     }
 
-    /// Ticks each node and delivers everything, until all agree or the limit is reached.
+    /// Ticks each node and delivers all messages, until all nodes agree or `limit` rounds have passed.
     func converge(_ limit: Int = 200) -> Bool {
         for _ in 0..<limit {
             for id in ids where self[id].isRunning {

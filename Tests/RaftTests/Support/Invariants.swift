@@ -1,9 +1,9 @@
 import Raft
 import Testing
 
-/// What Raft promises, checked on a whole cluster after every command.
+/// Raft's safety properties, which are checked on the whole cluster after every step.
 struct Invariants {
-    /// No message was made up, so what nodes believe to be on a quorum must be there.
+    /// Whether the test has injected no made-up message; only then must every applied entry be durable on a quorum.
     var isEverythingReal = true
     private var leaders: [Term: NodeID] = [:]
     private var committed: [LogIndex: Entry] = [:]
@@ -11,7 +11,7 @@ struct Invariants {
     private var appliedSeen: [NodeID: Int] = [:]
     private var termSeen: [NodeID: Term] = [:]
 
-    /// Checks everything that may have changed when one node moved.
+    /// Checks every invariant that a step of this node could have broken.
     mutating func check(_ cluster: Cluster, after id: NodeID) {
         let node = cluster[id]
         checkApplied(node, in: cluster)
@@ -20,7 +20,7 @@ struct Invariants {
         if node.isRunning { checkLeader(node) }
     }
 
-    /// State machine safety; and what is applied is durable on a quorum.
+    /// Checks that all nodes apply the same entry at each index, and that applied entries are durable on a quorum.
     private mutating func checkApplied(_ node: TestNode, in cluster: Cluster) {
         let seen = appliedSeen[node.id] ?? 0
         for entry in node.applied.dropFirst(seen) {
@@ -41,7 +41,7 @@ struct Invariants {
     }
 
     private mutating func checkTermAndVote(_ node: TestNode) {
-        // Only a vote that was durable, or is spoken of to others, binds; the disk's is both.
+        // Check the vote on disk, because a vote binds only once it is durable, and is not sent before that.
         let durable = node.disk.hardState
         if let vote = durable.vote {
             let earlier = votes[node.id]?[durable.term]
@@ -55,7 +55,7 @@ struct Invariants {
         #expect(status.last.index >= status.commitIndex)
     }
 
-    /// Election safety and leader completeness.
+    /// Checks that a term has at most one leader, and that a new leader has every committed entry.
     private mutating func checkLeader(_ node: TestNode) {
         let status = node.status
         guard status.role == .leader else { return }
@@ -71,7 +71,7 @@ struct Invariants {
         }
     }
 
-    /// Where two logs have the same term at an index, they are the same up to it.
+    /// Checks log matching: two logs with the same term at an index are identical up to that index.
     private func checkLogMatches(_ node: TestNode, in cluster: Cluster) {
         let log = node.disk
         for id in cluster.ids where id != node.id {
@@ -83,7 +83,7 @@ struct Invariants {
                     log.entry(at: $0)?.term == other.entry(at: $0)?.term
                 })
             else { continue }
-            // Only the newest stretch can have changed since the last check.
+            // Only the last few entries can have changed since the previous check.
             let first = max(low, last.advanced(by: -min(8, low.distance(to: last))))
             for index in first...last {
                 #expect(

@@ -1,13 +1,13 @@
 import Raft
 
-/// A node's disk: what is durable, and the writes that wait.
+/// A simulated disk for one node, with its durable state and its pending writes.
 struct TestDisk {
     private(set) var hardState: HardState
     private(set) var entries: [Entry]
     private(set) var waiting: [PersistBatch] = []
-    /// The log begins after it.
+    /// The position just before the log's first entry.
     private(set) var snapshot: LogPosition
-    /// Installations that are durable.
+    /// The positions of the snapshots that were durably installed.
     private(set) var installed: [LogPosition] = []
 
     init(hardState: HardState, snapshot: LogPosition, entries: [Entry]) {

@@ -4,30 +4,30 @@ import Raft
 struct TestNode {
     let id: NodeID
     let settings: RaftConfiguration
-    /// The one the cluster began with, or that of the state machine.
+    /// The configuration as of the last applied entry, or else the cluster's initial one.
     private(set) var configuration: LoggedConfiguration
     private(set) var core: RaftCore
     var disk: TestDisk
     private(set) var applied: [Entry] = []
     private(set) var isRunning = true
     var isPersistManual = false
-    /// What is committed waits to be applied.
+    /// Whether committed entries are held back instead of applied.
     var isApplyHeld = false
     private var held: [CommittedRange] = []
-    /// Everything that effects reported since the start, restarts included.
+    /// All events that the core has reported, across restarts; the next lists do the same for its outcomes.
     private(set) var events: [Event] = []
     private(set) var proposals: [ProposalOutcome] = []
     private(set) var reads: [ReadOutcome] = []
     private(set) var transfers: [TransferOutcome] = []
     private(set) var memberships: [MembershipOutcome] = []
     private(set) var loads = 0
-    /// States to be brought here from another node.
+    /// The snapshots that the core has asked to fetch from another node.
     private(set) var fetches: [SnapshotFetch] = []
-    /// A state brought here, and the one that a crash in the middle of its installation falls back to.
+    /// The downloaded snapshots; `fallback` is the state that a crash during an install reverts to.
     private var fetched: [LogPosition: [Entry]] = [:]
     private var fallback: (applied: [Entry], configuration: LoggedConfiguration)?
     private let bootstrapConfiguration: LoggedConfiguration
-    /// So far a crash leaves what is applied: no further than the log (rule 29).
+    /// The applied index that survives a crash, which is never ahead of the durable log (rule 29).
     private var persisted: LogIndex = 0
     private(set) var halt: FatalViolation?
     private var deferred: [DeferredEnvelope] = []
@@ -57,7 +57,7 @@ struct TestNode {
 
     var status: Status { core.status }
 
-    /// Terms of the log in memory.
+    /// The term of each entry in the core's log.
     var terms: [UInt64] {
         var result: [UInt64] = []
         var index: LogIndex = 1
@@ -69,7 +69,7 @@ struct TestNode {
         return result
     }
 
-    /// Steps inputs, then acts on the effects until nothing more follows by itself.
+    /// Steps the inputs, and carries out the effects until they produce no further input.
     mutating func run(_ inputs: [Input]) {
         guard isRunning else { return }
         var queue = inputs
@@ -86,7 +86,7 @@ struct TestNode {
         }
     }
 
-    /// Completes so many waiting writes, one after the other.
+    /// Completes up to `count` pending writes, in order.
     mutating func persist(_ count: Int = .max) {
         var left = count
         while left > 0, isRunning, let ticket = disk.completeOldest() {
@@ -119,7 +119,7 @@ struct TestNode {
         return fetches
     }
 
-    /// A state has arrived, whole.
+    /// Reports to the core that a snapshot has been completely downloaded.
     mutating func fetched(_ position: LogPosition, _ state: [Entry]) {
         fetched[position] = state
         run([.snapshotFetched(position)])
@@ -146,7 +146,7 @@ struct TestNode {
         activateConfigurations(in: applied)
     }
 
-    /// Starts from what is durable.
+    /// Restarts the node from its durable state.
     mutating func restart() throws {
         crash()
         seed &+= 1
@@ -198,7 +198,7 @@ struct TestNode {
         if !isPersistManual {
             while let ticket = disk.completeOldest() { following.append(.storageDone(ticket)) }
             fallback = nil
-            // Everything issued is durable now, so whatever waited may leave.
+            // All writes are durable now, so the deferred messages can be sent.
             outbox += deferred.map(\.envelope)
             deferred = []
         }
@@ -217,7 +217,7 @@ struct TestNode {
         return held
     }
 
-    /// Applies what was held back, and no longer holds back.
+    /// Applies the entries that were held back, and stops holding entries back.
     mutating func releaseApply() {
         isApplyHeld = false
         for range in takeHeld() {

@@ -1,11 +1,11 @@
 import Logging
 import Synchronization
 
-/// Keeps what is logged, for tests that count lines.
+/// Records log messages, for tests that count them.
 final class LogLines: Sendable {
     private let lines = Mutex<[String]>([])
 
-    /// A logger whose lines end here.
+    /// A logger that records its messages in this object.
     var logger: Logger { Logger(label: "test") { _ in Handler(target: self) } }
 
     func count(of message: String) -> Int {

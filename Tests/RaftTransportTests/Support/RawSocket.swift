@@ -5,7 +5,7 @@ import Synchronization
 
 @testable import RaftTransport
 
-/// A bare TCP connection that says what a test wants it to say.
+/// A plain TCP connection on which a test can send arbitrary bytes.
 final class RawSocket: Sendable {
     let channel: any Channel
     private let input: Input
@@ -28,7 +28,7 @@ final class RawSocket: Sendable {
         return RawSocket(channel: channel, input: input)
     }
 
-    /// What has arrived so far.
+    /// The bytes received so far.
     var received: [UInt8] { input.bytes.withLock { $0 } }
 
     var isClosed: Bool { !channel.isActive }
@@ -42,7 +42,7 @@ final class RawSocket: Sendable {
         _ = try? await channel.writeAndFlush(bytes).get()
     }
 
-    /// Ends what this side sends; the other side sees the end of the stream.
+    /// Closes the sending half, so that the other side sees the end of the stream.
     func finish() async {
         _ = try? await channel.close(mode: .output).get()
     }
@@ -51,13 +51,13 @@ final class RawSocket: Sendable {
         _ = try? await channel.close().get()
     }
 
-    /// The bytes that came, shared between the socket's loop and a test.
+    /// The received bytes, shared between the socket's event loop and the test.
     final class Input: Sendable {
         let bytes = Mutex<[UInt8]>([])
     }
 }
 
-/// Appends all that arrives to a socket's input.
+/// A channel handler that appends all received bytes to a `RawSocket.Input`.
 final class Collector: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     private let input: RawSocket.Input
@@ -74,9 +74,9 @@ final class Collector: ChannelInboundHandler {
     }
 }
 
-/// A listener that answers whatever it reads with prepared bytes, and then falls silent.
+/// A listener that replies to its first read with fixed bytes, and then sends nothing more.
 struct RawListener: Sendable {
-    /// What it does after its answer.
+    /// Whether the listener keeps reading after its reply.
     enum Behaviour: Sendable {
         case keepReading
         case stopReading

@@ -3,7 +3,7 @@ import Raft
 
 @testable import RaftTransport
 
-/// Writes down all that a network tells its owner; lives on the network's loop.
+/// A delegate that records every callback of a `PeerNetwork`; it is confined to the network's event loop.
 final class Recorder: PeerNetworkDelegate {
     struct Frame: Equatable, Sendable {
         let peer: NodeID
@@ -12,15 +12,15 @@ final class Recorder: PeerNetworkDelegate {
     }
 
     var frames: [Frame] = []
-    /// The kind of a long frame, for each time that it got further.
+    /// The frame kind of each progress notification for a long frame.
     var progress: [UInt8] = []
-    /// How many frames each read brought.
+    /// The number of frames in each socket read.
     var batches: [Int] = []
     var states: [NodeID: [PeerState]] = [:]
     var overflows: [NodeID] = []
     var interruptions: [NodeID] = []
     var verdict: (NodeID, Incarnation) -> PeerVerdict = { _, _ in .welcome }
-    /// Done within the callback of each frame.
+    /// A hook that runs inside the callback for each received frame.
     var onFrame: () -> Void = {}
     private var unbatched = 0
 

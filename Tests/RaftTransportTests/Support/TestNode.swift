@@ -7,7 +7,7 @@ import Testing
 
 @testable import RaftTransport
 
-/// One network on a loop of its own, on loopback, with limits short enough for tests.
+/// A `PeerNetwork` that listens on loopback, with delays short enough for tests.
 struct TestNode: Sendable {
     static let cluster = ClusterIdentity(high: 0x0123_4567_89AB_CDEF, low: 42)
 
@@ -109,7 +109,7 @@ struct TestNode: Sendable {
         try await status(of: peer)?.inbound?.lastFailure
     }
 
-    /// Finds fault with `peer` from within the callback of its first frame.
+    /// Dismisses `peer` from inside the callback for its first frame.
     func dismissOnFirstFrame(_ peer: NodeID) async throws {
         try await loop.submit { [network, recorder] in
             recorder.value.onFrame = { network.value.dismiss(peer, because: "nonsense") }
@@ -121,7 +121,7 @@ struct TestNode: Sendable {
     }
 }
 
-/// Two nodes that know and have reached each other.
+/// Starts two nodes, and waits until they are connected in both directions.
 func makePair(
     _ adjust: (inout PeerNetworkConfiguration) -> Void = { _ in }
 ) async throws -> (TestNode, TestNode) {

@@ -41,7 +41,7 @@ enum WireBytes {
         return buffer
     }
 
-    /// The frame with one of its bytes changed and its checksum, perhaps, put right again.
+    /// Returns the frame with one byte changed, and with its checksum recomputed if `fixingChecksum` is set.
     static func edited(
         _ frame: ByteBuffer,
         at index: Int,

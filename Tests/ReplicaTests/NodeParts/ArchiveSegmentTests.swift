@@ -13,7 +13,7 @@ struct ArchiveSegmentTests {
     }
 
     @Test(arguments: 1...5 as ClosedRange<UInt64>)
-    func `a piece is read whole or not at all`(seed: UInt64) throws {
+    func `an archive segment decodes only if it is complete and undamaged`(seed: UInt64) throws {
         let entries = Self.entries([7, 8, 9], seed: seed)
         let ledger = seed == 1 ? .legacy : LedgerID(high: seed, low: 7)
         let chunk = try #require(
@@ -30,7 +30,9 @@ struct ArchiveSegmentTests {
     }
 
     @Test(arguments: ["c2-7-9-n1", "c1-6-9-n1", "c1-7-8-n1", "c1-7-10-n1"])
-    func `a piece under another name is refused`(name: String) throws {
+    func `an archive segment fails to decode under a name with another cluster or range`(
+        name: String
+    ) throws {
         let entries = Self.entries([7, 8, 9])
         let chunk = try #require(
             ArchiveSegment(of: entries, cluster: "c1", ledger: .legacy, node: "n1")
@@ -39,7 +41,7 @@ struct ArchiveSegmentTests {
         #expect(other.decode(chunk.encode(entries)) == nil)
     }
 
-    @Test func `pieces of two ledgers have different names, and neither is read as the other`()
+    @Test func `archive segments of different ledgers cannot be mistaken for each other`()
         throws
     {
         let entries = Self.entries([7, 8, 9])
@@ -58,5 +60,7 @@ struct ArchiveSegmentTests {
     @Test(arguments: [
         "c1-9-7-n1.entries", "c1-0-7-n1.entries", "c1-7-9-n1.entries.tmp", ".entries",
     ])
-    func `other files are no pieces`(name: String) { #expect(ArchiveSegment(name: name) == nil) }
+    func `a file name with an invalid range or suffix is not taken for an archive segment`(
+        name: String
+    ) { #expect(ArchiveSegment(name: name) == nil) }
 }

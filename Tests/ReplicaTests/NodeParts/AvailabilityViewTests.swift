@@ -44,7 +44,8 @@ import Testing
 
     private func name(_ number: Int) -> SKU { SKU(unchecked: "s\(number)") }
 
-    @Test func `items are called unchanged only while nothing that they show has changed`() {
+    @Test func `the availability cache reports items as unchanged only if their data is unchanged`()
+    {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         let offer = LocatedOffer(Offer(blank: name(1), at: LocationID(unchecked: "l")))
         func insert(_ number: Int) {
@@ -67,7 +68,7 @@ import Testing
         }
         view.advance(to: Position(4), by: [.location(LocationInfo(location("l", online: false)))])
         #expect(unchanged(0, since: 3) == nil)
-        // What wasn't in the view may have changed meanwhile.
+        // An item that was not in the cache may have changed in the meantime.
         view.removeAll(at: Position(5))
         #expect(unchanged(0, since: 4) == nil)
         insert(0)
@@ -76,7 +77,9 @@ import Testing
         #expect(unchanged(0, since: 6) == nil)
     }
 
-    @Test func `what an item's levels come to follows each change of a level or a location`() {
+    @Test
+    func `an item's cached availability and version follow every change of a level or a location`()
+    {
         var chance = SplitMix(seed: 1)
         var view = ItemView(item: item("a"), levels: [])
         var statuses: Set<Availability.Status> = []
@@ -104,20 +107,21 @@ import Testing
         #expect(statuses == [.inStock, .lowStock, .outOfStock, .backorder])
     }
 
-    @Test func `an item takes less than 90 bytes for each shop, also for one that is added`() {
+    @Test func `a cached item takes less than 90 bytes per shop, even after a shop is added`() {
         var view = ItemView(item: item("a"), levels: (0..<200).map { level("l\($0)", onHand: 1) })
         view.set(level("new", onHand: 1))
         #expect(70..<90 ~= view.memoryBytes / 201)
     }
 
-    @Test func `no more entries are kept than allowed`() {
+    @Test func `the availability cache never holds more entries than its limit`() {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         for number in 0..<1_000 { view.insert(nil, for: name(number)) }
         #expect(view.count == 10)
         #expect((0..<1_000).count { view.read([name($0)]) != nil } == 10)
     }
 
-    @Test func `no more bytes are kept than allowed, whatever they are of`() {
+    @Test func `the availability cache never exceeds its byte limit, even when cached items grow`()
+    {
         let view = AvailabilityView(countMax: .max, bytesMax: 64 << 10)
         let title = String(repeating: "x", count: 400)
         for number in 0..<2_000 {
@@ -139,7 +143,7 @@ import Testing
         #expect(view.count < kept.count)
     }
 
-    @Test func `an entry greater than everything is not kept, and harms no later one`() {
+    @Test func `an item larger than the whole availability cache is simply not cached`() {
         let view = AvailabilityView(countMax: 10, bytesMax: 4_096)
         let levels = (0..<1_000).map { level("l\($0)", onHand: 1) }
         view.insert(ItemView(item: item("big"), levels: levels), for: "big")
@@ -149,13 +153,13 @@ import Testing
         #expect(view.read(["small"]) != nil)
     }
 
-    @Test func `what is read stays longer than what is not`() {
+    @Test func `the availability cache evicts unread entries before frequently read ones`() {
         let view = AvailabilityView(countMax: 100, bytesMax: .max)
         for number in 0..<100 { view.insert(nil, for: name(number)) }
         var misses = 0
         for number in 100..<5_000 {
             view.insert(nil, for: name(number))
-            // Ten are asked for again and again.
+            // Ten hot items are read again and again.
             for hot in 0..<10 where view.read([name(hot)]) == nil {
                 misses += 1
                 view.insert(nil, for: name(hot))
@@ -165,7 +169,7 @@ import Testing
     }
 
     @Test(arguments: [100, 3_000])
-    func `a full view keeps the page that is being fetched`(room: Int) {
+    func `a full availability cache keeps all items of the page that is being fetched`(room: Int) {
         let view = AvailabilityView(countMax: room, bytesMax: .max)
         let lost = stride(from: 0, to: 12_000, by: 30).count { first in
             let page = (first..<first + 30).map(name)
@@ -175,7 +179,9 @@ import Testing
         #expect(lost == 0)
     }
 
-    @Test func `the oldest entry stays when a page wants it behind a missing one`() {
+    @Test
+    func `the oldest cache entry is not evicted if a page needs it together with a missing entry`()
+    {
         let view = AvailabilityView(countMax: 3, bytesMax: .max)
         for number in 0..<3 { view.insert(nil, for: name(number)) }
         let page = [name(3), name(0)]
@@ -184,7 +190,7 @@ import Testing
         #expect(view.read(page)?.items.count == 2)
     }
 
-    @Test func `a repeated entry is counted once`() {
+    @Test func `inserting the same SKU repeatedly counts as one cache entry`() {
         let view = AvailabilityView(countMax: 3, bytesMax: .max)
         for _ in 0..<50 { view.insert(nil, for: "a") }
         let bytes = view.bytes
@@ -194,7 +200,9 @@ import Testing
         #expect(view.count == 1)
     }
 
-    @Test func `changes reach the entries that are there, and make none`() throws {
+    @Test func `changes update the items in the availability cache, and never add new items to it`()
+        throws
+    {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         view.insert(
             ItemView(item: item("a"), levels: [level("l2", onHand: 1)]),
@@ -235,7 +243,8 @@ import Testing
         #expect(try #require(view.read(["a"])).items == [cheaper])
     }
 
-    @Test func `an item is found by its key for just as long as it is there`() {
+    @Test
+    func `the availability cache finds an item by its key exactly as long as the item is cached`() {
         let view = AvailabilityView(countMax: 20, bytesMax: .max)
         var chance = SplitMix(seed: 1)
         var found = 0
@@ -256,8 +265,9 @@ import Testing
         #expect(found > 10_000)
     }
 
-    /// An empty view is told of no changes.
-    @Test func `a location never goes back to what the view once heard of it`() {
+    /// An empty cache gets no changes, so the last version that it saw of a location may be outdated.
+    @Test
+    func `an older version of a location in the availability cache never replaces a newer one`() {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         view.advance(
             to: Position(1),
@@ -275,14 +285,14 @@ import Testing
         }
     }
 
-    @Test func `an item that goes gives back the bytes that it was counted with`() {
+    @Test func `evicting an item frees exactly the bytes that were counted for it`() {
         let view = AvailabilityView(countMax: 1, bytesMax: .max)
         view.insert(nil, for: "b")
         let before = view.bytes
         var levels = [level("l", onHand: 1)]
         levels.reserveCapacity(100)
         view.insert(ItemView(item: item("a"), levels: levels), for: "a")
-        // Whoever reads next copies the levels, to take the new name up.
+        // The next read copies the item's levels, to pick up the location's new name.
         view.advance(
             to: Position(1),
             by: [.location(LocationInfo(location("l", name: "New", version: 2)))]
@@ -292,7 +302,9 @@ import Testing
         #expect(view.bytes == before)
     }
 
-    @Test func `an answer is of one position, or there is none`() {
+    @Test
+    func `a cache read returns all requested items at one position, or nothing if any is missing`()
+    {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         view.insert(nil, for: "a")
         #expect(view.read(["a", "b"]) == nil)
@@ -306,6 +318,6 @@ import Testing
 }
 
 extension AvailabilityView {
-    /// For tests that name items by their SKUs alone.
+    /// Inserts an item without a key, for tests that identify items by SKU alone.
     fileprivate func insert(_ view: ItemView?, for sku: SKU) { insert(view, for: sku, key: nil) }
 }

@@ -11,9 +11,9 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// What followers are told, who is looked at for it, and what it costs.
+/// Which changes `ChangeBuffer` delivers to which subscribers, and how much work that takes.
 struct ChangeBufferTests {
-    /// A book with the answers that it gave.
+    /// A `ChangeBuffer` under test, with a record of the answers that it gave.
     private struct Desk {
         var buffer = ChangeBuffer(bytesRetained: 1 << 20)
         let reader: DatabaseReader
@@ -32,7 +32,7 @@ struct ChangeBufferTests {
 
         var steps: Int { buffer.summary.steps }
 
-        /// Asks, under a name, for what is behind a cursor.
+        /// Submits a query for the changes after `cursor`; its answer is recorded under `name`.
         mutating func ask(
             _ name: String,
             after cursor: ChangeCursor,
@@ -50,13 +50,13 @@ struct ChangeBufferTests {
             pass([], [query])
         }
 
-        /// A turn of the loop that has brought a sale at each location; nil: an item was changed.
+        /// Publishes one batch with a sale at each given location, where nil stands for a change to an item.
         mutating func write(_ locations: [LocationID?], entries: Int? = nil, lines: Int = 1) {
             let rows = locations.map { location in
                 last += 1
-                // The rows of one entry, or an entry each.
+                // If `entries` is set, all rows belong to that one entry; otherwise each row has its own.
                 var row = JournalRow.sample(last, at: location, entries.map(UInt64.init) ?? last)
-                // With a movement it is told by its beginning, without one by all of it.
+                // A row's location is read from its first movement if it has one, and otherwise from the whole row.
                 if let location, !last.isMultiple(of: 3) {
                     row.movements = Array(repeating: movement(at: location), count: lines)
                 }
@@ -90,7 +90,7 @@ struct ChangeBufferTests {
             }
         }
 
-        /// What was answered since the last time: the rows, by name.
+        /// Returns the row numbers of the answers since the last call, by query name.
         func answers() -> [String: [UInt64]] { told.take() }
     }
 
@@ -100,7 +100,7 @@ struct ChangeBufferTests {
         func add(_ name: String, _ result: ChangeQuery.Result) {
             let found = (try? result.get())?.changes.map(\.entry.row.sequence)
             rows.withLock { rows in
-                #expect(rows[name] == nil, "one answer to \(name)")
+                #expect(rows[name] == nil, "\(name) was answered twice")
                 rows[name] = found ?? [0]
             }
         }
@@ -113,7 +113,9 @@ struct ChangeBufferTests {
         }
     }
 
-    @Test func `who follows a location is told of that, and of items`() throws {
+    @Test func `a subscriber to one location gets that location's changes and all item changes`()
+        throws
+    {
         var publisher = try Desk()
         publisher.write(["s1", "s2", nil, "s1"])
         publisher.ask("late", after: .position(Position(0)), of: "s1")
@@ -128,7 +130,7 @@ struct ChangeBufferTests {
         #expect(publisher.answers() == ["s1": [6]])
     }
 
-    @Test func `where nothing changes it is said so when patience is over`() throws {
+    @Test func `a subscriber gets an empty answer at its timeout if nothing has changed`() throws {
         var publisher = try Desk()
         publisher.write(["s1"])
         publisher.ask("s2", after: .sequence(0), of: "s2", timeout: .seconds(2))
@@ -144,7 +146,9 @@ struct ChangeBufferTests {
     }
 
     @Test(arguments: [0, 100, 195, 199, 201] as [UInt64])
-    func `as many rows are read as were asked for, wherever a turn ends`(after: UInt64) throws {
+    func `a change query returns exactly its limit of rows, even across applied batches`(
+        after: UInt64
+    ) throws {
         var publisher = try Desk()
         publisher.write(Array(repeating: "s1", count: 200))
         for _ in 0..<15 { publisher.write(["s1", "s1"]) }
@@ -154,7 +158,9 @@ struct ChangeBufferTests {
         }
     }
 
-    @Test func `the rows of an entry come together`() throws {
+    @Test func `the rows of one log entry are delivered together, even beyond the query's limit`()
+        throws
+    {
         var publisher = try Desk()
         publisher.write(["s1", "s2", "s1", "s1"], entries: 4)
         publisher.write(["s1"])
@@ -163,7 +169,9 @@ struct ChangeBufferTests {
         #expect(publisher.answers() == ["s1": [1, 3, 4], "all": [1, 2, 3, 4]])
     }
 
-    @Test func `long rows come a few at a time, but an entry's together`() throws {
+    @Test func `large rows are delivered a few at a time, but one entry's rows are never split`()
+        throws
+    {
         var publisher = try Desk()
         for _ in 0..<3 { publisher.write(["s1", "s1", "s1"], lines: 1_500) }
         publisher.write(Array(repeating: "s1", count: 9), entries: 18, lines: 1_500)
@@ -174,8 +182,8 @@ struct ChangeBufferTests {
         }
     }
 
-    /// Its item has no name here, so reading it whole fails.
-    @Test func `a sale is read whole only for those whom it concerns`() throws {
+    /// The test removes the item's name, so fully decoding a sale fails.
+    @Test func `a sale's row is fully decoded only for subscribers to its location`() throws {
         var publisher = try Desk()
         publisher.names.skus = [:]
         publisher.ask("s1", after: .sequence(0), of: "s1")
@@ -185,7 +193,7 @@ struct ChangeBufferTests {
         #expect(publisher.answers() == ["s2": [0]])
     }
 
-    @Test func `all who are told of a row share it, whatever was read between`() throws {
+    @Test func `subscribers share one decoded copy of a journal row`() throws {
         var publisher = try Desk()
         publisher.write(["s1", "s2", "s1", "s1", "s2", "s2"])
         let shared = Mutex<[UInt64: [SharedChange]]>([:])
@@ -204,9 +212,10 @@ struct ChangeBufferTests {
         }
     }
 
-    /// Counted, not timed: what one write costs must not grow with those whom it doesn't concern, nor with what
-    /// is kept.
-    @Test func `a write costs the same with ten followers and with two hundred, early and late`()
+    /// The test counts steps instead of measuring time.
+    ///
+    /// A write's cost must grow neither with the number of unaffected subscribers nor with the number of retained rows.
+    @Test func `publishing a change costs the same however many subscribers and rows there are`()
         throws
     {
         func steps(followers: Int, before: Int) throws -> Int {

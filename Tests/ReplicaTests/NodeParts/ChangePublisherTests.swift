@@ -10,7 +10,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Those who wait for changes, from many threads, at a desk with a reader's thread.
+/// Subscribers that wait for changes from a `ChangePublisher`, which runs with a real reader thread.
 struct ChangePublisherTests {
     private final class Answers: Sendable {
         private let list = Mutex<[Int: [String]]>([:])
@@ -72,13 +72,15 @@ struct ChangePublisherTests {
 
     private static let notReady = "\(QueryFailure.read(.notReady))"
 
-    @Test func `who waits is answered at the deadline, and at the end`() async throws {
+    @Test func `a waiting subscriber is answered at its deadline, or when the publisher ends`()
+        async throws
+    {
         let publisher = try Desk()
         publisher.ask(1, timeout: .seconds(1))
         publisher.ask(2, timeout: .minutes(1))
         publisher.publisher.tick(now: .now() - .seconds(1))
         #expect(publisher.answers(1) == [])
-        // The book looks at the clock itself.
+        // The buffer reads the real clock itself, so the test has to wait for the deadline.
         try await eventually {
             publisher.publisher.tick(now: .now())
             return publisher.answers(1) == ["0"]
@@ -91,7 +93,8 @@ struct ChangePublisherTests {
         #expect(publisher.answers(1) == ["0"])
     }
 
-    @Test func `a change is told at once, and those that follow it together at the next tick`()
+    @Test
+    func `the first change is published at once, and the following ones together at the next tick`()
         async throws
     {
         let publisher = try Desk()
@@ -106,21 +109,23 @@ struct ChangePublisherTests {
         #expect(publisher.answers(2) == [])
         publisher.publisher.tick(now: .now())
         try await eventually { publisher.answers(2) == ["8"] }
-        // A tick without news ends the rest.
+        // After a tick without changes, the next change is published at once again.
         publisher.publisher.tick(now: .now())
         publisher.ask(3, after: 9)
         publisher.write(10)
         try await eventually { publisher.answers(3) == ["1"] }
     }
 
-    @Test func `more than there is room for are sent away`() async throws {
+    @Test func `subscribers beyond the publisher's limit are refused as overloaded`() async throws {
         let publisher = try Desk(waitersMax: 2)
         for name in 1...3 { publisher.ask(name) }
         #expect(publisher.answers(3) == ["\(QueryFailure.read(.overloaded))"])
         #expect(publisher.publisher.counts.followers == 2)
     }
 
-    @Test func `nobody waits for a file that is being exchanged`() async throws {
+    @Test func `subscribers get a not-ready error while the database file is being replaced`()
+        async throws
+    {
         let publisher = try Desk()
         publisher.ask(1, after: 1)
         try await eventually("a cursor ahead is answered") { publisher.answers(1).count == 1 }

@@ -10,7 +10,8 @@ struct DatabaseMonitorTests {
         NodeInstant(nanoseconds: (1_000 + milliseconds) * 1_000_000)
     }
 
-    @Test func `a slow transaction is no trouble while there is room`() {
+    @Test func `a slow database transaction counts as a stall only once the backlog is half full`()
+    {
         var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         for time in stride(from: UInt64(0), to: 60_000, by: 100) {
             watch.check(backlog: 49, of: 100, at: at(time))
@@ -21,7 +22,7 @@ struct DatabaseMonitorTests {
         #expect(watch.trouble == .stalled)
     }
 
-    @Test func `work puts trouble off, and ends none`() {
+    @Test func `database activity postpones a stall verdict, but does not clear one`() {
         var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         watch.check(backlog: 60, of: 100, at: at(0))
         watch.note(activityCount: 1, at: at(600))
@@ -35,7 +36,8 @@ struct DatabaseMonitorTests {
         #expect(watch.trouble == .stalled)
     }
 
-    @Test func `a database at work has ten times as long for a transaction`() {
+    @Test
+    func `a database that shows activity gets ten times the timeout before it counts as stalled`() {
         var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         for time in stride(from: UInt64(0), to: 15_000, by: 100) {
             watch.note(activityCount: Int(time), at: at(time))
@@ -44,7 +46,7 @@ struct DatabaseMonitorTests {
         }
     }
 
-    @Test func `who holds the database is asked for now and then, and named`() {
+    @Test func `the monitor periodically looks for processes that lock a stalled database`() {
         var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         watch.check(backlog: 60, of: 100, at: at(0))
         var asks = watch.shouldFindHolders(at: at(0))
@@ -65,7 +67,7 @@ struct DatabaseMonitorTests {
         #expect(watch.holders == nil)
     }
 
-    @Test func `a full disk is known at once, and forgotten with the next transaction`() {
+    @Test func `a full disk is reported at once, and cleared by the next successful commit`() {
         var watch = DatabaseMonitor(timeoutMilliseconds: 1_000)
         watch.failed(DatabaseError(.full, "no room"))
         watch.check(backlog: 1, of: 100, at: at(0))
@@ -78,7 +80,9 @@ struct DatabaseMonitorTests {
         #expect(watch.waited(at: at(9_000)) == 0)
     }
 
-    @Test func `those who have a transaction open are found among the system's locks`() {
+    @Test
+    func `processes with an open SQLite transaction are found in the system's list of file locks`()
+    {
         let locks = """
             1: POSIX  ADVISORY  READ 4711 fe:01:262157 123 123
             1: -> POSIX  ADVISORY  WRITE 99 fe:01:262157 123 123

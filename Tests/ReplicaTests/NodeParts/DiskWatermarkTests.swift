@@ -7,7 +7,7 @@ import Testing
 @testable import Replica
 
 struct DiskWatermarkTests {
-    @Test func `rule 27: a log that ends before what had settled in it has forgotten`() {
+    @Test func `rule 27: a log that is shorter than a peer remembers counts as rolled back`() {
         let remembered = DiskWatermark(starts: 1, startNonce: 5, settled: 40)
         var marks = DiskWatermarks()
         for startNonce: UInt64 in [5, 6] { marks.countStart(of: "n1", startNonce: startNonce) }
@@ -15,7 +15,8 @@ struct DiskWatermarkTests {
         #expect(!marks.hasRolledBack(remembered, of: "n1", last: 40))
     }
 
-    @Test func `a disk is in order for those who remember none of its starts, or one long ago`() {
+    @Test func `a peer that remembers no start of a node, or a very old one, reports no rollback`()
+    {
         var marks = DiskWatermarks()
         for startNonce in 1...UInt64(DiskWatermarks.startNoncesMax + 2) {
             marks.countStart(of: "n1", startNonce: startNonce)
@@ -26,7 +27,10 @@ struct DiskWatermarkTests {
         }
     }
 
-    @Test func `rule 27: a copy is told from its original once that has started again`() throws {
+    @Test
+    func `rule 27: an old copy of a data directory is detected if the original has run since`()
+        throws
+    {
         let folder = try TemporaryDirectory()
         func start() throws -> DiskWatermarks {
             try DiskWatermarks(starting: "n1", in: DataDirectory(path: folder.path))
@@ -45,7 +49,7 @@ struct DiskWatermarkTests {
 
         try copy.write(to: file)
         let rewound = try start()
-        // What it says of itself makes nobody forget.
+        // The rolled-back node's own report does not erase what its peer remembers.
         remembered.advance(to: rewound["n1"])
         #expect(hasRolledBack(rewound))
         for _ in 1...20 { #expect(hasRolledBack(try start())) }
@@ -54,7 +58,7 @@ struct DiskWatermarkTests {
         #expect(throws: NodeStartError.self) { try start() }
     }
 
-    @Test func `a frame of marks is read as it was written, or refused`() {
+    @Test func `a watermarks frame survives encoding, but not damage or truncation`() {
         let frame = WatermarksFrame(
             own: DiskWatermark(starts: 1, startNonce: .max, settled: 3),
             yours: DiskWatermark(starts: 4, startNonce: 5, settled: 6),

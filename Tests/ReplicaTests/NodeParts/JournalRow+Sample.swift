@@ -1,7 +1,7 @@
 import Ledger
 
 extension JournalRow {
-    /// A sale at a location; nil: an item was changed.
+    /// Returns a sample row for a sale at `location`, or for a change to an item if `location` is nil.
     static func sample(
         _ sequence: UInt64,
         at location: LocationID?,

@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// Whom a node dials and lets in while the members change.
+/// Which peers a node dials and accepts while the membership changes.
 @Suite struct PeerDirectoryTests {
     private static let here = Incarnation(rawValue: 7)
 
@@ -50,7 +50,7 @@ import Testing
         directory.authorize(peer, incarnation: Self.here, returnAddress: nil) == .welcome
     }
 
-    @Test func `who is removed is let in until that is committed`() throws {
+    @Test func `a removed node may still connect until its removal is committed`() throws {
         try withDirectory { directory in
             let joint = try members(["n1", "n2"], outgoing: ["n1", "n2", "n3"])
             let left = try members(["n1", "n2"], retired: ["n3"])
@@ -73,7 +73,7 @@ import Testing
     }
 
     @Test(arguments: [["n1", "n2", "n3"], ["n2", "n3"]] as [[NodeID]])
-    func `a leader that removes itself is let in until another leads`(
+    func `a leader that removes itself may still connect until another node leads`(
         settings: [NodeID]
     ) throws {
         try withDirectory(knowing: settings) { directory in
@@ -91,7 +91,9 @@ import Testing
         }
     }
 
-    @Test func `who comes by is answered where it says, and members where the log says`() throws {
+    @Test func `a non-member is dialled at its return address, and a new member at its logged one`()
+        throws
+    {
         try withDirectory(knowing: ["n1"]) { directory in
             #expect(directory.peers == ["n1": PeerAddress(host: "n1", port: 1)])
             let four = try members(["n1", "n2", "n4"])
@@ -110,8 +112,10 @@ import Testing
         }
     }
 
-    /// A node that is being brought up to date may know none but the members of long ago.
-    @Test func `a leader that the operator named is answered, member or not`() throws {
+    /// A node that is catching up may know only a long-outdated membership.
+    @Test func `a node named in the settings may connect and is dialled, even if it is no member`()
+        throws
+    {
         try withDirectory(knowing: ["n3", "n4", "n5"]) { directory in
             let founders = try members(["n1", "n2", "n3"])
             directory.update(founders, committed: founders, leader: nil)
@@ -122,12 +126,14 @@ import Testing
                 returnAddress: PeerAddress(host: "n5", port: 5)
             )
             #expect(verdict == .welcome)
-            // At the address that the operator gave.
+            // The address from the settings wins over the node's return address.
             #expect(directory.peers["n5"] == PeerAddress(host: "n5", port: 1))
         }
     }
 
-    @Test func `a node with another data directory than before is refused`() throws {
+    @Test func `a peer that connects with a different data directory than before is refused`()
+        throws
+    {
         try withDirectory { directory in
             #expect(lets(in: "n1", directory))
             let wiped = directory.authorize(

@@ -7,8 +7,7 @@ import Testing
 
 struct RequestCoalescerTests {
     @Test
-    func
-        `a thousand questions take two exchanges, and none is answered by one that began before it`()
+    func `1,000 requests share two round trips, and none gets a reply that predates it`()
         async throws
     {
         let loop = MultiThreadedEventLoopGroup.singleton.next()

@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// What a node accepts from a caller for its replies and its log.
+/// The trace headers and paths that a node accepts from a caller, to repeat in its replies and its log.
 @Suite struct RequestTraceTests {
     private static let trace = "0123456789abcdef0123456789abcdef"
     private static let parent = "00000000000000a1"
@@ -18,7 +18,10 @@ import Testing
         ("00-\(trace)-0000000000000000-01", false), ("00-\(trace)-\(parent)", false),
         ("00-\(trace)-\(parent)-1", false), ("01-\(trace)-\(parent)-00-a b", false),
     ])
-    func `a traceparent must have the form of W3C Trace Context`(text: String, isValid: Bool) {
+    func `a traceparent header is accepted only in the W3C Trace Context format`(
+        text: String,
+        isValid: Bool
+    ) {
         #expect(RequestTrace { _ in text }.traceparent == (isValid ? text : nil))
     }
 
@@ -27,11 +30,16 @@ import Testing
         (String(repeating: "x", count: 129), false), ("", false), ("a caller.name=admin", false),
         ("a\r\nset-cookie:b", false), ("ação", false),
     ])
-    func `a request id is short and printable`(text: String, isValid: Bool) {
+    func `a request id header must be at most 128 printable ASCII characters without spaces`(
+        text: String,
+        isValid: Bool
+    ) {
         #expect(RequestTrace { _ in text }.requestID == (isValid ? text : nil))
     }
 
-    @Test func `no damaged value can forge a header or a log line`() {
+    @Test
+    func `a malformed trace header cannot inject characters into a response header or a log line`()
+    {
         var random = SplitMix(seed: 7)
         var accepted = 0
         for _ in 0..<5_000 {
@@ -59,7 +67,7 @@ import Testing
     }
 
     @Test(arguments: ["192.0.2.1", "2001:db8::7", "::1"])
-    func `a log shows the whole address`(text: String) {
+    func `an IP address is written to the log in full`(text: String) {
         #expect(IPAddress(text)?.description == text)
     }
 }

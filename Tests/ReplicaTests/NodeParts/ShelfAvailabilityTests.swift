@@ -5,14 +5,14 @@ import Testing
 @testable import Node
 @testable import Replica
 
-/// What the digital channel is shown of stores with agents.
+/// The availability that online customers are shown for stores that have an agent.
 @Suite struct ShelfAvailabilityTests {
     private static let watermark = SalesWatermark(
         time: LogTime(microseconds: 900),
         position: Position(10)
     )
 
-    /// A shelf whose agent, if it has one, last reported at the time 100.
+    /// Returns a store's stock level; the store's agent, if it has one, last reported at time 100.
     private func shelf(
         _ id: String,
         onHand: Quantity,
@@ -55,7 +55,7 @@ import Testing
             "\(shown.available) \(shown.guaranteed) \(shown.isConnected) \(shown.knownThrough?.microseconds ?? 0)"
     }
 
-    @Test func `allotted units are shown, and aren't guaranteed`() {
+    @Test func `units allotted to a store are shown as available, but not as guaranteed`() {
         #expect(
             shown(shelf("a", onHand: 7, allotment: 7, connected: true), at: "a") == "7 0 true 900"
         )
@@ -66,7 +66,8 @@ import Testing
         #expect(shown(shelf("a", onHand: 10, connected: nil), at: "a") == "10 10 true 0")
     }
 
-    @Test func `over all locations, only the stores that have units make the number stale`() {
+    @Test
+    func `a disconnected store makes the total availability stale only if that store has units`() {
         let connected = shelf("a", onHand: 7, allotment: 7, connected: true)
         #expect(shown(connected, shelf("b", onHand: 0, connected: false)) == "7 0 true 900")
         #expect(
@@ -79,7 +80,7 @@ import Testing
         )
     }
 
-    @Test func `the watermark says nothing of a store that connected after it`() {
+    @Test func `the sales watermark does not apply to a store that connected after it`() {
         let late = shelf("a", onHand: 7, allotment: 7, connected: true, since: 11)
         #expect(shown(late) == "7 0 true 100" && shown(late, at: "a") == "7 0 true 100")
     }

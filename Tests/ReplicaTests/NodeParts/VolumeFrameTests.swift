@@ -7,9 +7,7 @@ import Testing
 
 struct VolumeFrameTests {
     @Test
-    func
-        `a frame is read as it was written, and one that is spoilt is refused or reads as its bytes`()
-    {
+    func `a corrupted volume frame fails to decode or re-encodes to the same bytes`() {
         var random = SplitMix(seed: 14)
         let volume = Volume(rows: 7...90, checksum: 0xFEED_F00D)
         for frame in [

@@ -1,8 +1,8 @@
 public import Ledger
 
-/// Names in tests are written as they are.
+/// Lets tests write identifiers as string literals.
 extension ClientIdentifier {
-    /// A name that the test knows to be valid.
+    /// Creates an identifier without validating it.
     public init(stringLiteral text: String) { self.init(unchecked: text) }
 }
 

@@ -15,57 +15,57 @@ extension InMemoryLedgerState: ReplicaState {
     ) -> Position { header.position }
 }
 
-/// Whole replicas in one thread: every message, log write and clock is in the test's hand.
+/// A cluster of `ReplicaCore`s on one thread, in which the test controls every message, log write and clock.
 struct TestCluster {
     typealias Core = ReplicaCore<LedgerMachine<InMemoryLedgerState>>
 
     var nodes: [NodeID: Core] = [:]
     let ids: [NodeID]
-    /// One clock for all: nobody compares readings of two nodes.
+    /// The monotonic clock, which all nodes can share because readings of different nodes are never compared.
     var now = NodeInstant(nanoseconds: 1_000_000_000)
     var wall: UInt64 = 1_700_000_000_000_000
-    /// By how many microseconds a node's wall clock is wrong.
+    /// The error of each node's wall clock, in microseconds.
     var wallErrors: [NodeID: Int64] = [:]
-    /// Nodes of the first version, which know nothing of clocks.
+    /// The nodes that act like the first protocol version, and so get no clock queries.
     var tellsNoTime: Set<NodeID> = []
-    /// What nodes tell of their clocks doesn't arrive.
+    /// Whether replies to clock queries are dropped.
     var losesTimes = false
-    /// The fewest requests that a leader proposes.
+    /// The minimum number of queued requests for which a leader makes a proposal.
     var proposalMin = 1
     var verdicts: [SubmitToken: WriteResult<Answer>] = [:]
-    /// In the order in which they were given.
+    /// All write verdicts, in the order in which the nodes gave them.
     var allVerdicts: [WriteVerdict<Answer>] = []
     var reads: [ReadTicket: ReadVerdict] = [:]
     var inbox: [(to: NodeID, input: ReplicaInput)] = []
     var cut: Set<NodeID> = []
-    /// Nodes to which the others know that they have no connection.
+    /// The nodes that the others know to be disconnected.
     var disconnected: Set<NodeID> = []
-    /// Nodes whose logs' writes don't end, and the newest of each.
+    /// The nodes whose log writes never complete, each with its latest ticket.
     private var stalled: [NodeID: Ticket] = [:]
-    /// Bytes a second at which entries and pieces of states travel from one node to another; all else waits behind them.
+    /// The links' rate in bytes per second for entries and snapshot chunks; other messages queue behind those.
     var lineRate: UInt64?
     private var lineFreeAt: [[NodeID]: NodeInstant] = [:]
-    /// How many of them have.
+    /// The total bytes that have been sent at `lineRate`.
     private(set) var carriedBytes = 0
-    /// Whether much waits for every socket.
+    /// Whether every link reports that a lot of data is queued for its socket.
     var isCongested = false
-    /// These take nothing in, not even ticks.
+    /// The nodes that ignore all inputs, even ticks.
     var busy: Set<NodeID> = []
-    /// Nodes that have time for one entry a turn.
+    /// The nodes that have time to apply only one entry per turn.
     var overworked: Set<NodeID> = []
-    /// What a node says arrives so many nanoseconds later.
+    /// The delay of each node's outgoing messages, in nanoseconds.
     var delays: [NodeID: UInt64] = [:]
     private var inFlight: [(due: NodeInstant, to: NodeID, input: ReplicaInput)] = []
     var admin: [AdminToken: AdminResult] = [:]
-    /// Copies of states that were taken, by the node that has them.
+    /// The snapshots that each node has taken, by position.
     var copies: [NodeID: [LogPosition: InMemoryLedgerState]] = [:]
-    /// Which piece of a state is lost on its way, by its number; each once.
+    /// The numbers of the snapshot chunks to drop, counted in sending order.
     var lostChunks: Set<Int> = []
     var sentChunks = 0
-    /// Offsets that were asked for, in order.
+    /// The offsets of all snapshot chunk requests, in order.
     var requestedOffsets: [UInt64] = []
     var installs: [NodeID] = []
-    /// A copy's length; its contents stand for the state they name.
+    /// The simulated size of a snapshot, whose bytes are only filler for the state in `copies`.
     var copyBytes: UInt64 = 2_500_000
     private var lastToken: UInt64 = 0
 
@@ -91,7 +91,7 @@ struct TestCluster {
         }
     }
 
-    /// A new life of a node, which has forgotten everything but what is given.
+    /// Restarts a node with only the given entries and term.
     mutating func restart(_ id: NodeID, entries: [Entry] = [], term: Term = 0) throws {
         nodes[id] = try Core(
             settings: ReplicaSettings(
@@ -120,7 +120,7 @@ struct TestCluster {
         if !busy.contains(id) { nodes[id]?.step(input, now: now) }
     }
 
-    /// One turn of a node: its effects are carried out at once, its messages are queued.
+    /// Runs one turn of a node, carries out its effects at once, and queues its messages.
     mutating func flush(_ id: NodeID, until isTimeUp: () -> Bool = { false }) {
         let isOverworked = overworked.contains(id)
         var effects = ReplicaEffects<Answer>()
@@ -200,7 +200,7 @@ struct TestCluster {
         }
     }
 
-    /// What the disks would do with copies of states and their pieces, at once.
+    /// Simulates the driver's disk work for snapshots and their chunks, which completes at once.
     private mutating func carryStates(_ effects: ReplicaEffects<Answer>, of id: NodeID) {
         guard let node = nodes[id] else { return }
         for peer in effects.takeSnapshots {
@@ -245,7 +245,7 @@ struct TestCluster {
         nodes[id]?.finishInstall(LedgerMachine(copy))
     }
 
-    /// The process ends: the others find their connections broken, and so many times in all that they can't reach it.
+    /// Kills a node; each other node is notified `times` times that it is unreachable.
     mutating func kill(_ node: NodeID, noticed times: Int) {
         cut.insert(node)
         disconnected.insert(node)
@@ -261,7 +261,7 @@ struct TestCluster {
         settle()
     }
 
-    /// Drops the log of every node up to where it is applied.
+    /// Compacts the log of every reachable node up to its applied index.
     mutating func compactAll() {
         for id in ids where !cut.contains(id) {
             guard let applied = nodes[id]?.appliedIndex, applied > 0 else { continue }
@@ -270,7 +270,7 @@ struct TestCluster {
         settle()
     }
 
-    /// Asks a node as an admin would, and runs until it answers.
+    /// Sends an admin request to a node, and runs until that node answers.
     mutating func administer(_ request: AdminRequest, at id: NodeID) -> AdminResult? {
         lastToken += 1
         let token = AdminToken(rawValue: lastToken)
@@ -283,7 +283,7 @@ struct TestCluster {
         return admin[token]
     }
 
-    /// Delivers what is queued, and what that leads to, until nothing is.
+    /// Delivers queued inputs and runs turns until no input is left.
     mutating func settle() {
         for id in ids { flush(id) }
         while !inbox.isEmpty {
@@ -294,7 +294,7 @@ struct TestCluster {
         }
     }
 
-    /// Moves the clocks on, tick by tick, delivering everything in between.
+    /// Advances the clocks tick by tick, delivering all due messages after each tick.
     mutating func run(ticks: Int) {
         for _ in 0..<ticks {
             now = now.advanced(byNanoseconds: Self.tick)
@@ -308,13 +308,13 @@ struct TestCluster {
         }
     }
 
-    /// Time passes on all clocks, and nothing happens.
+    /// Advances all clocks without ticks or turns, as if every node were paused.
     mutating func pass(seconds: UInt64) {
         now = now.advanced(byNanoseconds: seconds * 1_000_000_000)
         wall += seconds * 1_000_000
     }
 
-    /// Runs until somebody leads whom a majority can reach.
+    /// Runs until a reachable node leads and has applied an entry, and returns that node.
     mutating func electLeader() throws -> NodeID {
         for _ in 0..<500 {
             run(ticks: 1)
@@ -349,7 +349,7 @@ struct TestCluster {
         return token
     }
 
-    /// Submits and runs until there is a verdict.
+    /// Submits a command, and runs until it has a verdict.
     mutating func execute(_ command: Command, id: String, at node: NodeID) -> WriteResult<Answer>? {
         let token = submit(command, id: id, at: node)
         settle()
@@ -357,14 +357,14 @@ struct TestCluster {
         return verdicts[token]
     }
 
-    /// The age a node would claim now.
+    /// Returns the staleness bound that a node would report now, in nanoseconds.
     func age(_ id: NodeID) -> UInt64? {
         nodes[id]?.completeAsOf.map { now.nanoseconds(since: $0) }
     }
 }
 
 extension ReplicaInput {
-    /// The bytes of a message that may be long.
+    /// The payload size of a message that can be large, and whether it is a Raft message; nil for other inputs.
     fileprivate var load: (count: Int, isOfConsensus: Bool)? {
         switch self {
         case .peer(.snapshotChunk(_, let chunk), _): return (chunk.bytes.count, false)
@@ -429,7 +429,7 @@ extension StockLine {
     }
 }
 
-/// `#require` for what a mutating call gave, which the macro can't take in.
+/// Works like `#require` for the result of a mutating call, which that macro can't take as its argument.
 func unwrap<Value>(_ value: Value?) throws -> Value {
     guard let value else { throw MissingValue() }
     return value
