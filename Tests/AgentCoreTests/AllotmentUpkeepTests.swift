@@ -6,7 +6,9 @@ import Testing
 
 @Suite("Rights between the marks")
 struct AllotmentUpkeepTests {
-    @Test("Below the low mark more is asked for, once; above the high one the rest is given back")
+    @Test(
+        "An agent requests one grant below the low watermark, and returns the units above the high watermark"
+    )
     func staysBetween() {
         var shop = Shop()
         #expect(shop.stock().usableAllotment == 8)
@@ -26,7 +28,7 @@ struct AllotmentUpkeepTests {
         shop.expectAgreement()
     }
 
-    @Test("Marks follow what is sold, within bounds")
+    @Test("Watermarks follow an item's recent sales, within their bounds")
     func followsDemand() {
         let marks = AllotmentWatermarks()
         #expect(marks.watermarks(sold: 0, hours: 24) == (2, 8))
@@ -34,7 +36,7 @@ struct AllotmentUpkeepTests {
         #expect(marks.watermarks(sold: .max / 16, hours: 1).high == marks.highMax)
     }
 
-    @Test("Nothing is asked for again while a request is out")
+    @Test("An agent sends no second grant request while one is in flight")
     func requestsOnce() {
         var shop = Shop()
         _ = shop.begin(.sell(Sell(lines: [Shop.line(20)])))
@@ -53,7 +55,7 @@ struct AllotmentUpkeepTests {
         shop.expectAgreement()
     }
 
-    @Test("What the ledger recalls is given back, once")
+    @Test("An agent gives recalled units back exactly once")
     func answersRecall() {
         var shop = Shop()
         let recall = RecallAllotment(
@@ -67,7 +69,7 @@ struct AllotmentUpkeepTests {
         shop.expectAgreement()
     }
 
-    @Test("A recall while the shop is cut off is answered when it is back")
+    @Test("A recall issued while the store is offline is answered after it reconnects")
     func answersLateRecall() {
         var shop = Shop()
         shop.cut()
@@ -82,7 +84,7 @@ struct AllotmentUpkeepTests {
         shop.expectAgreement()
     }
 
-    @Test("A grant whose answer is lost strands units until the feed tells of them")
+    @Test("Units of a grant whose answer is lost stay unusable until the feed reports the grant")
     func losesAnswers() {
         var shop = Shop()
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(20)])))
@@ -94,7 +96,9 @@ struct AllotmentUpkeepTests {
         shop.expectAgreement()
     }
 
-    @Test("An archived item is not asked for again and again, and keeps nothing from others")
+    @Test(
+        "An archived item is not requested repeatedly, and does not block the grants of other items"
+    )
     func skipsArchived() {
         var shop = Shop()
         shop.sell(10, Shop.cup)
@@ -107,7 +111,7 @@ struct AllotmentUpkeepTests {
     }
 
     @Test(
-        "Rights are revoked: what was sold on them is flagged, and the agent goes on in the next epoch"
+        "After its allotment is revoked, an agent resubmits its offline sales unchanged in the next epoch"
     )
     func goesOnAfterRevocation() {
         var shop = Shop()
@@ -135,7 +139,7 @@ struct AllotmentUpkeepTests {
         shop.expectAgreement()
     }
 
-    @Test("A revocation of a connected agent is noticed through the feed")
+    @Test("A connected agent learns from the feed that its allotment was revoked")
     func noticesRevocation() {
         var shop = Shop()
         shop.cluster.apply(

@@ -24,7 +24,8 @@ import Testing
         )
     }
 
-    @Test func `receipts are numbered by day without a gap, and add up`() {
+    @Test
+    func `receipts are numbered per day without gaps, and their totals match the day's takings`() {
         var shop = Shop()
         shop.cut()
         var numbers: [String?] = []
@@ -43,7 +44,7 @@ import Testing
         shop.expectAgreement()
     }
 
-    @Test func `a receipt is found for a hundred days`() {
+    @Test func `a receipt can be looked up for a hundred days, and is then deleted`() {
         var settings = AgentSettings()
         settings.retainedFactsMin = 2
         var shop = Shop(settings: settings)
@@ -60,7 +61,9 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `what is in hand is sold beyond the book, and marked`(isCutOff: Bool) {
+    func `goods in the customer's hand are sold beyond the recorded stock, and marked as overdrawn`(
+        isCutOff: Bool
+    ) {
         var shop = Shop()
         if isCutOff { shop.cut() }
         let all = Command.sell(Sell(lines: [Shop.line(101)]))
@@ -71,7 +74,10 @@ import Testing
         #expect(shop.level().onHand == -1)
     }
 
-    @Test func `parts of a count add up, and are booked once and as they were shown`() {
+    @Test
+    func
+        `partial counts add up, and can be booked only once and only with the totals that were shown`()
+    {
         var shop = Shop()
         let id = shop.mint()
         for _ in 1...2 { shop.submit(count(60, book: 100)) { ($0.id, $0.countStep) = (id, .part) } }
@@ -90,7 +96,10 @@ import Testing
         #expect(shop.level().onHand == 94)
     }
 
-    @Test func `the bound holds while cut off, and never for what has happened`() {
+    @Test
+    func
+        `the store's quantity bound applies offline, but the ledger never applies it to recorded facts`()
+    {
         var shop = Shop()
         var edit = UpsertLocation(id: Shop.location, name: "Porto")
         edit.quantityBound = 50

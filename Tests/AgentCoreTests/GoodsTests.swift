@@ -8,7 +8,7 @@ struct GoodsTests {
     private let reason = Reference(unchecked: "CHECK")
     private let depot = LocationID(unchecked: "depot")
 
-    @Test("What is received while cut off can be sold at once, and is nobody else's")
+    @Test("Goods received offline join the agent's allotment, and can be sold immediately")
     func receives() {
         var shop = Shop()
         shop.cut()
@@ -21,7 +21,9 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("A negative correction, damage and what is shipped take from the rights first")
+    @Test(
+        "Negative adjustments and damage reduce the allotment, but writing off damaged units does not"
+    )
     func usesAllotmentFirst() {
         var shop = Shop()
         shop.cut()
@@ -43,7 +45,7 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("More than is unavailable can't be written off, or made fit again")
+    @Test("A store can't write off or restore more units than are marked unavailable")
     func bindsWriteOff() {
         var shop = Shop()
         let writeOff = shop.submit(.writeOff(WriteOff(lines: [Shop.line(1)], reason: reason)))
@@ -58,7 +60,7 @@ struct GoodsTests {
         }
     }
 
-    @Test("A correction, damage and a write-off without a reason are refused")
+    @Test("An adjustment, a damage report or a write-off without a reason is refused")
     func wantsReasons() {
         var shop = Shop()
         for command in [
@@ -70,7 +72,9 @@ struct GoodsTests {
         }
     }
 
-    @Test("A count is a difference to the agent's own book, sales of the day included")
+    @Test(
+        "A count is booked as the difference from the agent's own stock, which includes its offline sales"
+    )
     func counts() {
         var shop = Shop()
         shop.cut()
@@ -87,7 +91,9 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("What comes back of an own sale is taken back once, and can be sold again")
+    @Test(
+        "Units of a store's own sale can be returned only once, and restocked units can be sold again"
+    )
     func takesBack() throws {
         var shop = Shop()
         shop.cut()
@@ -124,7 +130,7 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("A sale of another store comes back; one that nobody knows is a conflict, not a refusal")
+    @Test("An offline return of an unknown sale is accepted, and opens a conflict in the ledger")
     func takesBackOthers() {
         var shop = Shop()
         shop.cut()
@@ -142,7 +148,7 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("A pick-up is handed over while cut off, once")
+    @Test("A reservation can be picked up offline, but only once")
     func handsOver() {
         var shop = Shop()
         let id = ReservationID(unchecked: "order-1")
@@ -174,7 +180,7 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("Transfers leave and arrive, as far as was agreed")
+    @Test("An offline store can ship and receive transfers, up to their requested quantities")
     func transfers() {
         var shop = Shop()
         let out = TransferID(unchecked: "out")
@@ -210,7 +216,7 @@ struct GoodsTests {
             transfer: back,
             lines: [ArrivalLine(sku: Shop.tea, ok: 2, rejected: 1)]
         )
-        // The copy doesn't know yet that they were shipped; they are here all the same.
+        // The goods arrive although the mirror doesn't show them as shipped yet.
         #expect(shop.submit(.receiveTransfer(arrival)).receipt != nil)
         #expect(shop.stock().usableAllotment == 7)
         #expect(shop.stock().unavailable == 1)
@@ -221,7 +227,7 @@ struct GoodsTests {
         shop.expectAgreement()
     }
 
-    @Test("What isn't in the catalogue is received, and waits there without rights")
+    @Test("An item that isn't in the catalogue can be received but not sold, and opens a conflict")
     func receivesUnknown() {
         var shop = Shop()
         let sku = SKU(unchecked: "NEW")
@@ -230,7 +236,7 @@ struct GoodsTests {
         #expect(shop.cluster.conflicts.map(\.kind) == [.unknownItem])
     }
 
-    @Test("Requests that make no sense are told so, and not remembered")
+    @Test("Malformed till requests are refused without using up their request id")
     func refusesNonsense() {
         var shop = Shop()
         let elsewhere = StockLine(sku: Shop.tea, location: depot, quantity: 1)

@@ -7,7 +7,9 @@ import Testing
 
 @Suite("Who the agent is")
 struct IdentityTests {
-    @Test("A database that is behind the ledger is an old copy: it sells no more, and says so")
+    @Test(
+        "An agent whose database is behind the ledger freezes as an old copy, even after a restart"
+    )
     func findsOldCopy() {
         var shop = Shop()
         let old = shop.core.rows
@@ -22,7 +24,7 @@ struct IdentityTests {
         #expect(shop.cluster.conflicts.isEmpty, "nothing was told that could be another chain")
     }
 
-    @Test("Two clones that both sold are found out when the second speaks")
+    @Test("When two clones of a database have both sold, the second to connect freezes as forked")
     func findsClones() {
         var shop = Shop()
         shop.cut()
@@ -39,7 +41,7 @@ struct IdentityTests {
         #expect(shop.level().onHand == 98, "nothing of the clone was swallowed or booked")
     }
 
-    @Test("A clone that stays connected is found out by the other's facts in the feed")
+    @Test("A connected clone freezes when the feed shows the other clone's facts")
     func findsCloneByFeed() {
         var shop = Shop()
         var other = shop
@@ -51,7 +53,7 @@ struct IdentityTests {
         #expect(shop.core.head.frozen == .oldCopy)
     }
 
-    @Test("An idle clone is found out by its next head")
+    @Test("An idle clone is detected by its next heartbeat, and freezes")
     func findsIdleClone() {
         var shop = Shop()
         var other = shop
@@ -70,7 +72,9 @@ struct IdentityTests {
         #expect(shop.core.head.frozen == .oldCopy)
     }
 
-    @Test("A new database is told that the store is taken, until an operator lets it take over")
+    @Test(
+        "A new database can't register for a store that has an agent, until an operator allows a takeover"
+    )
     func takesOver() {
         var shop = Shop()
         shop.sell(2)
@@ -94,14 +98,14 @@ struct IdentityTests {
         #expect(shop.core.head.firstEpoch == 2)
         #expect(shop.sell(1).receipt != nil)
         #expect(shop.stock().onHand == 97)
-        // The old disk turns up.
+        // The old database is started again after the takeover.
         shop.restart(from: old)
         shop.settle()
         #expect(shop.core.head.frozen == .taken)
         #expect(LedgerAudit.check(shop.cluster.state).isEmpty)
     }
 
-    @Test("A store that the ledger has frozen freezes its agent")
+    @Test("An agent freezes when it finds that the ledger has frozen its store")
     func followsLedger() {
         var shop = Shop()
         shop.cut()
@@ -112,7 +116,7 @@ struct IdentityTests {
         shop.cut()
         shop.restart(from: clone)
         shop.sell(1)
-        // Registering would find it out before; the ledger hears of its facts without it.
+        // Submit the clone's fact directly, because registering would detect the fork before the ledger saw it.
         let row = shop.core.rows.fact(1)
         let submission = OutboxSubmission(
             request: shop.mint(),
@@ -131,7 +135,7 @@ struct IdentityTests {
     }
 
     @Test(
-        "A ledger restored from a backup is told everything again, and says then what rights there are"
+        "An agent resends its facts to a ledger restored from a backup, and then relearns its allotments"
     )
     func resends() {
         var shop = Shop()
@@ -151,7 +155,7 @@ struct IdentityTests {
         shop.expectAgreement()
     }
 
-    @Test("While the rights are unknown nothing is sold on them")
+    @Test("After a ledger restore, an agent has no usable allotment until it has resent its facts")
     func waitsForAllotments() {
         var shop = Shop()
         let backup = shop.cluster
@@ -170,13 +174,15 @@ struct IdentityTests {
         shop.expectAgreement()
     }
 
-    @Test("Another cluster is taken for a restored one, even where no fact is missing")
+    @Test(
+        "An agent treats a new cluster id as a restored ledger, and discards grants that the ledger has lost"
+    )
     func noticesCluster() {
         var shop = Shop()
         shop.handle([.connected(to: Reference(unchecked: "first"))])
         shop.settle()
         let backup = shop.cluster
-        // Granted after the backup, so unknown to the restored ledger.
+        // This grant comes after the backup, so the restored ledger doesn't have it.
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(30)])))
         let grant = shop.calls.removeFirst()
         shop.handle([.answered(call: grant.id, shop.cluster.answer(grant.payload))])

@@ -10,7 +10,9 @@ struct MirrorTests {
         calls.count { if case .page = $0.payload { true } else { false } }
     }
 
-    @Test("What others do at the location comes by the feed, and own facts count once")
+    @Test(
+        "The feed brings other clients' stock changes, and the agent's own facts are counted only once"
+    )
     func follows() {
         var shop = Shop()
         shop.cut()
@@ -23,7 +25,9 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("A feed that can't go on is a copy anew, also of what was sold meanwhile")
+    @Test(
+        "A compacted feed makes the agent download its mirror again, without losing offline sales"
+    )
     func resyncsAfterCompaction() {
         var shop = Shop()
         shop.cut()
@@ -37,7 +41,9 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("What other locations write is no reason to write, until it is much")
+    @Test(
+        "Log entries of other locations make the agent save its position only after very many of them"
+    )
     func passesOthers() throws {
         var shop = Shop()
         let start = try #require(shop.core.head.mirror?.position)
@@ -54,7 +60,7 @@ struct MirrorTests {
     }
 
     @Test(
-        "Who is far behind copies anew, rather than have all that the chain wrote read",
+        "An agent that is far behind downloads a new mirror instead of following the feed",
         arguments: [5, 30]
     )
     func resyncsWhenFarBehind(entries: Int) {
@@ -70,7 +76,9 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("A piece of the feed that is missing is noticed")
+    @Test(
+        "An agent detects a gap in the feed, and catches up without applying the rows after the gap first"
+    )
     func noticesGap() {
         var shop = Shop()
         let start = shop.cluster.state.header.position
@@ -87,7 +95,7 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("Sales while the pages come count once, whichever page they fall on")
+    @Test("A sale made during a mirror download is counted once, whichever page it coincides with")
     func syncsWhileSelling() {
         for when in 0..<9 {
             var shop = Shop()
@@ -112,7 +120,7 @@ struct MirrorTests {
         }
     }
 
-    @Test("A wire that breaks between pages doesn't begin the copy anew")
+    @Test("A mirror download resumes at the next page after a broken connection")
     func resumes() {
         var shop = Shop(isOpen: false)
         shop.handle([.connected(to: nil)])
@@ -128,7 +136,7 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("An item that is edited is fetched anew, also after a crash")
+    @Test("An item that was edited in the catalogue is fetched again, even after the agent crashes")
     func fetchesEdits() {
         var shop = Shop()
         announce(Shop.tea, "Black tea", in: &shop)
@@ -146,7 +154,7 @@ struct MirrorTests {
         )
     }
 
-    /// Tells the agent of an edit, and answers none of its calls.
+    /// Edits an item and delivers the feed's row for it, but answers none of the agent's calls.
     private func announce(_ sku: SKU, _ title: String, in shop: inout Shop) {
         let start = shop.cluster.state.header.position
         edit(sku, to: title, in: &shop)
@@ -155,7 +163,7 @@ struct MirrorTests {
         shop.handle([.changes(rows, after: start, through: end)])
     }
 
-    @Test("A new price list takes a call for every hundred items")
+    @Test("An agent fetches many edited items in calls of a hundred each")
     func fetchesMany() {
         var shop = Shop()
         let skus = (0..<250).map { SKU(unchecked: "NEW-\($0)") }
@@ -168,7 +176,9 @@ struct MirrorTests {
         for sku in skus { #expect(shop.stock(sku).item.title == "Title of \(sku)") }
     }
 
-    @Test("What an answer leaves out, and what was edited again before it came, is asked for again")
+    @Test(
+        "Items that an answer omits, or that were edited again in the meantime, are fetched again"
+    )
     func fetchesRemainder() throws {
         var shop = Shop()
         announce(Shop.tea, "Black tea", in: &shop)
@@ -189,7 +199,7 @@ struct MirrorTests {
         #expect(shop.stock().item.title == "White tea")
     }
 
-    @Test("A copy anew writes what differs, keeps the rest, and drops documents that have ended")
+    @Test("A new mirror download writes only the rows that differ, and drops closed reservations")
     func syncsDifferences() throws {
         var settings = AgentSettings()
         settings.behindEntriesMax = 2
@@ -229,7 +239,9 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("What a restored ledger has lost is gone here too, and isn't asked for")
+    @Test(
+        "Items that a restored ledger has lost are removed from the mirror, and not requested again"
+    )
     func forgetsLost() {
         var shop = Shop()
         shop.handle([.connected(to: Reference(unchecked: "first"))])
@@ -256,7 +268,9 @@ struct MirrorTests {
         shop.expectAgreement()
     }
 
-    @Test("A price that is changed here holds at once, and is told after what has happened")
+    @Test(
+        "A price edit at the store applies immediately, and is sent to the ledger after the pending facts"
+    )
     func editsPrices() {
         var shop = Shop()
         let price = Money(amount: 199, currency: "EUR")
@@ -296,7 +310,9 @@ struct MirrorTests {
         #expect((facts.last ?? 0) < (edits.first ?? 0))
     }
 
-    @Test("The same price changed on both sides: the ledger's stands, with a conflict")
+    @Test(
+        "When the store and head office change the same price, the ledger's price wins and a conflict opens"
+    )
     func losesEdit() {
         var shop = Shop()
         shop.cut()
@@ -312,7 +328,7 @@ struct MirrorTests {
         #expect(shop.cluster.conflicts.map(\.kind) == [.edit])
     }
 
-    @Test("Edits that wait are bounded")
+    @Test("An offline agent refuses price edits beyond its limit of pending edits")
     func boundsEdits() {
         var settings = AgentSettings()
         settings.editsMax = 1

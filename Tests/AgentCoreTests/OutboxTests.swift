@@ -12,7 +12,7 @@ struct OutboxTests {
         }
     }
 
-    @Test("Several submissions are on their way, in order, within the credit")
+    @Test("An agent pipelines several submissions in order, within the ledger's credit")
     func pipelines() {
         var settings = AgentSettings()
         settings.factsPerSubmission = 2
@@ -30,7 +30,7 @@ struct OutboxTests {
         #expect(sent.map(\.firstSequence) == [1, 3, 5, 7])
         #expect(sent.map(\.facts.count) == [2, 2, 2, 2])
         #expect(sent.allSatisfy { $0.completeThrough == nil })
-        // The ledger has little room now.
+        // The ledger now lowers its credit.
         shop.calls.removeAll { if case .submit = $0.payload { false } else { true } }
         let first = shop.calls.removeFirst()
         guard case .applied(let answer, credit: _) = shop.cluster.answer(first.payload) else {
@@ -42,7 +42,9 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
-    @Test("A sale is told at once, and those made before the answer go together")
+    @Test(
+        "The first sale is submitted immediately, and sales made before its answer share the next submission"
+    )
     func gathers() {
         var shop = Shop()
         shop.isConnected = false
@@ -56,8 +58,11 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
-    /// A stocktake's facts are long: 64 of them never got through a slow line in the time of a call.
-    @Test("No more bytes are on their way than may be, or one fact", arguments: [1, 500, 1_000])
+    /// A stocktake's facts are large, so 64 of them may not get through a slow link within a call's timeout.
+    @Test(
+        "The bytes of facts in flight stay within the limit, unless they belong to a single fact",
+        arguments: [1, 500, 1_000]
+    )
     func boundsBytes(bytesMax: Int) {
         var settings = AgentSettings()
         (settings.inFlightBytesMax, settings.factsPerSubmission) = (bytesMax, 2)
@@ -80,7 +85,7 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
-    @Test("Submissions that overtake each other are told again from where the ledger is")
+    @Test("When submissions arrive out of order, the agent resends from the ledger's last fact")
     func survivesOvertaking() {
         var settings = AgentSettings()
         settings.factsPerSubmission = 1
@@ -99,7 +104,7 @@ struct OutboxTests {
         #expect(shop.cluster.agent(Shop.location)?.factCount == shop.core.head.sequence)
     }
 
-    @Test("Attempts after failures are apart, longer and longer, and random")
+    @Test("Retries after failures use a growing, randomized backoff")
     func backsOff() {
         var shop = Shop()
         shop.cut()
@@ -126,7 +131,7 @@ struct OutboxTests {
         #expect(Set(pauses).count > 6)
     }
 
-    @Test("How long facts waited is counted, by the oldest of those that were acknowledged")
+    @Test("The delay histogram counts each acknowledgement once, by its oldest fact")
     func countsDelays() {
         var shop = Shop()
         shop.sell(1)
@@ -140,7 +145,7 @@ struct OutboxTests {
         for _ in 0..<20 { shop.pass(1_000) }
         #expect(shop.core.counts.delays.counts == [1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0])
         #expect(shop.core.counts.delays.sum.rawValue >= 90_000)
-        // What was sold before the clock was set back has waited for no time.
+        // A sale made before the clock was set back counts as having no delay.
         shop.cut()
         shop.sell(1)
         shop.clock.wall = LogTime(microseconds: 1)
@@ -149,7 +154,7 @@ struct OutboxTests {
         #expect(shop.core.counts.delays.counts[0] == 2)
     }
 
-    @Test("An outbox that nobody empties tears the connection down, counted")
+    @Test("An agent reconnects when its outbox stalls, and counts each reconnection")
     func redials() {
         var shop = Shop()
         shop.cut()
@@ -168,7 +173,9 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
-    @Test("When there is nothing to tell, the ledger knows that, and until when")
+    @Test(
+        "An idle agent's heartbeats advance the time through which the ledger knows the store's facts"
+    )
     func sendsHeartbeats() {
         var shop = Shop()
         shop.sell(1)
@@ -182,7 +189,9 @@ struct OutboxTests {
         #expect((before?.microseconds ?? 0) < (after?.microseconds ?? 0))
     }
 
-    @Test("Acknowledged facts are kept for a while and a number, by the ledger's time")
+    @Test(
+        "Acknowledged facts are deleted once they are old by the ledger's time, except the most recent ones"
+    )
     func forgets() {
         var settings = AgentSettings()
         settings.retainedFactsMin = 5
@@ -191,7 +200,7 @@ struct OutboxTests {
         let ids = (0..<20).map { _ in shop.mint() }
         let answers = ids.map { shop.sell(1, id: $0) }
         #expect(shop.core.head.firstRetained == 1)
-        // The wall clock decides nothing.
+        // The agent's wall clock has no effect on retention.
         shop.clock.wall = LogTime(microseconds: 9_000_000_000_000_000)
         shop.sell(1)
         #expect(shop.core.head.firstRetained == 1)
@@ -211,7 +220,7 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
-    @Test("A ledger that lost more than is kept is not made up for in silence")
+    @Test("An agent freezes if a restored ledger lacks facts that the agent has already deleted")
     func findsLostLedger() {
         var settings = AgentSettings()
         settings.retainedFactsMin = 2

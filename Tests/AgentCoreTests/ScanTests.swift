@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Long reads at a store` {
     private static func sku(_ number: Int) -> SKU { SKU(unchecked: "A\(10_000 + number)") }
 
-    /// A shop that is cut off, with further rows.
+    /// Returns an offline shop with `count` additional records of one kind.
     private func shop(
         with count: Int,
         _ kind: AgentKey.Kind,
@@ -23,7 +23,8 @@ import Testing
         return shop
     }
 
-    @Test func `a search goes on behind its first step, and a code needs no second`() {
+    @Test
+    func `a title search continues across scan steps, and a barcode lookup needs only one step`() {
         let edge = Core.titlesPerStep
         var shop = shop(with: edge + 2, .item) { number in
             var item = Item(
@@ -48,7 +49,7 @@ import Testing
         #expect(scan.value.map(\.item.sku) == [Self.sku(edge + 1)] && scan.isDone)
     }
 
-    @Test func `rights are added up by steps, without those of other epochs`() {
+    @Test func `allotments are summed in steps, excluding those of other epochs`() {
         let epoch = Shop().core.head.epoch
         var shop = shop(with: 2 * Core.allotmentsPerStep, .allotment) { number in
             var allotment = Allotment(epoch: epoch + UInt32(number % 2))
@@ -66,7 +67,7 @@ import Testing
         )
     }
 
-    @Test func `takings are those of their first step, whatever is sold before the next`() {
+    @Test func `a day's takings exclude the sales made after their scan began`() {
         var shop = Shop()
         shop.cut()
         func sell(_ count: Int) {

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Selling")
 struct SellingTests {
-    @Test("A new agent registers, copies its location, and keeps rights between the marks")
+    @Test("A new agent registers, downloads its mirror, and requests an initial allotment")
     func opens() {
         var shop = Shop()
         #expect(shop.core.head.epoch == 1)
@@ -17,7 +17,9 @@ struct SellingTests {
         shop.expectAgreement()
     }
 
-    @Test("A sale within the rights is answered at once and told later")
+    @Test(
+        "An offline sale within the allotment is answered immediately, and reaches the ledger after reconnecting"
+    )
     func sellsAtOnce() throws {
         var shop = Shop()
         shop.cut()
@@ -31,7 +33,7 @@ struct SellingTests {
         shop.expectAgreement()
     }
 
-    @Test("A sale beyond the rights waits for a grant")
+    @Test("An online sale beyond the allotment waits for a grant")
     func waitsForGrant() {
         var shop = Shop()
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(60)])))
@@ -42,7 +44,9 @@ struct SellingTests {
         #expect(shop.level().onHand == 40)
     }
 
-    @Test("What isn't there is refused, saying what is left; the same request is told the same")
+    @Test(
+        "A sale beyond the stock is refused with the units left, and a retry gets the same refusal"
+    )
     func refuses() {
         var shop = Shop()
         let id = shop.mint()
@@ -61,7 +65,7 @@ struct SellingTests {
         #expect(shop.sell(101).receipt != nil)
     }
 
-    @Test("The same request is one sale, also after a crash")
+    @Test("A repeated request id makes only one sale, even after a crash")
     func isIdempotent() {
         var shop = Shop()
         shop.cut()
@@ -77,7 +81,9 @@ struct SellingTests {
         shop.expectAgreement()
     }
 
-    @Test("Two tills that send one request while it waits are both answered")
+    @Test(
+        "Two tills that send the same request while it waits for a grant both get the same answer"
+    )
     func attaches() {
         var shop = Shop()
         let id = shop.mint()
@@ -91,7 +97,7 @@ struct SellingTests {
         #expect(shop.level().onHand == 80)
     }
 
-    @Test("Cut off with policy BLOCK nothing is sold beyond the rights")
+    @Test("Offline with the block policy, a sale beyond the allotment is refused")
     func blocks() {
         var shop = Shop()
         shop.cut()
@@ -103,7 +109,9 @@ struct SellingTests {
         #expect(shop.sell(8).receipt != nil)
     }
 
-    @Test("Cut off with policy OVERDRAW it is sold, flagged on both sides")
+    @Test(
+        "Offline with the overdraw policy, a sale beyond the allotment is flagged on the receipt and in the ledger"
+    )
     func overdraws() {
         var settings = AgentSettings()
         settings.policy = .overdraw
@@ -120,7 +128,7 @@ struct SellingTests {
         shop.expectAgreement()
     }
 
-    @Test("A grant that doesn't come in time is as if the cluster were gone")
+    @Test("A sale whose grant times out is decided as if the agent were offline")
     func endsWait() {
         var shop = Shop()
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(60)])))
@@ -132,7 +140,7 @@ struct SellingTests {
         #expect(shop.answers[ticket].refusal != nil)
     }
 
-    @Test("Two devices, and two copies of one database, never name two sales alike")
+    @Test("Two copies of one database generate different sale ids")
     func namesSales() throws {
         var shop = Shop()
         shop.cut()
@@ -145,7 +153,7 @@ struct SellingTests {
         #expect(first.text.hasPrefix("0123456789abcdef0123456789abcdef-1-1-"))
     }
 
-    @Test("With as many facts waiting as may, nothing is sold, and that is said")
+    @Test("An agent with a full outbox answers sales as unavailable until the outbox drains")
     func fills() {
         var settings = AgentSettings()
         settings.outboxRowsMax = 2
@@ -158,7 +166,9 @@ struct SellingTests {
         #expect(shop.sell(1).receipt != nil)
     }
 
-    @Test("On a full disk nothing is sold and everything shown; with room it goes on by itself")
+    @Test(
+        "On a full disk an agent refuses sales but serves reads, and resumes by itself when space is freed"
+    )
     func waitsForSpace() throws {
         var shop = Shop()
         shop.cut()
@@ -194,7 +204,7 @@ struct SellingTests {
         #expect(try sell(1, "second").receipt?.sequence == 2)
     }
 
-    @Test("Before the location was copied nothing is sold")
+    @Test("An agent refuses sales until it has downloaded its mirror")
     func isNotReady() {
         var shop = Shop(isOpen: false)
         #expect(shop.sell(1) == .unavailable(.notReady))

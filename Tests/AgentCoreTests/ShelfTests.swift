@@ -3,13 +3,13 @@ import AgentTesting
 import Ledger
 import Testing
 
-/// The agent's allotment follows what is on the shelf, and what the cluster needs of it.
+/// Tests that the agent's allotment follows the stock on the shelf, and the cluster's recalls.
 @Suite struct ShelfTests {
     private static let reason = Reference(unchecked: "TEST")
     private static let transfer = TransferID(unchecked: "out")
     private var shop = Shop()
 
-    /// Ten cups, of which eight are allotted, and a hundred teas.
+    /// Starts with ten cups, of which eight are allotted, and a hundred teas.
     init() {
         shop.cluster.usesStoreLinks = true
         shop.pass(5_000)
@@ -48,7 +48,9 @@ import Testing
         ])
     }
 
-    @Test mutating func `recalled units aren't taken back until the request has had its turn`() {
+    @Test
+    mutating func `an agent doesn't refill a recalled allotment until the refill delay has passed`()
+    {
         recallCups()
         #expect(shop.level(Shop.cup).allotted == 0)
         let sale = shop.sell(1, Shop.cup)
@@ -64,7 +66,10 @@ import Testing
         arguments: [(count(0, book: 10), 0), (.adjust(Adjust(lines: cups(-7), reason: reason)), 3)]
             as [(Command, Quantity)]
     )
-    mutating func `an allotment shrinks with the stock`(loss: Command, left: Quantity) {
+    mutating func `an allotment shrinks when head office reduces the store's stock`(
+        loss: Command,
+        left: Quantity
+    ) {
         atHeadOffice(loss)
         #expect(shop.level(Shop.cup).allotted == left && shop.cluster.conflicts.isEmpty)
         let sale = shop.sell(5, Shop.cup)
@@ -72,7 +77,11 @@ import Testing
         shop.expectAgreement()
     }
 
-    @Test mutating func `a grant that crosses a sale in hand is returned`() throws {
+    @Test
+    mutating func
+        `a grant that races with an offline sale of goods in hand is returned as far as it exceeds the stock`()
+        throws
+    {
         atHeadOffice(.receive(Receive(lines: Self.cups(8))))
         _ = shop.begin(.sell(Sell(lines: Self.cups(10))))
         let grant = try #require(shop.calls.last)
@@ -84,7 +93,7 @@ import Testing
         #expect(shop.cluster.conflicts.isEmpty && shop.core.counts.conflicts == 0)
     }
 
-    @Test mutating func `a new online share takes effect at once`() {
+    @Test mutating func `a new online share reduces the agent's allotment immediately`() {
         let settings = StoreSettings(onlineShare: 50)
         atHeadOffice(
             .registerStore(
@@ -98,7 +107,10 @@ import Testing
         #expect(shop.level(Shop.cup).allotted == 5)
     }
 
-    @Test mutating func `an archived item is neither sold nor received`() {
+    @Test
+    mutating func
+        `an archived item can't be received, and is sold only if the customer has it in hand`()
+    {
         atHeadOffice(Self.count(0, book: 10))
         atHeadOffice(.upsertItem(UpsertItem(sku: Shop.cup, title: "Cup", state: .archived)))
         let (sale, receipt) = (
@@ -133,7 +145,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    mutating func `no more is shipped than there is, unless it is in hand`(isConnected: Bool) {
+    mutating func `a store can't ship more than its stock, unless the goods are in hand`(
+        isConnected: Bool
+    ) {
         let lines = { [ItemLine(sku: Shop.cup, quantity: $0)] }
         let depot = LocationID(unchecked: "depot")
         atHeadOffice(
@@ -159,7 +173,7 @@ import Testing
         #expect(rest.receipt?.lines.map(\.onHand) == [-30])
     }
 
-    @Test mutating func `an order that is handed over offline is no longer reserved`() {
+    @Test mutating func `an order picked up offline stops counting as reserved at the store`() {
         let id = ReservationID(unchecked: "order")
         let owner = Owner(kind: .customer, reference: Self.reason)
         atHeadOffice(
@@ -217,7 +231,7 @@ import Testing
         #expect(fresh.receipt != nil && shop.level(Shop.cup).onHand == 8)
     }
 
-    /// One of ten is marked as damaged, and nine good ones are counted.
+    /// One of ten cups is marked as damaged, and then nine good ones are counted.
     @Test(arguments: [0, 1, 3] as [Quantity], [true, false])
     mutating func `a count with damaged units leaves the good ones for sale`(
         damaged: Quantity,

@@ -3,13 +3,15 @@ import AgentTesting
 import Ledger
 import Testing
 
-/// Agents and a ledger out of seeds: whatever was lost, late, twice, cut off or killed, in the end the
-/// ledger has exactly what the tills were told.
+/// Seeded simulations which check that, whatever the faults, the ledger ends up with exactly the facts on the receipts.
 @Suite("Agents and a ledger, out of a seed")
 struct WorldTests {
     private static let seeds: [UInt64] = Array(1...6)
 
-    @Test("Lost, late and repeated messages, cut wires and deaths", arguments: seeds)
+    @Test(
+        "Agents and the ledger agree in the end despite lost, late and repeated messages, outages and crashes",
+        arguments: seeds
+    )
     func faults(seed: UInt64) async {
         var world = World(seed: seed, plan: World.Plan())
         await finish(&world)
@@ -17,7 +19,10 @@ struct WorldTests {
         world.expectNothingOversold()
     }
 
-    @Test("Disks fill in the middle of anything, and have room again", arguments: seeds)
+    @Test(
+        "Agents and the ledger agree in the end although disks fill up at random moments",
+        arguments: seeds
+    )
     func fullDisks(seed: UInt64) async {
         var plan = World.Plan()
         plan.hasFullDisks = true
@@ -28,7 +33,10 @@ struct WorldTests {
         world.expectNothingOversold()
     }
 
-    @Test("Overdrafts and losses are counted, and nothing else is amiss", arguments: seeds)
+    @Test(
+        "Agents and the ledger agree in the end despite overdrawn sales and lost goods",
+        arguments: seeds
+    )
     func losses(seed: UInt64) async {
         var plan = World.Plan()
         plan.policy = .overdraw
@@ -38,7 +46,10 @@ struct WorldTests {
         world.expectAgreement()
     }
 
-    @Test("Rights are revoked while shops are cut off", arguments: seeds)
+    @Test(
+        "Agents and the ledger agree in the end although allotments are revoked during outages",
+        arguments: seeds
+    )
     func revocations(seed: UInt64) async {
         var plan = World.Plan()
         plan.hasRevocations = true
@@ -47,7 +58,10 @@ struct WorldTests {
         world.expectAgreement()
     }
 
-    @Test("The ledger is restored from backups, and is told everything again", arguments: seeds)
+    @Test(
+        "Agents and the ledger agree in the end although the ledger is restored from backups",
+        arguments: seeds
+    )
     func backups(seed: UInt64) async {
         var plan = World.Plan()
         plan.hasBackups = true
@@ -57,7 +71,10 @@ struct WorldTests {
         world.expectAgreement()
     }
 
-    @Test("Clones and old copies are found out at the first difference", arguments: seeds)
+    @Test(
+        "Every cloned or restored agent database either matches the ledger's chain or freezes",
+        arguments: seeds
+    )
     func copies(seed: UInt64) async {
         var plan = World.Plan()
         plan.hasClones = true
@@ -67,7 +84,7 @@ struct WorldTests {
         world.expectNothingOversold()
     }
 
-    /// Lets other tests have the thread now and then.
+    /// Runs a simulation with faults and then without, yielding periodically so that other tests get the thread.
     private func finish(_ world: inout World) async {
         for _ in 0..<14 {
             world.run(steps: 50)
@@ -81,8 +98,8 @@ struct WorldTests {
 }
 
 extension World {
-    /// Every outbox is empty, every till answered, the books of both sides are equal, and the ledger's
-    /// invariants hold.
+    /// Checks that all outboxes are empty, all tills are answered, both sides have the same stock, and the ledger is
+    /// valid.
     mutating func expectAgreement() {
         for violation in LedgerAudit.check(cluster.state) { Issue.record("\(violation)") }
         for index in devices.indices {
@@ -124,7 +141,8 @@ extension World {
         }
     }
 
-    /// The agent never has more rights than the ledger knows of.
+    /// Checks that the agent's usable allotment doesn't exceed the ledger's, and equals it unless the ledger was
+    /// restored.
     private func expectAllotments(_ stock: AgentStock, _ sku: SKU, _ device: Device) {
         let allotment = cluster.allotment(sku, device.location)
         let open = allotment.map { $0.epoch == device.core.head.epoch ? $0.open : 0 } ?? 0
@@ -132,7 +150,7 @@ extension World {
         if backups == 0 { #expect(stock.usableAllotment == max(0, open)) }
     }
 
-    /// What tills were told to be done is in the journal, each once.
+    /// Checks that each fact for which a till has a receipt is in the journal exactly once.
     private func expectReported(_ device: inout Device) {
         var marks: Set<UInt64> = []
         for row in cluster.state.journal {
@@ -152,7 +170,7 @@ extension World {
         }
     }
 
-    /// Without losses and overdrafts nobody is promised what isn't there.
+    /// Checks that no stock level ever went negative, which must hold without losses and overdrawn sales.
     func expectNothingOversold() {
         for row in cluster.state.journal {
             for movement in row.movements {
@@ -162,14 +180,14 @@ extension World {
         }
     }
 
-    /// No two devices go on with one chain as if nothing had been.
+    /// Checks that no two devices continue diverging copies of one chain undetected.
     mutating func expectClonesDetected() {
         for violation in LedgerAudit.check(cluster.state) { Issue.record("\(violation)") }
         for shop in Self.shops {
             let same = devices.filter { $0.location == shop }
             let agent = cluster.agent(shop)
             for device in same where !device.isFrozen {
-                // Who isn't frozen stands where the ledger does.
+                // A device that isn't frozen must have exactly the ledger's chain.
                 #expect(device.core.head.sequence == agent?.lastSequence)
                 #expect(device.core.head.hash == agent?.lastHash)
                 #expect(device.faults.isEmpty)

@@ -11,10 +11,9 @@ package struct InMemoryCluster: Sendable {
     /// Whether requests follow the rules of `FeatureVersion.storeLinks`, as they do once all nodes are upgraded.
     package var usesStoreLinks = false
 
-    /// An empty ledger.
     package init() {}
 
-    /// Applies a request as the log would.
+    /// Applies a request as the next log entry.
     @discardableResult
     package mutating func apply(_ request: Request) -> Answer {
         time += 1_000
@@ -27,7 +26,7 @@ package struct InMemoryCluster: Sendable {
         return answer
     }
 
-    /// Applies a command of somebody else.
+    /// Applies a command from a client other than an agent.
     @discardableResult
     package mutating func apply(_ command: Command) -> Outcome {
         requests += 1
@@ -35,10 +34,10 @@ package struct InMemoryCluster: Sendable {
         return apply(Request(id: id, actor: Actor(unchecked: "admin"), command: command)).outcome
     }
 
-    /// The ledger's clock goes on.
+    /// Advances the ledger's clock.
     package mutating func pass(_ milliseconds: UInt64) { time += milliseconds * 1_000 }
 
-    /// What a call of an agent gives.
+    /// Returns the cluster's answer to an agent's call.
     package mutating func answer(_ payload: ClusterCall.Payload) -> ClusterAnswer {
         switch payload {
         case .command(let request): return .applied(apply(request))
@@ -56,7 +55,7 @@ package struct InMemoryCluster: Sendable {
         }
     }
 
-    /// Makes the links again, as a node does.
+    /// Applies a submission, after recomputing its hashes as a node does.
     private mutating func apply(_ submission: OutboxSubmission) -> Answer {
         apply(
             Request(
@@ -67,12 +66,12 @@ package struct InMemoryCluster: Sendable {
         )
     }
 
-    // MARK: Books
+    // MARK: Feed
 
-    /// The location whose books are asked for: tests set it before each page.
+    /// The location whose mirror pages are served, which tests set before requesting a page.
     package var location = LocationID(unchecked: "shop")
 
-    /// The feed of a location between two positions, the second included.
+    /// Returns a location's feed rows after one position, up to and including another.
     package func feed(of location: LocationID, after: Position, through: Position) -> [FeedRow] {
         var rows: [FeedRow] = []
         for row in state.journal.reversed() {
@@ -88,15 +87,14 @@ package struct InMemoryCluster: Sendable {
         return rows.reversed()
     }
 
-    // MARK: What tests look at
+    // MARK: Inspection
 
-    /// A level, all zeros when it was never written.
+    /// Returns a stock level, which is all zeros if it was never written.
     package func level(_ sku: SKU, _ location: LocationID) -> StockLevel {
         guard let key = levelKey(sku, location) else { return StockLevel() }
         return state.level(key)
     }
 
-    /// The key of a level.
     package func levelKey(_ sku: SKU, _ location: LocationID) -> LevelKey? {
         guard let item = state.itemKey(sku), let place = state.locationKey(location) else {
             return nil
@@ -104,7 +102,7 @@ package struct InMemoryCluster: Sendable {
         return LevelKey(location: place, item: item)
     }
 
-    /// The agent of a store.
+    /// Returns the ledger's record of a store's agent.
     package func agent(_ location: LocationID) -> StoreAgent? {
         guard let key = state.locationKey(location),
             case .agent(let agent)? = state.storeRecord(.agent(key))
@@ -112,7 +110,7 @@ package struct InMemoryCluster: Sendable {
         return agent
     }
 
-    /// The rights of a store to an item, as the ledger keeps them.
+    /// Returns the ledger's record of a store's allotment of an item.
     package func allotment(_ sku: SKU, _ location: LocationID) -> Allotment? {
         guard let key = levelKey(sku, location),
             case .allotment(let allotment)? = state.storeRecord(.allotment(key))
@@ -120,7 +118,7 @@ package struct InMemoryCluster: Sendable {
         return allotment
     }
 
-    /// Every conflict that is open.
+    /// All open conflicts.
     package var conflicts: [Conflict] {
         StoreRecordKey.Kind.allCases.flatMap { state.storeRecords($0) }.compactMap {
             if case .conflict(let conflict) = $0.record { conflict } else { nil }

@@ -4,15 +4,7 @@ import StoreAgent
 
 /// Shorthands that build and submit each kind of till request.
 extension AgentService {
-    /// Sold at a till.
-    ///
-    /// - Parameters:
-    ///   - lines: What and how many.
-    ///   - prices: Where it isn't the price on the shelf.
-    ///   - document: A document elsewhere.
-    ///   - id: Names the request.
-    /// - Returns: The receipt, or why not.
-    /// - Throws: That the agent has ended.
+    /// Submits a sale, where `prices` override the shelf prices.
     func sell(
         _ lines: [ItemLine],
         prices: [ItemPrice] = [],
@@ -23,7 +15,7 @@ extension AgentService {
         return try await submit(TillRequest(id: id, command: .sell(sell), prices: prices))
     }
 
-    /// Goods arrived.
+    /// Submits a delivery of goods.
     func receive(
         _ lines: [ItemLine],
         document: Reference? = nil,
@@ -32,7 +24,7 @@ extension AgentService {
         try await submit(.receive(Receive(lines: here(lines), document: document)), id)
     }
 
-    /// What was sold came back, here.
+    /// Submits a return of sold goods to this store.
     func returnGoods(
         _ command: ReturnGoods,
         id: RequestID
@@ -40,7 +32,7 @@ extension AgentService {
         try await submit(.returnGoods(command), id)
     }
 
-    /// A stock-take against the books that were shown; without them, against the agent's own now.
+    /// Submits a stock count against the given book quantities, or against the agent's current stock if all are nil.
     func count(
         _ lines: [(sku: SKU, counted: Quantity, book: Quantity?)],
         document: Reference? = nil,
@@ -66,7 +58,7 @@ extension AgentService {
         )
     }
 
-    /// A correction; below zero goods are gone.
+    /// Submits a stock correction, where a negative quantity removes goods.
     func adjust(
         _ lines: [ItemLine],
         reason: Reference?,
@@ -77,7 +69,7 @@ extension AgentService {
         return try await submit(.adjust(adjust), id)
     }
 
-    /// Goods are damaged or on hold; below zero: no longer.
+    /// Marks goods as damaged or set aside, or with a negative quantity makes them available again.
     func markUnavailable(
         _ lines: [ItemLine],
         reason: Reference?,
@@ -88,7 +80,7 @@ extension AgentService {
         return try await submit(.markUnavailable(watermark), id)
     }
 
-    /// Damaged goods are gone for good.
+    /// Writes off damaged goods.
     func writeOff(
         _ lines: [ItemLine],
         reason: Reference?,
@@ -99,7 +91,7 @@ extension AgentService {
         return try await submit(.writeOff(writeOff), id)
     }
 
-    /// A reservation is picked up; no lines: all that is open here.
+    /// Submits the pick-up of a reservation, where no lines means all its open units at this store.
     func fulfill(
         _ reservation: ReservationID,
         _ lines: [ItemLine] = [],
@@ -108,7 +100,7 @@ extension AgentService {
         try await submit(.fulfill(Fulfill(reservation: reservation, lines: here(lines))), id)
     }
 
-    /// Goods of a transfer left; no lines: all that hasn't.
+    /// Ships goods of a transfer, where no lines means everything not yet shipped.
     func ship(
         _ transfer: TransferID,
         _ lines: [ItemLine] = [],
@@ -119,7 +111,7 @@ extension AgentService {
         return try await submit(.shipTransfer(ship), id)
     }
 
-    /// Goods of a transfer arrived; no lines: all that is in transit, fit to be sold.
+    /// Receives goods of a transfer, where no lines means everything in transit, undamaged.
     func arrive(
         _ transfer: TransferID,
         _ lines: [ArrivalLine] = [],
@@ -130,7 +122,7 @@ extension AgentService {
         return try await submit(.receiveTransfer(arrival), id)
     }
 
-    /// What an item costs at the store; nil: what it costs everywhere.
+    /// Sets an item's price at this store, or with nil returns to the catalogue's price.
     func setPrice(
         _ sku: SKU,
         _ price: Money?,

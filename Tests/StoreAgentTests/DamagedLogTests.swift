@@ -5,13 +5,14 @@ import StoreAgent
 import TestSupport
 import Testing
 
-/// The transactions are made here: behind a service, an acknowledgement may or may not be the last one.
+/// These tests commit directly, because with a running service the last transaction may or may not be an
+/// acknowledgement.
 @Suite("The write-ahead log of an agent that died")
 struct DamagedLogTests {
     private static let name = "agent.db-wal"
     private static let frameBytes = 24 + 4_096
 
-    /// One transaction, with further facts.
+    /// Appends `count` facts in one transaction.
     @discardableResult
     private func add(_ count: UInt64, to rows: SQLiteAgentRows) throws -> [OutboxRow] {
         var head = try rows.head()
@@ -25,8 +26,8 @@ struct DamagedLogTests {
         return writes.facts
     }
 
-    /// What is left when the power goes during a transaction: each frame may miss the disk, and the file may end
-    /// before it or within it.
+    /// Returns the states that a power cut during a transaction can leave: any frame may be missing, and the log may
+    /// end before or inside any frame.
     private func tear(_ count: UInt64, in folder: Folder) throws -> [Folder] {
         let rows = try RowsTests.open(folder)
         let before = folder.afterDeath()
@@ -53,7 +54,7 @@ struct DamagedLogTests {
         }
     }
 
-    /// What a killed agent leaves that has written six facts, each by itself.
+    /// Returns the files that a killed agent leaves after committing six facts, one per transaction.
     private func lives() throws -> (folder: Folder, reported: [OutboxRow]) {
         let folder = Folder()
         let rows = try RowsTests.open(folder)
@@ -61,7 +62,9 @@ struct DamagedLogTests {
         return withExtendedLifetime(rows) { (folder.afterDeath(), reported) }
     }
 
-    @Test("With a flipped bit it has all that tills were told, or it refuses")
+    @Test(
+        "After a bit flip in the write-ahead log, the database either has every confirmed fact or refuses to open"
+    )
     func refusesOrKeeps() throws {
         let (folder, reported) = try lives()
         let log = Folder.read(folder.file(Self.name))
@@ -71,7 +74,7 @@ struct DamagedLogTests {
         for trial in 0..<60 {
             let copy = folder.afterDeath()
             var damaged = log
-            // The head, the last frames, and anywhere.
+            // Flip a bit in the header, in the last frames, or anywhere.
             let place =
                 switch trial % 3 {
                 case 0: Int.random(in: 0..<32, using: &random)
@@ -91,7 +94,7 @@ struct DamagedLogTests {
         #expect(refused > 40)
     }
 
-    @Test("A last transaction that is torn, and was never told of, is no damage")
+    @Test("A torn last transaction, which no till was answered for, doesn't count as damage")
     func takesTornTails() throws {
         let (folder, reported) = try lives()
         for copy in try tear(1, in: folder) {
@@ -99,7 +102,9 @@ struct DamagedLogTests {
         }
     }
 
-    @Test("Nor is a second one, over the frames of a longer first")
+    @Test(
+        "A second torn transaction, written over the frames of a longer torn one, doesn't count as damage"
+    )
     func takesTornTailsTwice() throws {
         let (folder, reported) = try lives()
         for first in try tear(200, in: folder) {

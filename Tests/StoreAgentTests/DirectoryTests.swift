@@ -11,7 +11,7 @@ import Testing
 struct DirectoryTests {
     private static let store = LocationID(unchecked: "shop")
 
-    @Test("It has one agent at a time, from the first moment, and names who has it")
+    @Test("Only one agent can lock a directory, and the error names the process that holds it")
     func isHeld() throws {
         let folder = try TemporaryDirectory()
         let directory = AgentDirectory(folder.path("a/b/store"))
@@ -21,12 +21,12 @@ struct DirectoryTests {
         #expect(refusal?.message.contains("in use by process \(getpid())") == true)
         do { _ = try held.open(Self.store) }
         held.release()
-        // What a killed process leaves behind is the file of its lock, and holds nobody up.
+        // A killed process leaves its lock file behind, which doesn't block the next agent.
         let next = try directory.takeExisting()
         #expect(try next.open(Self.store).head().location == Self.store)
     }
 
-    @Test("A directory that somebody uses isn't set up anew, and stays where it is")
+    @Test("Reprovisioning refuses a directory that is in use, and leaves it unchanged")
     func refusesToReprovision() async throws {
         let folder = try TemporaryDirectory()
         let directory = AgentDirectory(folder.path("store"))

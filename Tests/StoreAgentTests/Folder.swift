@@ -1,6 +1,6 @@
 import Glibc
 
-/// A folder that is gone at the end of its test.
+/// A temporary folder that is deleted at the end of its test.
 final class Folder {
     let path: String
 
@@ -15,10 +15,10 @@ final class Folder {
         rmdir(path)
     }
 
-    /// A file in it.
+    /// Returns the path of a file in the folder.
     func file(_ name: String = "agent.db") -> String { "\(path)/\(name)" }
 
-    /// The names of the files in it.
+    /// The names of the files in the folder.
     var names: [String] {
         guard let folder = opendir(path) else { return [] }
         defer { closedir(folder) }
@@ -32,7 +32,6 @@ final class Folder {
         return names
     }
 
-    /// A file's bytes.
     static func read(_ path: String) -> [UInt8] {
         guard let file = fopen(path, "r") else { return [] }
         defer { fclose(file) }
@@ -43,14 +42,13 @@ final class Folder {
         return Array(bytes.prefix(count))
     }
 
-    /// Replaces a file.
     static func write(_ bytes: [UInt8], to path: String) {
         guard let file = fopen(path, "w") else { fatalError("\(path) can't be written") }
         fwrite(bytes, 1, bytes.count, file)
         fclose(file)
     }
 
-    /// Everything in it as a machine that dies now would leave it, in another folder.
+    /// Returns a copy of the folder as a crash at this moment would leave it.
     func afterDeath() -> Folder {
         let copy = Folder()
         for name in names where !name.hasSuffix("-shm") {

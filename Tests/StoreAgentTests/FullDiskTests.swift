@@ -5,7 +5,7 @@ import StoreAgent
 import TestSupport
 import Testing
 
-/// An agent whose disk is really full: a small file system of the test's own.
+/// Tests an agent on a disk that is really full, using a small file system mounted for the test.
 @Suite(
     "An agent on a full disk",
     .enabled(if: SmallDisk.isAvailable, "only root can mount a file system")
@@ -13,7 +13,7 @@ import Testing
 struct FullDiskTests {
     typealias Service = AgentService<EntryFactCodec>
 
-    /// Sells one by one until there is no room; what the write-ahead log has room for is still sold.
+    /// Sells one unit at a time until the disk is full, which takes a while if the write-ahead log has space left.
     private func sellOut(_ service: Service, _ name: String) async throws -> [String: TillAnswer] {
         var reported: [String: TillAnswer] = [:]
         for number in 0..<5_000 {
@@ -29,7 +29,9 @@ struct FullDiskTests {
         return reported
     }
 
-    @Test("It refuses and shows, starts, and sells again when there is room; nothing told is lost")
+    @Test(
+        "On a full disk an agent serves reads, restarts, loses no confirmed sale, and sells again once space is freed"
+    )
     func goesOn() async throws {
         let disk = try SmallDisk(bytes: 8 << 20)
         let file = disk.path + "/agent.sqlite"

@@ -14,7 +14,7 @@ import Testing
         return (known, stream)
     }
 
-    @Test func `is known while one stream goes on, and no call fails`() {
+    @Test func `the cluster id stays cached until its stream ends or a call fails`() {
         var (known, stream) = following()
         known.noteReceived(on: stream)
         #expect(known.id == old)
@@ -25,14 +25,14 @@ import Testing
         #expect(known.id == nil)
     }
 
-    @Test func `is asked each time while no stream has reached a node`() {
+    @Test func `the cluster id is not cached while no stream has reached a node`() {
         var known = KnownCluster()
         _ = known.newStream()
         known.learn(old, requestedAt: known.doubts)
         #expect(known.id == nil)
     }
 
-    @Test func `is not learnt from an answer that a new stream has overtaken`() {
+    @Test func `the cluster id is not cached if a new stream started after it was requested`() {
         var (known, stream) = following()
         known.doubt()
         let requested = known.doubts

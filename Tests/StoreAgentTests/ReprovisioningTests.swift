@@ -13,7 +13,7 @@ import Testing
 struct ReprovisioningTests {
     private static let store = LocationID(unchecked: "shop")
 
-    /// The ledger's side: each new instance name starts the next epoch.
+    /// A stand-in for the ledger, in which each new instance id starts the next epoch.
     private final class Registry {
         private(set) var instances: [Reference] = []
 
@@ -69,7 +69,7 @@ struct ReprovisioningTests {
 
     private let registry = Registry()
 
-    /// Opens or makes the database as a starting agent does, and returns its name.
+    /// Opens or creates the database as a starting agent does, and returns its instance id.
     private func instance(in path: String) throws -> Reference {
         let held = try AgentDirectory(path).take()
         defer { held.release() }
@@ -84,7 +84,7 @@ struct ReprovisioningTests {
     private func names(in path: String) throws -> [String] { try PosixFileSystem().list(path) }
 
     @Test(
-        "It works on a mount point with a lost+found, and keeps each old database",
+        "Reprovisioning works on a mount point with a lost+found, and keeps each old database",
         .enabled(if: SmallDisk.isAvailable)
     )
     func mountPoint() async throws {
@@ -106,7 +106,10 @@ struct ReprovisioningTests {
         )
     }
 
-    @Test("A full disk is found before the takeover", .enabled(if: SmallDisk.isAvailable))
+    @Test(
+        "Reprovisioning detects a full disk before it takes the store over",
+        .enabled(if: SmallDisk.isAvailable)
+    )
     func fullDisk() async throws {
         let disk = try SmallDisk(bytes: 1 << 20)
         let old = try instance(in: disk.path)
@@ -119,7 +122,7 @@ struct ReprovisioningTests {
     }
 
     @Test(
-        "A swap that stops at any step is completed by the command or the agent",
+        "A database swap interrupted at any step is completed by the next reprovisioning or the next agent start",
         arguments: [false, true]
     )
     func interruptedSwap(byAgent: Bool) async throws {
@@ -128,7 +131,7 @@ struct ReprovisioningTests {
             let folder = try TemporaryDirectory()
             let path = folder.path("store")
             let old = try instance(in: path)
-            // The old database's log must never meet the new database.
+            // The old database's write-ahead log must never end up beside the new database.
             try Data("old log".utf8).write(to: URL(filePath: path + "/agent.sqlite-wal"))
             let swap = DatabaseSwap(
                 in: AgentDirectory(path),
@@ -170,7 +173,7 @@ struct ReprovisioningTests {
     }
 
     @Test(
-        "An interrupted run of an earlier release is completed in its epoch",
+        "A reprovisioning that an earlier release left unfinished is completed without starting another epoch",
         arguments: [false, true]
     )
     func earlierRelease(hasMovedOldDirectory: Bool) async throws {
@@ -184,7 +187,7 @@ struct ReprovisioningTests {
         #expect(try await reprovision(path).agent.epoch == registered.epoch + 1)
     }
 
-    @Test("A database beside the directory on which an agent has run is left alone")
+    @Test("Reprovisioning leaves a sibling .next database alone if an agent has run on it")
     func usedSibling() async throws {
         let folder = try TemporaryDirectory()
         let path = folder.path("store")

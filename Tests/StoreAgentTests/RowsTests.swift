@@ -18,7 +18,10 @@ struct RowsTests {
         try AgentFile.open(folder.file(), location: location, instance: instance)
     }
 
-    @Test("Whatever is written, the file says what memory says", arguments: 1...12 as ClosedRange)
+    @Test(
+        "The SQLite rows match the in-memory rows after any sequence of writes",
+        arguments: 1...12 as ClosedRange
+    )
     func equalsMemory(seed: UInt64) throws {
         let folder = Folder()
         let file = try Self.open(folder)
@@ -43,7 +46,7 @@ struct RowsTests {
                 writes.facts.append(samples.fact(last))
             }
             if samples.next(3) == 0, last > first {
-                // A fact gets another link, and says what it said.
+                // Rehash a stored fact without changing its payload, as a new epoch does.
                 let again = first + UInt64(samples.next(Int(last - first)))
                 if again < writes.facts.first?.sequence ?? .max, var row = memory.fact(again) {
                     row.epoch += 1
@@ -65,7 +68,7 @@ struct RowsTests {
         try Self.expectEqual(try Self.reopen(after), memory, last)
     }
 
-    /// Opens the file without its checks: these rows are random.
+    /// Opens the file without its integrity checks, which these random rows would fail.
     private static func reopen(_ folder: Folder) throws -> SQLiteAgentRows {
         let rows = try SQLiteAgentRows(unchecked: folder.file())
         try rows.readCodes()
@@ -112,7 +115,7 @@ struct RowsTests {
         }
     }
 
-    @Test("A code finds its item after a start")
+    @Test("An item can be found by its barcode after the database is reopened")
     func knowsCodes() throws {
         let folder = Folder()
         var samples = RowSamples(seed: 1)
@@ -124,7 +127,7 @@ struct RowsTests {
         #expect(try Self.open(folder).item(withCode: ItemCode("15012345678907")) == item)
     }
 
-    @Test("A file of another store, program or version is refused, saying why")
+    @Test("A database of another store, program or schema version is refused with the reason")
     func refusesOthers() throws {
         let folder = Folder()
         do { _ = try Self.open(folder) }
@@ -146,7 +149,7 @@ struct RowsTests {
         #expect(version?.message.contains("has schema 2; this program knows 1") == true)
     }
 
-    @Test("A damaged file is refused")
+    @Test("A damaged agent database is refused as corrupt")
     func refusesDamage() throws {
         let folder = Folder()
         do {
@@ -167,7 +170,7 @@ struct RowsTests {
         #expect(damage?.code == .corrupt)
     }
 
-    @Test("An outbox that isn't what the head says is refused")
+    @Test("A database whose outbox doesn't match its head record is refused")
     func refusesHoles() throws {
         let folder = Folder()
         do {
@@ -182,11 +185,11 @@ struct RowsTests {
         #expect(hole?.message.contains("is not what its head says") == true)
     }
 
-    @Test("Two processes can't have one file")
+    @Test("An agent's database can't be opened while another connection has it open")
     func isExclusive() throws {
         let folder = Folder()
         do { _ = try Self.open(folder) }
-        // The file is in WAL mode by now, and the first one only reads.
+        // The file is already in WAL mode, and the first connection only reads.
         let first = try Self.open(folder)
         let busy = #expect(throws: DatabaseError.self) {
             _ = try AgentFile.open(
@@ -200,13 +203,13 @@ struct RowsTests {
         #expect(try first.head().location == Self.shop)
     }
 
-    @Test("Bytes that are cut off or too long make no record")
+    @Test("Decoding a record fails if its bytes are truncated or too long")
     func refusesBytes() {
         var samples = RowSamples(seed: 9)
         for kind in AgentKey.Kind.allCases {
             let bytes = samples.record(kind, "N1").encoded()
             #expect(throws: AgentCodecError.self) { _ = try AgentRecord(kind, bytes + [0]) }
-            // A line of a count is whole without its damaged units, as earlier releases stored it.
+            // A count line without its damaged units is valid, because earlier releases stored it that way.
             var whole = bytes.count
             if case .counted(let line)? = try? AgentRecord(kind, bytes) {
                 whole = AgentRecord.counted(OpenCountLine(total: line.total)).encoded().count

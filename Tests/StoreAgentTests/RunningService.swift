@@ -4,7 +4,7 @@ import Ledger
 import StoreAgent
 
 extension AgentService<EntryFactCodec> {
-    /// Runs a body beside a service over a file, and stops the service then.
+    /// Runs `body` while a service runs on `file`, and then stops the service.
     static func run(
         _ file: String,
         _ cluster: TestClusterConnection,
@@ -35,7 +35,7 @@ extension AgentService<EntryFactCodec> {
         }
     }
 
-    /// Whether it has rights to sell.
+    /// Returns whether the agent has an allotment of tea.
     func isReady() async throws -> Bool {
         try await stock(TestClusterConnection.tea)?.usableAllotment ?? 0 > 0
     }

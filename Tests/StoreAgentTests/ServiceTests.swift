@@ -28,7 +28,7 @@ struct ServiceTests {
         try await service.sell(quantity, id)
     }
 
-    @Test("Tills that come together are all answered, each with a fact of its own")
+    @Test("Concurrent till requests are all answered, each with its own fact")
     func sellsTogether() async throws {
         let folder = Folder()
         let cluster = TestClusterConnection()
@@ -58,7 +58,7 @@ struct ServiceTests {
         #expect(await cluster.violations.isEmpty)
     }
 
-    @Test("A feed that is followed anew ends the one before, though that has told nothing since")
+    @Test("Starting a new feed cancels the previous one, even if that one is silent")
     func followsOnce() async throws {
         let folder = Folder()
         let cluster = TestClusterConnection()
@@ -73,7 +73,9 @@ struct ServiceTests {
         }
     }
 
-    @Test("Cut off it sells what it has; stopped and started again it tells all of it, once")
+    @Test(
+        "An offline agent sells from its allotment, and after a restart submits each sale exactly once"
+    )
     func survivesStops() async throws {
         let folder = Folder()
         let cluster = TestClusterConnection()
@@ -100,7 +102,7 @@ struct ServiceTests {
         #expect(await cluster.violations.isEmpty)
     }
 
-    @Test("A machine that dies leaves everything that a till was told")
+    @Test("Every sale confirmed to a till survives a crash of the machine")
     func survivesDeath() async throws {
         let folder = Folder()
         let cluster = TestClusterConnection()
@@ -124,7 +126,7 @@ struct ServiceTests {
         }
     }
 
-    @Test("Each call does what it says")
+    @Test("The service handles each kind of till request and query")
     func doesWhatItSays() async throws {
         let folder = Folder()
         let cluster = TestClusterConnection()
@@ -170,7 +172,7 @@ struct ServiceTests {
         #expect(await cluster.violations.isEmpty)
     }
 
-    @Test("A service that was stopped answers nobody, and says so")
+    @Test("A stopped service fails all calls with AgentStopped")
     func endsClearly() async throws {
         let folder = Folder()
         var stopped: Service?
@@ -180,7 +182,7 @@ struct ServiceTests {
         await #expect(throws: AgentStopped()) { _ = try await service.status() }
     }
 
-    @Test("A cancelled service ends")
+    @Test("Cancelling the serving task stops the agent")
     func endsWhenCancelled() async throws {
         let folder = Folder()
         let rows = try AgentFile.open(

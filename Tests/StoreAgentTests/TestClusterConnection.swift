@@ -4,7 +4,7 @@ import Ledger
 import StoreAgent
 import Testing
 
-/// A cluster in this process that can be cut off.
+/// An in-process cluster that tests can make unreachable.
 actor TestClusterConnection: ClusterConnection {
     struct Unreachable: Error {}
 
@@ -79,7 +79,7 @@ actor TestClusterConnection: ClusterConnection {
         for waiter in waiters.values { waiter.yield() }
     }
 
-    /// As a line does that is full: no message of a feed gets through, nor the next answer.
+    /// Simulates a saturated link, which blocks all feed messages and fails the next call.
     func clog() {
         areFeedsStuck = true
         failsNextCall = true

@@ -4,7 +4,7 @@ import Testing
 
 @testable import StoreAgent
 
-/// What of all that waits goes into one commit.
+/// Tests which of the queued inputs go into one commit.
 struct TurnTests {
     private static func changes(_ number: UInt64, rows: Int, levels: Int = 0) -> AgentInput {
         var row = FeedRow(position: Position(number), logTime: LogTime(microseconds: 1))
@@ -26,7 +26,8 @@ struct TurnTests {
         return .till(ticket: ticket, TillRequest(id: RequestID(unchecked: "r"), command: sale))
     }
 
-    @Test func `tills go ahead of a long feed, and what the cluster says keeps its order`() {
+    @Test func `till requests overtake a long feed, while the cluster's messages keep their order`()
+    {
         let feed = [
             Self.changes(1, rows: 500), Self.changes(2, rows: 500),
             Self.changes(3, rows: 5, levels: 200), Self.changes(4, rows: 1),

@@ -1,12 +1,12 @@
-/// A mistake that tests switch on, to show that the simulator finds it.
+/// A known bug that a test switches on, to show that the simulator finds it.
 ///
-/// No release build has any.
+/// Release builds contain none of them.
 package enum AgentBug: String, CaseIterable, Sendable {
-    /// Reports recalled units as returned, and goes on selling them.
+    /// The agent reports recalled units as returned, but keeps selling them.
     case keepsRecalledUnits = "keeps-recalled-units"
-    /// Doesn't answer recalls, so units are shown online and can't be reserved.
+    /// The agent ignores recalls, so units are shown online but can't be reserved.
     case ignoresRecalls = "ignores-recalls"
-    /// Keeps its allotment when the shelf no longer covers it.
+    /// The agent keeps its allotment although the stock on the shelf doesn't cover it.
     case keepsUncoveredAllotment = "keeps-uncovered-allotment"
 }
 

@@ -1,96 +1,97 @@
 package import Ledger
 
-/// How an agent behaves, and the limits on everything that it keeps.
+/// The policy, timeouts and size limits of a store's agent.
 package struct AgentSettings: Equatable, Sendable {
-    /// What is done about a sale that is beyond the agent's rights while the cluster can't be asked.
+    /// The policy for a sale that exceeds the agent's allotment while the cluster is unreachable.
     package enum CutOffPolicy: Sendable {
-        /// Refused, saying what is left.
+        /// The sale is refused, and the refusal says how many units are left.
         case block
-        /// Sold, and flagged: the customer has the goods in hand.
+        /// The sale is accepted and flagged as overdrawn, because the customer has the goods in hand.
         case overdraw
     }
 
-    /// What is done about a sale beyond the agent's rights while it is cut off.
+    /// The policy for a sale that exceeds the allotment while the agent is offline.
     package var policy = CutOffPolicy.block
-    /// How many units are kept at hand.
+    /// The rules for how large an allotment the agent keeps of each item.
     package var watermarks = AllotmentWatermarks()
-    /// Submissions of facts that may be on their way at once.
+    /// The maximum number of fact submissions in flight.
     package var submissionsMax = 4
     package var factsPerSubmission = LedgerLimits.factsMax
-    /// Bytes of payload that may be on their way, unless they are a single fact's.
+    /// The maximum bytes of fact payload in flight, which only a single large fact may exceed.
     ///
-    /// Two seconds of a line of 64 kbit/s, and some milliseconds of every node's loop. What the line can't carry
-    /// within ``callTimeout`` never arrives.
+    /// The default takes two seconds on a link of 64 kbit/s, and a few milliseconds of every node's loop. A submission
+    /// that the link can't carry within ``callTimeout`` would never arrive.
     package var inFlightBytesMax = 16 << 10
-    /// How long a till waits for a grant, at most; then it is answered as if the cluster were gone.
+    /// The longest that a till waits for a grant, after which it is answered as if the agent were offline.
     package var grantWait = Milliseconds(2_000)
-    /// After so long without an answer a call counts as failed.
+    /// The timeout for a call to the cluster.
     package var callTimeout = Milliseconds(10_000)
-    /// How often the ledger is told that there is nothing to tell.
+    /// How often an idle agent sends a heartbeat to the ledger.
     package var heartbeatInterval = Milliseconds(5_000)
-    /// An outbox that isn't empty and not acknowledged for so long tears the connection down.
+    /// The agent reconnects if its outbox holds facts and none is acknowledged for this long.
     package var stallAfter = Milliseconds(30_000)
-    /// The first pause after a failure is a random part of this; each further one of twice as much.
+    /// The upper limit of the first random backoff after a failure, which doubles with each further failure.
     package var backoffBase = Milliseconds(200)
-    /// No pause is longer.
+    /// The longest backoff.
     package var backoffMax = Milliseconds(30_000)
-    /// How often all items are held against their marks.
+    /// How often the allotments of all items are compared with their watermarks.
     package var reviewEvery = Milliseconds(300_000)
-    /// After the ledger had nothing of an item to grant, it isn't asked again for so long, but for a sale.
+    /// How long the agent waits to request an item again after an empty grant, unless a sale needs the item.
     package var emptyGrantDelay = Milliseconds(15_000)
-    /// How long an item's allotment isn't refilled after a recall: twice the time that a node waits for the units.
+    /// How long an item's allotment isn't refilled after a recall, which is twice the time that a node waits for the
+    /// units.
     package var refillDelay = Milliseconds(3_000)
-    /// How often a full disk is tried again.
+    /// How often the agent tries to write again while the disk is full.
     package var fullDiskRetryInterval = Milliseconds(1_000)
-    /// A later time of the ledger is a reason to write only when it is so much later.
+    /// How far the ledger's time must advance before that alone causes a commit.
     package var ledgerTimeSaveInterval = Milliseconds(600_000)
-    /// Nor is it one that the copy holds for so many more entries, all of which were other locations'.
+    /// The number of other locations' log entries that the mirror may pass before its position alone causes a commit.
     package var passedEntriesMax: UInt64 = 50_000
-    /// A copy that is further behind is made anew: following would have a node read all that the whole chain has written.
+    /// A mirror that is more log entries behind than this is downloaded again.
+    ///
+    /// Following the feed instead would make a node read the journal rows of every store.
     package var behindEntriesMax: UInt64 = 250_000
-    /// Facts that aren't acknowledged yet; with more, nothing is sold.
+    /// The maximum number of unacknowledged facts, at which the agent stops selling.
     package var outboxRowsMax: UInt64 = 200_000
-    /// Bytes of their payloads.
+    /// The maximum payload bytes of unacknowledged facts, at which the agent stops selling.
     package var outboxBytesMax: UInt64 = 256 << 20
-    /// Tills that wait for a grant.
+    /// The maximum number of till requests that wait for a grant.
     package var waitingMax = 1_000
-    /// Edits of prices that aren't sent yet.
+    /// The maximum number of price edits that wait to be sent.
     package var editsMax = 10_000
-    /// Answers that are no facts, and are kept so that a repeated request gets them again.
+    /// The maximum number of answers without a fact (such as refusals) that are stored for repeated requests.
     package var answersMax: UInt64 = 20_000
-    /// Acknowledged facts that are kept whatever their age.
+    /// The number of most recent facts that are retained whatever their age.
     package var retainedFactsMin = LedgerLimits.factsKept
-    /// By the ledger's time: acknowledged facts are kept for so long.
+    /// How long acknowledged facts are retained, by the ledger's time.
     package var factRetention = Milliseconds(604_800_000)
-    /// Those with a payment are kept for so long, since goods come back with their receipts.
+    /// How long facts with a payment are retained, because customers return goods with their receipts.
     package var receiptRetention = Milliseconds(100 * 86_400_000)
 
     #if KNOWN_BUGS
-    /// The mistake that a test has switched on.
+    /// The bug that a test has switched on.
     package var knownBug: AgentBug?
     #endif
 
-    /// The usual ones.
     package init() {}
 }
 
 /// The low and high watermarks between which an agent keeps an item's allotment, derived from recent sales.
 package struct AllotmentWatermarks: Equatable, Sendable {
-    /// What is sold in so many hours is what is asked for when the rights run low.
+    /// The high watermark, to which an allotment is refilled, in hours of recent sales.
     package var highHours: Quantity = 8
-    /// Rights that last for less than so many hours are low.
+    /// The low watermark, below which an allotment is refilled, in hours of recent sales.
     package var lowHours: Quantity = 2
-    /// The high mark of an item that isn't sold.
+    /// The smallest high watermark, in units, which applies to items without recent sales.
     package var highMin: Quantity = 8
-    /// The low mark of an item that isn't sold.
+    /// The smallest low watermark, in units, which applies to items without recent sales.
     package var lowMin: Quantity = 2
-    /// The high mark of an item that is sold most.
+    /// The largest high watermark, in units.
     package var highMax: Quantity = 100_000
 
-    /// The usual ones.
     package init() {}
 
-    /// The two marks of an item of which so many units were sold in the hours before.
+    /// Returns the watermarks of an item of which `sold` units were sold in the last `hours` hours.
     package func watermarks(sold: Quantity, hours: Quantity) -> (low: Quantity, high: Quantity) {
         let hours = max(1, hours)
         let high = min(highMax, max(highMin, (sold * highHours + hours - 1) / hours))
@@ -99,11 +100,11 @@ package struct AllotmentWatermarks: Equatable, Sendable {
     }
 }
 
-/// The two clocks of a machine, as the driver reads them.
+/// A reading of the machine's wall clock and monotonic clock, which the driver passes to the core.
 package struct AgentClock: Equatable, Sendable {
-    /// What people call the time; it may jump, and only says when facts are claimed to have happened.
+    /// The wall-clock time, which may jump and is used only for the timestamps of facts.
     package var wall: LogTime
-    /// Since some moment before the agent was started; never goes back.
+    /// The monotonic time since an arbitrary moment before the agent started.
     package var steady: Milliseconds
 
     package init(wall: LogTime, steady: Milliseconds) {

@@ -5,46 +5,44 @@ package import Ledger
 /// It may be called from any thread. The thread that owns the agent's core serves all calls.
 package protocol TillService: Sendable {
     var location: LocationID { get }
-    /// How the agent behaves.
     var settings: AgentSettings { get }
 
-    /// Takes a till's request, behind those of earlier calls; what is told as done is durable.
+    /// Queues a till's request behind earlier ones, and reports success only once it is durable.
     ///
-    /// `reply` runs once, on any thread. Nobody knows whether a request was done that the agent has stopped on.
+    /// `reply` runs once, on any thread. If it receives `AgentStopped`, the request may or may not have been applied.
     func submit(
         _ request: TillRequest,
         reply: @escaping @Sendable (Result<TillAnswer, AgentStopped>) -> Void
     )
-    /// What there is of an item; nil: it isn't in the copy.
+    /// Returns an item's stock at the store, or nil if the mirror doesn't have the item.
     func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock?
-    /// Items by words of their title, or the beginning of their SKU.
+    /// Searches items by words of their title, or by the beginning of their SKU.
     func items(matching text: String, limit: Int) async throws(AgentStopped) -> [AgentStock]
-    /// Open reservations of the store, by name after one.
+    /// Returns a page of the store's open reservations, in id order after `name`.
     func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation]
-    /// Open transfers from and to the store, by name after one.
+    /// Returns a page of the open transfers from and to the store, in id order after `name`.
     func transfers(after name: String?, limit: Int) async throws(AgentStopped) -> [Transfer]
-    /// A sale that was made here; nil: it is another's, or long ago.
+    /// Returns a sale of this store, or nil if it is another store's or too old.
     func sale(_ id: SaleID) async throws(AgentStopped) -> Sale?
-    /// An open reservation of the store.
+    /// Returns an open reservation at this store.
     func pickUp(_ id: ReservationID) async throws(AgentStopped) -> Reservation?
-    /// An open transfer from or to the store.
+    /// Returns an open transfer from or to this store.
     func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer?
-    /// What is different about an item at the store; nil when nothing is.
+    /// Returns the store's own price and attributes for an item, or nil if it has none.
     func offer(_ sku: SKU) async throws(AgentStopped) -> Offer?
-    /// A receipt by its number, or by the name of its sale.
+    /// Finds a receipt by its number or by its sale's id.
     func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt?
-    /// What the receipts of a day, YYMMDD, add up to.
+    /// Returns the totals of the receipts of a day (YYMMDD).
     func takings(of day: String) async throws(AgentStopped) -> Takings
-    /// What has been counted and isn't booked yet, by SKU after one.
+    /// Returns a page of the lines that are counted but not yet booked, in SKU order after `name`.
     func openCount(after name: String?, limit: Int) async throws(AgentStopped) -> [OpenCountLine]
-    /// How it stands with the agent.
     func status() async throws(AgentStopped) -> AgentStatus
-    /// Units that may be sold without asking, of all items; looks at every one of them.
+    /// Returns the sum of the usable allotments of all items, which requires a full scan.
     func openUnits() async throws(AgentStopped) -> Quantity
 }
 
 extension TillService {
-    /// For those who ask one thing at a time.
+    /// Submits one request and waits for its answer.
     package func submit(_ request: TillRequest) async throws(AgentStopped) -> TillAnswer {
         let result = await withCheckedContinuation { waiter in
             submit(request) { waiter.resume(returning: $0) }
@@ -55,6 +53,5 @@ extension TillService {
 
 /// The error that calls get after the agent has stopped.
 package struct AgentStopped: Error, Equatable, Sendable {
-    /// The only one of its kind.
     package init() {}
 }

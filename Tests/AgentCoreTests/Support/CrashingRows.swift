@@ -2,11 +2,11 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// Rows on a machine that may crash just before or after any commit, and whose disk may be full.
+/// Agent rows that can simulate a crash just before or after any commit, and a full disk.
 struct CrashingRows: AgentRows {
     enum Death: Error {
         case sudden
-        /// Not a death: nothing of the commit is kept, and the machine goes on.
+        /// The commit fails without writing anything, but the machine keeps running.
         case noSpace
     }
     enum End {
@@ -15,10 +15,10 @@ struct CrashingRows: AgentRows {
     }
 
     var rows: InMemoryAgentRows
-    /// How many commits are still lived through; nil: all.
+    /// The number of commits that succeed before the crash, or nil for no crash.
     var lifetime: Int?
     var end = End.before
-    /// How many commits there is still room for; nil: for all.
+    /// The number of commits that succeed before the disk is full, or nil for no limit.
     var commitsUntilFull: Int?
 
     init(_ rows: InMemoryAgentRows) { self.rows = rows }

@@ -4,11 +4,11 @@ import Ledger
 import TestSupport
 import Testing
 
-/// One machine with an agent: its rows outlive it, everything else dies with it.
+/// A simulated machine with an agent, of which only the rows survive a crash.
 struct Device {
     typealias Core = AgentCore<CrashingRows, EntryFactCodec>
 
-    /// A message on its way, due at some step.
+    /// A message in flight, which is delivered at step `due`.
     struct Delivery {
         let due: Int
         let input: AgentInput
@@ -25,17 +25,17 @@ struct Device {
     var core: Core
     var clock: AgentClock
     var isConnected = false
-    /// What was asked of the cluster, and not carried there yet.
+    /// The agent's calls that haven't reached the cluster yet.
     var calls: [(due: Int, call: ClusterCall)] = []
     var deliveries: [Delivery] = []
     var feedAt: Position?
     var operations: [UInt64: TillOperation] = [:]
     var tickets: UInt64 = 0
-    /// What each request was told, the first time.
+    /// The answer that each request received.
     var reported: [RequestID: TillAnswer] = [:]
     var lastSale: TillReceipt?
     var deaths = 0
-    /// Requests that were told that the disk is full.
+    /// The number of requests that were refused because the disk was full.
     var refusedForSpace = 0
     var faults: [String] = []
 
@@ -78,7 +78,7 @@ struct Device {
 
     var isFrozen: Bool { core.head.frozen != nil }
 
-    /// Starts again from rows, with all that was on its way lost.
+    /// Restarts the agent from `rows`, losing everything in flight.
     mutating func start(from rows: InMemoryAgentRows, _ random: inout SplitMix) {
         clock.steady = Milliseconds(1_000)
         core = Self.core(rows, settings, false, random.next(), clock)
@@ -89,7 +89,7 @@ struct Device {
         for ticket in operations.keys { operations[ticket]?.isRequested = false }
     }
 
-    /// Hands inputs to the core; when it dies of them, it is started again from what was committed.
+    /// Passes inputs to the core, and restarts it from the committed rows if it crashes.
     mutating func handle(_ inputs: [AgentInput], step: Int, _ random: inout SplitMix) {
         var effects: [AgentEffect] = []
         do throws(CrashingRows.Death) {
@@ -106,7 +106,7 @@ struct Device {
         switch effect {
         case .answer(let ticket, let answer):
             guard let operation = operations[ticket] else { return }
-            // Now and then a till misses its answer and asks again.
+            // Occasionally a till misses its answer and retries.
             guard !random.once(in: 12) else {
                 operations[ticket]?.isRequested = false
                 note(answer, to: operation.request)
@@ -128,7 +128,7 @@ struct Device {
         }
     }
 
-    /// A request has one answer, however often it is asked.
+    /// Records an answer, and notes a fault if the same request got a different answer before.
     private mutating func note(_ answer: TillAnswer, to request: TillRequest) {
         if case .unavailable = answer { return }
         if let before = reported[request.id], before != answer {

@@ -6,7 +6,7 @@ import Testing
 
 typealias Core = AgentCore<InMemoryAgentRows, EntryFactCodec>
 
-/// One agent beside a ledger, with a wire between them that tests can cut.
+/// A test fixture of one agent and an in-memory ledger, with a connection that tests can cut.
 struct Shop {
     static let location = LocationID(unchecked: "shop")
     static let tea = SKU(unchecked: "TEA")
@@ -20,9 +20,9 @@ struct Shop {
     )
     /// Whether calls and the feed get through.
     var isConnected = true
-    /// Calls that were made and not answered yet.
+    /// The agent's calls that haven't been answered yet.
     var calls: [ClusterCall] = []
-    /// Calls that were made, all of them.
+    /// All calls that the agent has made.
     var madeCalls: [ClusterCall] = []
     var answers: [UInt64: TillAnswer] = [:]
     var redials = 0
@@ -31,7 +31,7 @@ struct Shop {
     private var tickets: UInt64 = 0
     private var requests = 0
 
-    /// A shop with 100 TEA and 10 CUP, where the agent has registered and copied everything.
+    /// Creates a shop with 100 TEA and 10 CUP, whose agent has registered and downloaded its mirror if `isOpen`.
     init(
         settings: AgentSettings = AgentSettings(),
         onlineShare: UInt8 = 0,
@@ -88,7 +88,7 @@ struct Shop {
         )
     }
 
-    /// The agent is started again from rows: its own, or others.
+    /// Restarts the agent, from its own rows or from the given ones.
     mutating func restart(from rows: InMemoryAgentRows? = nil, takesOver: Bool = false) {
         core = Self.core(
             rows ?? core.rows,
@@ -121,7 +121,7 @@ struct Shop {
         }
     }
 
-    /// Lets everything through until nothing is on its way.
+    /// Delivers calls and feed rows until nothing is in flight.
     mutating func settle() {
         guard isConnected else { return }
         for _ in 0..<200 {
@@ -136,7 +136,7 @@ struct Shop {
         Issue.record("never quiet")
     }
 
-    /// An agent that has nothing to do asks for no tick at once, again and again.
+    /// Checks that an idle agent doesn't keep requesting immediate ticks.
     mutating func expectIdle() {
         for _ in 0..<50 {
             guard let wake = wakeAt, wake <= clock.steady else { return }
@@ -145,7 +145,7 @@ struct Shop {
         Issue.record("it never rests")
     }
 
-    /// Tells the agent what has changed; false when nothing has.
+    /// Delivers the new feed rows to the agent, and returns false if there are none.
     private mutating func feed() -> Bool {
         let end = cluster.state.header.position
         guard let start = feedAt, start < end else { return false }
@@ -160,7 +160,7 @@ struct Shop {
         return true
     }
 
-    /// The wire is cut: calls that are under way never come back.
+    /// Cuts the connection, so that the calls in flight are never answered.
     mutating func cut() {
         isConnected = false
         calls = []
@@ -189,7 +189,7 @@ struct Shop {
         return RequestID(unchecked: "till-\(requests)")
     }
 
-    /// Asks, and lets everything through.
+    /// Submits a till request, delivers all messages, and returns the answer.
     @discardableResult
     mutating func submit(
         _ command: Command,
@@ -207,7 +207,7 @@ struct Shop {
         return answers[ticket]
     }
 
-    /// The same, with whatever else a till may say.
+    /// Submits a till request that `more` customizes, delivers all messages, and returns the answer.
     @discardableResult
     mutating func submit(
         _ command: Command,
@@ -221,7 +221,7 @@ struct Shop {
         return answers[tickets]
     }
 
-    /// Asks, and lets nothing through yet.
+    /// Submits a till request without delivering any message, and returns its ticket.
     mutating func begin(
         _ command: Command,
         id: RequestID? = nil,
@@ -252,7 +252,7 @@ struct Shop {
         StockLine(sku: sku, location: location, quantity: quantity)
     }
 
-    // MARK: What tests look at
+    // MARK: Inspection
 
     mutating func stock(_ sku: SKU = Self.tea) -> AgentStock {
         guard let stock = core.stock(sku) else { fatalError("\(sku) is in the copy") }
@@ -266,7 +266,7 @@ struct Shop {
 
     func level(_ sku: SKU = Self.tea) -> StockLevel { cluster.level(sku, Self.location) }
 
-    /// Everything that was told is in the ledger, and the books agree.
+    /// Checks that the outbox is empty, and that the agent and the ledger agree on stock and allotments.
     mutating func expectAgreement(sourceLocation: SourceLocation = #_sourceLocation) {
         #expect(core.head.outboxDepth == 0, sourceLocation: sourceLocation)
         for sku in [Self.tea, Self.cup] {
@@ -282,12 +282,12 @@ struct Shop {
 }
 
 extension TillAnswer? {
-    /// The receipt, if it was done.
+    /// The receipt, if the request succeeded.
     var receipt: TillReceipt? {
         if case .done(let receipt)? = self { receipt } else { nil }
     }
 
-    /// The refusal, if it was refused.
+    /// The refusal, if the request was refused.
     var refusal: Refusal? {
         if case .refused(let refusal)? = self { refusal } else { nil }
     }

@@ -4,13 +4,12 @@ import Doubles
 import Ledger
 import TestSupport
 
-/// Agents at two shops, customers elsewhere, and a ledger, with everything between them that can go
-/// wrong; all of it out of a seed.
+/// A seeded simulation of two shops' agents, online customers and a ledger, with an unreliable network between them.
 struct World {
-    /// What may happen beyond lost messages and deaths.
+    /// The faults that may happen in addition to lost messages and crashes.
     struct Plan {
         var policy = AgentSettings.CutOffPolicy.block
-        /// Goods vanish, break, or are shipped without being there.
+        /// Whether goods may go missing, get damaged, or be shipped without being in stock.
         var hasLosses = false
         var hasRevocations = false
         var hasClones = false
@@ -27,7 +26,7 @@ struct World {
     var devices: [Device] = []
     var step = 0
     var isHealing = false
-    /// Devices that were begun as a copy of another, or put back to an old copy of themselves.
+    /// The number of devices that were cloned, or restored from an old copy of their database.
     var copies = 0
     var backups = 0
     private var oldRows: [Int: InMemoryAgentRows] = [:]
@@ -51,7 +50,7 @@ struct World {
         }
         for (index, shop) in Self.shops.enumerated() {
             var settings = AgentSettings()
-            // Part of what a seed means.
+            // Changing this value would change the run that each seed produces.
             settings.heartbeatInterval = Milliseconds(3_000)
             settings.policy = plan.policy
             settings.factsPerSubmission = 3
@@ -70,7 +69,7 @@ struct World {
         }
     }
 
-    /// Everything that happens in one step.
+    /// Runs the given number of steps, in each of which every device gets a turn.
     mutating func run(steps: Int) {
         for _ in 0..<steps {
             step += 1
@@ -81,7 +80,7 @@ struct World {
     }
 
     private mutating func turn(_ index: Int) {
-        // Taken out meanwhile, so that its rows are changed in place.
+        // Remove the device from the array meanwhile, so that its rows are mutated in place.
         var device = devices.remove(at: index)
         defer { devices.insert(device, at: index) }
         let passed = UInt64.random(in: 1...400, using: &random)
@@ -119,7 +118,7 @@ struct World {
         }
     }
 
-    /// Calls reach the ledger late, twice or not at all, and so do its answers.
+    /// Carries calls to the ledger and answers back, late, twice or not at all.
     private mutating func carry(_ device: inout Device) {
         let due = device.calls.filter { $0.due <= step }
         device.calls.removeAll { $0.due <= step }
@@ -128,7 +127,7 @@ struct World {
             cluster.location = device.location
             let answer = cluster.answer(call.payload)
             if !isHealing, random.once(in: 15) {
-                // The same request comes round again, much later.
+                // A duplicate of the request arrives much later.
                 device.calls.append((due: step + 20, call: call))
             }
             guard isHealing || !random.once(in: 20) else { continue }
@@ -139,7 +138,7 @@ struct World {
         }
     }
 
-    /// The feed comes in pieces; now and then one is lost or comes twice, or it breaks.
+    /// Delivers the feed in chunks, and occasionally loses a chunk, duplicates one, or breaks the feed.
     private mutating func follow(_ device: inout Device) {
         guard let start = device.feedAt, device.isConnected else { return }
         let end = cluster.state.header.position
@@ -162,7 +161,7 @@ struct World {
         }
     }
 
-    /// Tills ask, and ask again until they are answered.
+    /// Submits new till requests, and retries those that haven't been answered.
     private mutating func submit(_ device: inout Device, _ index: Int) {
         if !isHealing, random.once(in: 3), !device.isFrozen, device.operations.count < 6 {
             requests += 1
@@ -240,7 +239,7 @@ struct World {
         )
     }
 
-    // MARK: What others do
+    // MARK: Other clients
 
     private mutating func disturb() {
         let shop = random.pick(Self.shops)
@@ -282,7 +281,7 @@ struct World {
         }
     }
 
-    /// A new cluster goes on from the backup; whatever was on its way to or from the old one is lost.
+    /// Starts a new cluster from the backup, losing all messages in flight to or from the old one.
     private mutating func restore(_ old: InMemoryCluster) {
         cluster = old
         cluster.pass(3_600_000)
@@ -337,7 +336,7 @@ struct World {
         )
     }
 
-    /// A disk is kept aside, and later takes the place of the one in use, or runs beside it.
+    /// Saves a copy of a device's database, and on a later call restores it or runs it as a clone.
     private mutating func copy() {
         let index = Int.random(in: 0..<Self.shops.count, using: &random)
         guard let old = oldRows[index] else {
@@ -364,7 +363,7 @@ struct World {
 }
 
 extension AgentCore where Rows == CrashingRows {
-    /// It dies at the commit after so many.
+    /// Makes the agent crash just before or after the commit that follows `lifetime` successful ones.
     mutating func arm(lifetime: Int, _ isAfter: Bool) {
         rows.lifetime = lifetime
         rows.end = isAfter ? .after : .before

@@ -11,9 +11,9 @@ import Testing
 @testable import AgentCore
 @testable import StoreAgent
 
-/// The cluster as an agent reaches it.
+/// Tests the agent's gRPC connection against fake nodes.
 struct GRPCClusterConnectionTests {
-    /// A node that tells of a receipt at each position, and then breaks off.
+    /// A fake node that streams one change message for each position, and then breaks the stream.
     private struct Node: Sendable {
         let server: GRPCServer
         let cursors: Cursors
@@ -71,7 +71,9 @@ struct GRPCClusterConnectionTests {
         return (server, cluster)
     }
 
-    @Test func `pages grow while they come quickly, and shrink when one doesn't come`() async throws
+    @Test
+    func `the mirror's page size grows while pages arrive quickly, and shrinks after a timeout`()
+        async throws
     {
         let sizes = Cursors()
         var router = GRPCRouter()
@@ -96,7 +98,9 @@ struct GRPCClusterConnectionTests {
 
     private static let skus = (0..<ClusterCall.itemsMax).map { SKU(unchecked: "S\($0)") }
 
-    @Test func `edited items are asked for in growing portions, no older than their edits`()
+    @Test
+    func
+        `edited items are fetched in growing batches, with session consistency at the edit's position`()
         async throws
     {
         let (sizes, positions) = (Cursors(), Cursors())
@@ -124,7 +128,9 @@ struct GRPCClusterConnectionTests {
         #expect(Set(positions.all) == [7])
     }
 
-    @Test func `a node of an earlier version gives one edited item at a time`() async throws {
+    @Test func `edited items are fetched one at a time from a node of an earlier release`()
+        async throws
+    {
         var router = GRPCRouter()
         router.unary(ServicePath.getItem) { bytes, call in
             let requested = try? ProtoGetItemRequest(serializedBytes: [UInt8](buffer: bytes))
@@ -146,7 +152,9 @@ struct GRPCClusterConnectionTests {
         #expect(items.map(\.sku) == [Self.skus[0]])
     }
 
-    @Test func `a page is taken though it is longer than a request may be`() async throws {
+    @Test func `a mirror page is accepted even if it exceeds the size limit for requests`()
+        async throws
+    {
         var router = GRPCRouter()
         router.unary(ServicePath.searchItems) { _, call in
             let token = String(repeating: "x", count: 5 << 20)
@@ -163,8 +171,11 @@ struct GRPCClusterConnectionTests {
         #expect(length == 5 << 20)
     }
 
-    /// A loss would make the agent register anew, which is a write; and all who were at the node would do it at once.
-    @Test func `a feed goes on at another node, and nothing is lost with the first`() async throws {
+    /// Reporting a lost feed would make the agent register again, which is a write, and all of that node's agents would
+    /// do so at once.
+    @Test func `a feed resumes at another node when its node fails, without losing changes`()
+        async throws
+    {
         let nodes = [try await Node.start(1...3), try await Node.start(1...5)]
         let cluster = GRPCClusterConnection(at: LocationID(unchecked: "s1")) {
             var options = ClientOptions()

@@ -13,7 +13,7 @@ struct ProtobufFactCodecTests {
     )
     private static let reason = Reference(unchecked: "CHECK")
 
-    /// One of each kind that an agent tells.
+    /// One command of each kind that an agent submits as a fact.
     private static let commands: [Command] = [
         .sell(Sell(lines: [line], sale: SaleID(unchecked: "sale-1"))),
         .receive(Receive(lines: [line])),
@@ -47,7 +47,10 @@ struct ProtobufFactCodecTests {
         .returnAllotment(ReturnAllotment(lines: [line])),
     ]
 
-    @Test("Each kind of fact is read as it was written", arguments: commands.indices)
+    @Test(
+        "Each kind of fact survives a round trip through its protobuf encoding",
+        arguments: commands.indices
+    )
     func isReadAsWritten(index: Int) {
         let codec = ProtobufFactCodec()
         let command = Self.commands[index]
@@ -68,7 +71,9 @@ struct ProtobufFactCodecTests {
         #expect(codec.decode(other, at: Self.shop) == nil)
     }
 
-    @Test("A link covers everything")
+    @Test(
+        "A fact's hash depends on the previous hash, the epoch, the sequence, the kind, the version and the payload"
+    )
     func coversEverything() {
         let codec = ProtobufFactCodec()
         let encoded = EncodedFact(kind: 5, version: 1, bytes: [1, 2, 3])

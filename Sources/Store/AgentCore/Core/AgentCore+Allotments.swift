@@ -1,10 +1,10 @@
 import Ledger
 
-/// Keeping rights between the marks: asking for more below the low one, giving back above the high one.
+/// Keeps each allotment between its watermarks: requests units below the low one, and returns units above the high one.
 extension AgentCore {
     private static var linesMax: Int { LedgerLimits.factLinesMax }
 
-    /// Returns what the ledger has recalled.
+    /// Gives back the units that the ledger has recalled.
     ///
     /// A customer is waiting, so this doesn't queue behind grants or reviews.
     mutating func answerRecalls() throws(Rows.Failure) {
@@ -27,7 +27,9 @@ extension AgentCore {
         }
     }
 
-    /// One request at a time: what tills wait for first, then what is low.
+    /// Requests and returns allotments, with one grant in flight at most.
+    ///
+    /// Sales that are waiting come first, and then items below their low watermark.
     mutating func rebalanceAllotments() throws(Rows.Failure) {
         guard mayReview else { return }
         review.endRefillDelays(at: clock.steady)
@@ -56,10 +58,10 @@ extension AgentCore {
         requestGrant(requested)
     }
 
-    /// The most that the agent should hold of an item, whatever the demand.
+    /// Returns the largest allotment that the agent should hold of an item, whatever the demand.
     private mutating func allotmentToKeep(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         let usable = try usableAllotment(sku)
-        // A copy that lacks the last grant may also lack the stock that justified it.
+        // A mirror that lacks the last grant may also lack the stock that justified the grant.
         guard try level(sku).allotted >= allotment(sku).open + pending.used(sku, in: head.epoch)
         else { return usable }
         return max(0, min(usable, storeSettings.allotmentMax(onHand: try ownOnHand(sku))))
@@ -101,11 +103,11 @@ extension AgentCore {
         call(.grant(lines.map(\.sku)), .command(request))
     }
 
-    /// Asks for what is missing to those who wait, and for the usual stock beyond it.
+    /// Requests the units that the waiting sales lack, plus a refill up to the high watermark.
     private mutating func requestGrantForWaiting() throws(Rows.Failure) {
         let candidates = waiting
         waiting = []
-        // Rights may have come since by another way.
+        // The allotment may have grown in the meantime, for example through a delivery.
         for sale in candidates { try attempt(sale, .first) }
         guard !waiting.isEmpty else { return }
         var wanted: [(sku: SKU, quantity: Quantity)] = []
@@ -153,7 +155,7 @@ extension AgentCore {
         case .refused(.staleEpoch), .refused(.storeNotRegistered): return renew()
         case .refused(.storeFrozen): return try freeze(.storeFrozen)
         case .refused(.itemArchived(let sku)), .refused(.itemNotFound(let sku)):
-            // The others may be had without it.
+            // One item caused the refusal, so the other items are requested again without it.
             review.note(dry: sku, until: clock.steady + settings.reviewEvery)
             for other in skus where other != sku { review.add(other) }
         default: for sku in skus { review.note(dry: sku, until: dryUntil) }
@@ -163,7 +165,7 @@ extension AgentCore {
         for sale in decided { try attempt(sale, .granted) }
     }
 
-    /// From time to time every item of the copy is looked at, a page at a time.
+    /// Queues the next page of items for the periodic review of all allotments.
     private mutating func refillReview() throws(Rows.Failure) {
         if !review.isReviewing, review.nextReview <= clock.steady {
             review.isReviewing = true

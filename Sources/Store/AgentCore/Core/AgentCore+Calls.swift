@@ -1,14 +1,14 @@
 import Ledger
 
-/// Talking with the cluster: what is asked next, and what answers mean.
+/// Decides which call to send to the cluster next, and handles the answers.
 extension AgentCore {
-    /// Asks the cluster something.
+    /// Sends a call to the cluster, and records it as in flight.
     mutating func call(_ purpose: ClusterLink.Purpose, _ payload: ClusterCall.Payload) {
         let id = link.open(purpose, at: clock.steady)
         effects.append(.call(ClusterCall(id: id, payload: payload)))
     }
 
-    /// Asks for whatever is to be asked for now.
+    /// Sends every call that is due.
     mutating func pump() throws(Rows.Failure) {
         try watch()
         guard link.isConnected, head.frozen == nil else { return }
@@ -29,7 +29,7 @@ extension AgentCore {
         try pumpHead()
     }
 
-    /// Calls that nobody answers, and an outbox that nobody empties.
+    /// Detects calls that have timed out, and an outbox that has stalled.
     private mutating func watch() throws(Rows.Failure) {
         let limit = settings.callTimeout
         if link.calls.contains(where: { $0.since + limit <= clock.steady }) { try fail() }
@@ -39,17 +39,17 @@ extension AgentCore {
         link.progressAt = clock.steady
         counts.redials += 1
         effects.append(.redial)
-        // A pause that is under way already is not begun anew.
+        // A backoff that is already running is not restarted.
         if link.retryAt == nil { try fail() }
     }
 
-    /// A call failed: whatever is under way is given up, and tried again after a pause.
+    /// Abandons all calls in flight after one has failed, and schedules a retry after a backoff.
     mutating func fail() throws(Rows.Failure) {
         link.retryAt = clock.steady + link.backoff.next(settings, using: &random)
         try lose()
     }
 
-    /// Nothing can be asked for now.
+    /// Goes offline: abandons the calls in flight, and decides all waiting sales locally.
     mutating func lose() throws(Rows.Failure) {
         link.renew()
         if !link.isCutOff { cutOffSince = clock.wall }
@@ -57,7 +57,7 @@ extension AgentCore {
         try endAllWaits()
     }
 
-    /// The ledger and the agent don't agree about where they are: registering says.
+    /// Registers again after a backoff, because the ledger and the agent disagree about the epoch or the chain.
     mutating func renew() {
         link.renew()
         for index in waiting.indices { waiting[index].grantCall = nil }
@@ -94,15 +94,15 @@ extension AgentCore {
         head.lastSeenTime = laterOfLastSeen(answer.logTime)
     }
 
-    /// Whether there is nothing to tell, and nothing that is being told.
+    /// Whether the outbox is empty and no submission is in flight.
     var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 }
 
-    /// Whether rights can be held against their marks now.
+    /// Whether the agent can compare allotments with their watermarks at the moment.
     var mayReview: Bool {
         head.allotmentsUnknownThrough == nil && trouble == nil && !link.isGranting
     }
 
-    /// When something is due, if nothing happens before.
+    /// Returns the time at which the next tick is due, if no other input arrives first.
     func nextWake() -> Milliseconds? {
         if let fullDisk { return fullDisk.nextRetry }
         var times = waiting.map(\.deadline)
@@ -110,7 +110,7 @@ extension AgentCore {
         if link.isConnected, head.frozen == nil {
             if let retryAt = link.retryAt { times.append(retryAt) }
             if head.outboxDepth > 0 { times.append(link.progressAt + settings.stallAfter) }
-            // Only what a tick could then do: otherwise it would be woken again and again.
+            // Wake only for work that a tick could do. Otherwise the agent would be woken in a busy loop.
             if link.isUp, isIdle {
                 times.append((link.lastSubmission ?? clock.steady) + settings.heartbeatInterval)
             }

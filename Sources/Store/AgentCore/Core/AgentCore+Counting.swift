@@ -1,18 +1,18 @@
 import Ledger
 
-/// What a till does with the store's open count.
+/// A till's action on the store's open stock count.
 package enum CountStep: UInt8, Sendable {
-    /// The lines are added to it, and no stock changes.
+    /// Adds the lines to the open count, without changing any stock.
     case part = 1
-    /// The lines, which must be as it has them, are booked and leave it.
+    /// Books the lines and removes them from the open count, whose totals they must match.
     case book = 2
-    /// They leave it without being booked.
+    /// Removes the lines from the open count without booking them.
     case discard = 3
 }
 
-/// The count that several people make, each of a part of the store.
+/// The open count: a stock count to which several people contribute, each for a part of the store.
 extension AgentCore {
-    /// What has been counted and isn't booked yet, by SKU after one.
+    /// Returns a page of the lines that are counted but not yet booked, in SKU order after `name`.
     package mutating func openCount(
         after name: String?,
         limit: Int
@@ -45,16 +45,16 @@ extension AgentCore {
         for line in request.countLines { staged.set(nil, AgentKey(.counted, line.sku.text)) }
     }
 
-    /// Moves an open line's book by the difference that head office has booked, so that it isn't booked twice.
+    /// Adjusts an open count line by the difference that head office has booked, so that it isn't booked twice.
     ///
-    /// The copy must still have the level as it was before that count.
+    /// The mirror must still hold the level from before head office's count.
     mutating func followCount(_ after: LevelView) throws(Rows.Failure) {
         guard var line = try counted(after.sku) else { return }
         line.total.book += after.level.onHand - (try level(after.sku).onHand)
         staged.set(.counted(line), AgentKey(.counted, after.sku.text))
     }
 
-    /// Takes a step that is no fact.
+    /// Adds a part to the open count or discards lines from it, neither of which creates a fact.
     mutating func noteCount(_ requested: WaitingSale) throws(Rows.Failure) {
         if requested.request.countStep == .discard {
             dropCounted(requested.request)
@@ -70,7 +70,9 @@ extension AgentCore {
         for ticket in requested.tickets { effects.append(.answer(ticket: ticket, answer)) }
     }
 
-    /// An item keeps the book of its first part, so that what is sold afterwards stays sold.
+    /// Adds a partial count to the open count.
+    ///
+    /// An item keeps the book quantity of its first part, so that later sales are not undone when the count is booked.
     private mutating func add(part: TillRequest) throws(Rows.Failure) -> Refusal? {
         var sums: [OpenCountLine] = []
         for var line in part.countLines {
@@ -96,7 +98,7 @@ extension AgentCore {
         return nil
     }
 
-    /// By how much a count that is being booked changes the unavailable units of each item.
+    /// Returns the change that booking a count makes to the unavailable units of each item.
     mutating func damageFound(by request: TillRequest) throws(Rows.Failure) -> [StockLine] {
         var changes: [StockLine] = []
         for line in request.countLines {
@@ -106,7 +108,7 @@ extension AgentCore {
             }
             guard let damage = request.countStep == .book ? try counted(line.sku)?.damage : entered
             else { continue }
-            // Some may have been written off since they were counted.
+            // Some damaged units may have been written off since they were counted.
             let change = max(damage.counted - damage.book, -unavailable)
             if change != 0 {
                 changes.append(StockLine(sku: line.sku, location: head.location, quantity: change))
@@ -115,7 +117,7 @@ extension AgentCore {
         return changes
     }
 
-    /// Books those changes as a fact of their own, in the same commit as the count.
+    /// Records a count's changes to unavailable units as a separate fact, in the same commit as the count.
     mutating func correctUnavailable(by changes: [StockLine]) throws(Rows.Failure) {
         guard !changes.isEmpty,
             case .accept(let plan) = try plan(

@@ -1,8 +1,8 @@
 import Ledger
 
-/// What is about a document of the ledger: a sale that comes back, a pick-up, a transfer.
+/// Plans the commands that refer to a ledger document: returns, pick-ups and transfers.
 ///
-/// Held against the copy; what the copy doesn't know yet, the ledger judges.
+/// They are checked against the mirror. The ledger judges whatever the mirror doesn't know yet.
 extension AgentCore {
     mutating func plan(_ command: ReturnGoods) throws(Rows.Failure) -> Planned {
         var normalized = command
@@ -35,7 +35,7 @@ extension AgentCore {
         return .accept(plan)
     }
 
-    /// Refuses to take back more than was sold here.
+    /// Returns a refusal if more units are returned than remain of this store's sale.
     private mutating func excess(
         of lines: [FactPlan.Line],
         over sold: Sell,
@@ -105,7 +105,7 @@ extension AgentCore {
         return .accept(plan)
     }
 
-    /// Goods may be here before the copy knows that they were shipped.
+    /// Plans the arrival of a transfer, whose goods may arrive before the mirror shows them as shipped.
     mutating func plan(_ command: ReceiveTransfer) throws(Rows.Failure) -> Planned {
         guard let transfer = try transfer(command.transfer), transfer.to == head.location
         else { return .refuse(.transferNotFound(command.transfer)) }
@@ -123,7 +123,7 @@ extension AgentCore {
         }
         let merged = MergedItems(
             normalized.lines.map { line in
-                // A sum that can't be counted is more than is expected.
+                // A sum that overflows is certainly more than the expected quantity.
                 let (some, isOver) = line.ok.addingReportingOverflow(line.rejected)
                 let (all, isFull) = some.addingReportingOverflow(line.lost)
                 return (line.sku, isOver || isFull ? .max : all)

@@ -1,8 +1,10 @@
 import Ledger
 
-/// Prices that are changed at the store: opinions, told after what has happened.
+/// Price edits made at the store.
+///
+/// Unlike facts, the ledger may refuse them, and they are sent only after all facts.
 extension AgentCore {
-    /// Takes an edit: it holds here at once.
+    /// Accepts a price edit, which takes effect at this store immediately.
     mutating func edit(
         _ offer: SetOffer,
         _ request: TillRequest,
@@ -71,7 +73,7 @@ extension AgentCore {
         return nil
     }
 
-    /// Sends the next edit, once everything that happened before is told.
+    /// Sends the next price edit, once all facts are acknowledged.
     mutating func pumpEdits() throws(Rows.Failure) {
         let isEditing = link.has { if case .edit = $0 { true } else { false } }
         guard editCount > 0, head.outboxDepth == 0, !isEditing else { return }
@@ -87,7 +89,7 @@ extension AgentCore {
         call(.edit(number), .command(request))
     }
 
-    /// The ledger has decided: its offer holds, ours or another.
+    /// Removes a pending price edit after the ledger has accepted or refused it, so that the ledger's price applies.
     mutating func finish(edit number: UInt64, _ outcome: Outcome) throws(Rows.Failure) {
         let key = AgentKey(.edit, number: number)
         guard case .edit(let edit)? = try staged.record(key) else { return }

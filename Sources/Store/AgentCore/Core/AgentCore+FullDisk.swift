@@ -1,13 +1,13 @@
 import Ledger
 
-/// A disk without room: nothing is done that would have to be written, and what there is is shown.
+/// While the disk is full, the agent serves reads but accepts nothing that needs a write.
 ///
-/// A commit that finds no room leaves the rows as they were, so the agent goes on as after a death: from the
-/// rows, with nothing under way. Nothing that was told is lost by that, and nothing is done twice.
+/// A commit that fails for lack of space leaves the rows unchanged, so the agent recovers as after a crash: from the
+/// rows, with nothing in flight. No answered request is lost, and none is applied twice.
 extension AgentCore {
-    /// Begins again with what the rows have, and tells everybody who waits what they say.
+    /// Reloads the agent from its rows, and answers every waiting till from them.
     ///
-    /// One of several commits may have been made before the one that failed.
+    /// The turn may have made an earlier commit before the one that failed, so some requests may have succeeded.
     mutating func handleFullDisk(
         at directory: String,
         _ before: TurnStart,
@@ -26,7 +26,7 @@ extension AgentCore {
         for input in inputs { try take(input) }
     }
 
-    /// Tries whether there is room again, now and then, by writing what is written already.
+    /// Periodically checks whether the disk has free space again, by rewriting the unchanged head row.
     mutating func retryFullDisk() throws(Rows.Failure) {
         guard let full = fullDisk, full.nextRetry <= clock.steady else { return }
         var writes = AgentWrites()
@@ -51,7 +51,7 @@ extension AgentCore {
         head = saved
         savedHead = saved
         if !link.isCutOff { cutOffSince = clock.wall }
-        // What the cluster still answers means nothing any more: all of it is asked for again.
+        // Late answers from the cluster are ignored, because every call is sent again.
         link.renew()
         link.isCutOff = true
         link.retryAt = nil
@@ -68,7 +68,7 @@ extension AgentCore {
     }
 }
 
-/// Where there is no room, and when that is looked at again.
+/// The directory that is out of space, and the time of the next attempt to write.
 struct FullDisk: Sendable {
     let directory: String
     let nextRetry: Milliseconds

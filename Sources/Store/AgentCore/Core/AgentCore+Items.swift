@@ -1,6 +1,6 @@
 import Ledger
 
-/// The feed says that an item was edited, and not what it is now: that is asked for, of many at once.
+/// Fetches edited items in batches, because the feed reports only that an item was edited, not its new content.
 extension AgentCore {
     mutating func note(edited sku: SKU, at position: Position) {
         staged.set(.number(Int64(clamping: position.rawValue)), AgentKey(.stale, sku.text))
@@ -27,13 +27,13 @@ extension AgentCore {
         }
         for edit in edited {
             let flag = AgentKey(.stale, edit.sku.text)
-            // Edited again meanwhile: asked for again.
+            // An item that was edited again in the meantime stays flagged, and is fetched again.
             if try number(flag) == edit.position { staged.set(nil, flag) }
         }
     }
 }
 
-/// An item that is asked for, and where in the log it was edited last.
+/// An item to fetch, and the log position of its last edit.
 struct EditedItem: Equatable, Sendable {
     let sku: SKU
     let position: Int64

@@ -1,8 +1,8 @@
 package import Ledger
 
-/// Documents as they are here, by their names.
+/// Looks up documents by id, including the store's changes that the ledger doesn't have yet.
 extension AgentCore {
-    /// A sale that was made here, with what came back here; nil: it is another's, or long ago.
+    /// Returns a sale of this store with the units returned here, or nil if it is another store's or too old.
     package mutating func sale(_ id: SaleID) throws(Rows.Failure) -> Sale? {
         guard let row = try staged.fact(selling: id),
             case .sell(let sell)? = codec.decode(row.fact, at: head.location)?.command
@@ -24,7 +24,7 @@ extension AgentCore {
         return Sale(id: id, lines: lines, version: version)
     }
 
-    /// A reservation of the copy, with what was handed over here and isn't known yet.
+    /// Returns a mirrored reservation, including the pick-ups here that the mirror doesn't show yet.
     package mutating func pickUp(_ id: ReservationID) throws(Rows.Failure) -> Reservation? {
         guard var found = try reservation(id) else { return nil }
         for (index, line) in found.lines.enumerated() where line.location == head.location {
@@ -33,7 +33,7 @@ extension AgentCore {
         return found
     }
 
-    /// A transfer of the copy, with what went and came here and isn't known yet.
+    /// Returns a mirrored transfer, including the shipments and arrivals here that the mirror doesn't show yet.
     package mutating func movedTransfer(_ id: TransferID) throws(Rows.Failure) -> Transfer? {
         guard var found = try transfer(id) else { return nil }
         for (index, line) in found.lines.enumerated() {
@@ -43,7 +43,7 @@ extension AgentCore {
         return found
     }
 
-    /// What is different about an item at the store, as changed here last; nil when nothing is.
+    /// Returns the store's offer for an item, including the latest local price edit, or nil if there is no offer.
     package mutating func ownOffer(_ sku: SKU) throws(Rows.Failure) -> Offer? {
         let mirrored = try offer(sku)
         guard let edit = edits[sku] else { return mirrored }

@@ -1,14 +1,14 @@
 import Ledger
 
-/// The copy of the location: made from pages, kept by the feed.
+/// Maintains the mirror, the agent's local copy of its location's rows, which is downloaded in pages and then updated
+/// by the feed.
 ///
-/// A copy is made beside the old one: the pages first, each at a position of its own, then the feed
-/// from before the first page until it is past the last. Whatever changed in between is in the feed,
-/// so then all rows are as of one position, and it is known which own facts are in them.
-///
-/// Tills wait while its rows take the places of the old ones, so it has only those that differ.
+/// A new mirror is built beside the old one. The pages come first, each at its own position. Then the feed is followed
+/// from before the first page until it is past the last. The feed contains every change in between, so all rows end up
+/// at one position, and the agent knows which of its facts they include.
+/// Tills wait while the new rows replace the old ones, so the new mirror holds only the rows that differ.
 extension AgentCore {
-    /// Asks for the next page.
+    /// Requests the next page of the mirror's download.
     mutating func pumpMirror() throws(Rows.Failure) {
         guard let session, let table = session.table, !link.has({ $0 == .page }) else { return }
         call(.page, .page(table, token: session.token, atLeast: session.base))
@@ -61,7 +61,7 @@ extension AgentCore {
         }
     }
 
-    /// Keeps a row of a page, unless the old copy's is the same and stays.
+    /// Stages a downloaded row, unless the old mirror has an identical row that will be kept.
     private mutating func stage(
         _ record: AgentRecord,
         _ kind: AgentKey.Kind,
@@ -76,7 +76,9 @@ extension AgentCore {
         staged.set(record, AgentKey(kind, name))
     }
 
-    /// Hears of rights: they only rise within an epoch, so late and repeated words change nothing.
+    /// Applies a reported grant.
+    ///
+    /// The granted total only rises within an epoch, so late and duplicate reports change nothing.
     mutating func raise(_ view: AllotmentView) throws(Rows.Failure) {
         guard view.allotment.epoch == head.epoch else { return }
         var allotment = try allotment(view.sku)
@@ -86,7 +88,9 @@ extension AgentCore {
         review.add(view.sku)
     }
 
-    /// Takes what the feed told; the feed is where the copy is, or the copy is made anew.
+    /// Applies rows from the feed.
+    ///
+    /// If there is a gap between the mirror and the rows, the mirror is downloaded again.
     mutating func take(
         _ rows: [FeedRow],
         after: Position,
@@ -116,7 +120,7 @@ extension AgentCore {
         if disagrees { renew() }
     }
 
-    /// The feed has ended: it is followed again, or the location copied anew.
+    /// Handles the end of the feed, by following it again or by downloading the mirror again.
     mutating func lose(_ loss: FeedLoss) {
         if loss == .compacted {
             needsResync = true
@@ -125,7 +129,7 @@ extension AgentCore {
         if link.isUp { renew() }
     }
 
-    /// The copy is complete.
+    /// Replaces the old mirror with the new one, whose download is complete.
     private mutating func promote() throws(Rows.Failure) {
         guard let session else { return }
         head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
@@ -143,7 +147,7 @@ extension AgentCore {
         link.reportSoon()
     }
 
-    /// What isn't on its way back already is to be given back.
+    /// Queues the recalled units to be given back, except those that a pending fact already gives back.
     private mutating func recall(_ quantity: Quantity, of sku: SKU) {
         let wanted = quantity - pending.givenBack(sku)
         review.recalls[sku] = wanted > 0 ? wanted : nil
@@ -169,7 +173,7 @@ extension AgentCore {
             )
             if !isNext { review.add(view.sku) }
         }
-        // Until the ledger knows that all earlier sales have arrived, it can't order later ones against the count.
+        // The ledger can't order later sales against the count until it knows that all earlier sales have arrived.
         if row.isCount, row.fact == nil { link.reportSoon() }
         if let store = row.store { take(store.settings) }
         if let sku = row.editedItem { note(edited: sku, at: row.position) }
@@ -197,7 +201,7 @@ extension AgentCore {
         storeSettings = settings
     }
 
-    /// Own facts up to this one are in the levels that the feed tells of.
+    /// Records that the levels from the feed include the agent's own facts up to `sequence`.
     private mutating func know(_ sequence: UInt64) {
         if session != nil {
             let known = session?.known ?? 0
@@ -241,7 +245,7 @@ extension AgentCore {
 }
 
 extension StockLevel {
-    /// All that the feed tells of a level, and all that an agent needs of it.
+    /// This level reduced to the quantities that the feed reports, which are all that an agent needs.
     fileprivate var buckets: StockLevel {
         var level = self
         (level.safetyStock, level.backorderLimit, level.version) = (0, 0, 0)

@@ -1,8 +1,8 @@
 import Ledger
 
-/// Telling the ledger what has happened: everything, in order, each fact once.
+/// Sends the agent's facts to the ledger, in order, so that each is booked exactly once.
 extension AgentCore {
-    /// Sends what isn't sent yet, as long as there is credit.
+    /// Sends unsent facts for as long as the ledger's credit allows.
     mutating func pumpFacts() throws(Rows.Failure) {
         while link.submissionCount < settings.submissionsMax, link.freeCredit > 0, shouldSubmit {
             try flush()
@@ -16,15 +16,16 @@ extension AgentCore {
         }
     }
 
-    /// While facts are under way, further ones wait for the answer or until they fill a submission.
+    /// Whether to send now: while facts are in flight, further ones wait for the answer or until they fill a
+    /// submission.
     ///
-    /// A call costs the cluster as much as several facts: the slower it answers, the fewer it gets.
+    /// A call costs the cluster as much as several facts, so a slower cluster should get fewer calls.
     private var shouldSubmit: Bool {
         let fewest = link.inFlightFacts == 0 ? 1 : settings.factsPerSubmission
         return link.sentThrough + UInt64(fewest) <= head.sequence
     }
 
-    /// When there has been nothing to tell for a while, says so.
+    /// Sends a heartbeat, an empty submission, if the agent has been idle for the heartbeat interval.
     mutating func pumpHead() throws(Rows.Failure) {
         guard isIdle else { return }
         if let last = link.lastSubmission, last + settings.heartbeatInterval > clock.steady {
@@ -42,7 +43,7 @@ extension AgentCore {
             firstSequence: after + 1,
             previousHash: previous,
             facts: rows,
-            // Heard before it was seen that nothing more is to be told.
+            // This ledger time was received before now, and no further facts exist, so the chain is complete up to it.
             completeThrough: through == head.sequence && head.lastSeenTime.microseconds > 0
                 ? head.lastSeenTime : nil
         )
@@ -69,7 +70,7 @@ extension AgentCore {
         case .refused(.forked): try freeze(.forked)
         case .refused(.storeFrozen): try freeze(.storeFrozen)
         case .refused(.malformed): try fail()
-        // Another epoch, a gap, a ledger that doesn't know the store: registering shows where it is.
+        // The epoch differs, there is a gap, or the ledger doesn't know the store. Registering again resolves each.
         default: renew()
         }
     }
@@ -82,7 +83,7 @@ extension AgentCore {
         }
     }
 
-    /// The ledger has the facts up to this one.
+    /// Records that the ledger has all facts up to `sequence`.
     mutating func acknowledge(through sequence: UInt64) throws(Rows.Failure) {
         link.backoff.reset()
         guard sequence > head.acknowledged else { return }
@@ -98,12 +99,12 @@ extension AgentCore {
         guard let barrier = head.allotmentsUnknownThrough, sequence >= barrier, link.isUp else {
             return
         }
-        // The restored ledger knows all again; now it can say what rights there are.
+        // The restored ledger has all facts again, so the agent registers again to learn its allotments.
         link.renew()
         session = nil
     }
 
-    /// Forgets facts that are old by the ledger's time, and not among the last.
+    /// Deletes acknowledged facts that are past their retention by the ledger's time, except the most recent ones.
     private mutating func forget() throws(Rows.Failure) {
         let hour = Milliseconds(3_600_000)
         let last = head.acknowledgements.last
@@ -111,7 +112,7 @@ extension AgentCore {
             head.acknowledgements.append(
                 AgentHead.Acknowledgement(sequence: head.acknowledged, time: head.lastSeenTime)
             )
-            // Without the oldest one its facts are only kept for longer.
+            // Dropping the oldest entry is safe, because its facts are then only retained for longer.
             if head.acknowledgements.count > 400 { head.acknowledgements.removeFirst() }
         }
         let horizon = head.lastSeenTime.earlier(by: settings.factRetention)
@@ -119,14 +120,14 @@ extension AgentCore {
         guard let oldest = old.last, head.sequence > settings.retainedFactsMin else { return }
         let through = min(oldest.sequence, head.sequence - settings.retainedFactsMin)
         guard through >= head.firstRetained else { return }
-        // A bounded number at a time; the rest with the next ones.
+        // Delete a bounded number at a time. Later acknowledgements delete the rest.
         var end = min(through, head.firstRetained + UInt64(LedgerLimits.factsMax) * 2)
         for sequence in head.firstRetained...end {
             guard let row = try staged.fact(sequence),
                 case .done(let receipt)? = row.till?.answer
             else { continue }
             if let payment = receipt.payment {
-                // What a wrong clock has put into the future mustn't hold up all others.
+                // A receipt that a wrong clock has dated in the future must not block the deletion of later facts.
                 if (head.lastSeenTime.earlier(by: settings.receiptRetention)...head.lastSeenTime)
                     .contains(
                         receipt.time
@@ -148,7 +149,7 @@ extension AgentCore {
 }
 
 extension AgentSettings {
-    /// The first of some facts that may follow so many bytes that are under way; behind none, one at least.
+    /// Returns the leading rows that fit beside the bytes already in flight, and at least one if nothing is in flight.
     package func sendable(_ rows: [OutboxRow], behind inFlightBytes: Int = 0) -> [OutboxRow] {
         var bytes = inFlightBytes
         let fitting = rows.prefix { row in

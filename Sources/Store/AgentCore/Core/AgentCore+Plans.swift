@@ -1,9 +1,9 @@
 import Ledger
 
-/// What goods that come, go or are counted come to.
+/// Turns a till's request to move or count goods into a plan for a fact.
 ///
-/// Rights: what comes in is the agent's, since nobody else can have been promised it; what goes takes
-/// from the agent's rights first, so that nothing is promised elsewhere that isn't there.
+/// Incoming units join the agent's allotment, because they can't have been promised to anyone else. Outgoing units come
+/// from the allotment first, so that the cluster doesn't promise units that are gone.
 extension AgentCore {
     mutating func plan(_ request: TillRequest) throws(Rows.Failure) -> Planned {
         let ledgerRequest = Request(
@@ -53,7 +53,7 @@ extension AgentCore {
         }
     }
 
-    /// Lines that are about another location's goods, or too many of them.
+    /// Returns a violation if the command has too many lines, or a line for another location.
     private func misplaced(_ command: Command) -> FieldViolation? {
         let locations = command.namedLocations
         guard locations.count <= LedgerLimits.factLinesMax else {
@@ -107,7 +107,7 @@ extension AgentCore {
             }
         }
         let sale = command.sale ?? AgentNames.sale(head, run)
-        // For each line, or for none: what has no price isn't told as free.
+        // Either every line has a price or none does, so that an item without a price isn't reported as free.
         plan.prices = prices.count == plan.lines.count ? prices : []
         plan.sale = sale
         plan.command = .sell(
@@ -157,7 +157,7 @@ extension AgentCore {
         fillsBook: Bool
     ) throws(Rows.Failure) -> Planned {
         var normalized = command
-        // No bound holds for facts.
+        // The store's quantity bound doesn't apply to facts, so they need no override flag.
         normalized.really = false
         var lines: [FactPlan.Line] = []
         for (index, line) in command.lines.enumerated() {
@@ -166,7 +166,8 @@ extension AgentCore {
             let (change, isOver) =
                 line.counted.subtractingReportingOverflow(normalized.lines[index].book)
             guard !isOver else { return .refuse(.quantityOverflow(line.sku, head.location)) }
-            // The same difference against today's book lets the ledger see what the agent didn't know of.
+            // Restate the same difference against the current book quantity, so the ledger can detect changes that the
+            // agent missed.
             let own = try ownOnHand(line.sku)
             if (0...LedgerLimits.bucketMax).contains(own + change) {
                 (normalized.lines[index].counted, normalized.lines[index].book) = (
@@ -194,7 +195,7 @@ extension AgentCore {
             if change < 0, let refusal = try excess(of: -change, sku) {
                 return .refuse(refusal)
             }
-            // What is fit for sale again is everybody's: the ledger grants it anew.
+            // Units that are fit for sale again go to the shared stock, from which the ledger can grant them.
             let allotmentUsed = change > 0 ? min(change, try usableAllotment(sku)) : 0
             lines.append(FactPlan.Line(sku: sku, quantity: change, allotmentUsed: allotmentUsed))
         }
@@ -206,7 +207,7 @@ extension AgentCore {
         return .accept(FactPlan(command: .markUnavailable(normalized), lines: lines))
     }
 
-    /// What was marked unavailable took its rights then: nothing is left to take.
+    /// Plans a write-off, which uses no allotment because the units left it when they were marked unavailable.
     private mutating func plan(_ command: WriteOff) throws(Rows.Failure) -> Planned {
         guard command.reason != nil else { return .refuse(.reasonRequired) }
         let merged = MergedItems(command.lines)
@@ -224,7 +225,7 @@ extension AgentCore {
         return .accept(FactPlan(command: .writeOff(normalized), lines: lines))
     }
 
-    /// Refuses more than is unavailable.
+    /// Returns a refusal if `quantity` exceeds the item's unavailable units.
     private mutating func excess(
         of quantity: Quantity,
         _ sku: SKU
@@ -241,7 +242,9 @@ extension AgentCore {
         ])
     }
 
-    /// Units that come: the agent's to sell; of an item that isn't known, nobody's yet.
+    /// Returns the allotment gained from incoming units, as a negative use.
+    ///
+    /// An unknown item gains none.
     func gain(_ quantity: Quantity, isKnown: Bool) -> Quantity {
         let isGained = isKnown && head.allotmentsUnknownThrough == nil && head.epoch > 0
         return isGained ? -min(max(0, quantity), LedgerLimits.quantityMax) : 0
@@ -259,7 +262,7 @@ extension AgentCore {
         )
     }
 
-    /// Units that come, or go (below zero).
+    /// Returns the plan line for units that arrive (a positive change) or leave (a negative change).
     mutating func moving(
         _ sku: SKU,
         _ change: Quantity
@@ -272,7 +275,7 @@ extension AgentCore {
 }
 
 extension Command {
-    /// For each line where it says to be; nil where it says nothing.
+    /// The location that each line names, or nil for a line that names none.
     fileprivate var namedLocations: [LocationID?] {
         switch self {
         case .sell(let command): command.lines.map(\.location)

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Who the agent is to the ledger, and whether both know the same chain.
+/// Registers the agent with the ledger, and checks that both have the same chain of facts.
 extension AgentCore {
     mutating func register() {
         let command = RegisterStore(
@@ -29,10 +29,11 @@ extension AgentCore {
         }
     }
 
-    /// Compares the two chains where the ledger's ends.
+    /// Compares the ledger's chain with the agent's, at the ledger's last fact.
+    ///
     ///
     /// ```
-    /// ledger  ──●              behind: a ledger that was restored; the rest is told again
+    /// ledger  ──●              behind: the ledger was restored, and the rest is sent again
     /// agent   ──●──●──●
     /// ledger  ──●──●──●──●     ahead: this database is an old copy, or a clone
     /// ```
@@ -69,7 +70,7 @@ extension AgentCore {
         try beginFeed(agent, at: position)
     }
 
-    /// The link of the own chain at a fact; nil: it isn't kept.
+    /// Returns the hash of the agent's chain at a fact, or nil if that fact has been deleted.
     private mutating func link(at sequence: UInt64) throws(Rows.Failure) -> FactHash? {
         if sequence == 0 { return .start }
         if sequence == head.sequence { return head.hash }
@@ -77,7 +78,7 @@ extension AgentCore {
         return try staged.fact(sequence)?.hash
     }
 
-    /// Begins an epoch, or one again: what isn't in the ledger gets new links.
+    /// Starts a new epoch, or restarts one after a restore, and rehashes the facts that the ledger lacks.
     private mutating func begin(
         _ agent: StoreAgent,
         wentBack: Bool
@@ -87,18 +88,19 @@ extension AgentCore {
         head.epoch = agent.epoch
         if wentBack {
             head.allotmentsUnknownThrough = head.sequence
-            // They name positions that this ledger may be far from, and all items are copied anyway.
+            // The flags of edited items name positions that a restored ledger may not reach, and all items are
+            // downloaded anyway.
             staged.clear([.stale])
         }
         try relink(after: agent.lastSequence, agent.lastHash)
     }
 
-    /// Gives the facts after one new links in the epoch; what they say stays as it is.
+    /// Recomputes the hashes of the facts after `sequence` for the current epoch, leaving their payloads unchanged.
     private mutating func relink(
         after sequence: UInt64,
         _ hash: FactHash
     ) throws(Rows.Failure) {
-        // All of them with one commit: half of a chain in each epoch would be none.
+        // All facts change in one commit, because a chain that is half in each epoch would be invalid.
         var previous = hash
         var next = sequence + 1
         while next <= head.sequence, var row = try staged.fact(next) {
@@ -126,14 +128,14 @@ extension AgentCore {
         }
     }
 
-    /// Follows the location from where the copy is, or begins a copy.
+    /// Follows the feed from the mirror's position, or starts to download a new mirror.
     private mutating func beginFeed(
         _ agent: StoreAgent,
         at position: Position
     ) throws(Rows.Failure) {
         if let barrier = head.allotmentsUnknownThrough, head.acknowledged < barrier { return }
         if let session {
-            // What was copied before the wire broke is as good as ever.
+            // Pages that were downloaded before the connection broke are still valid.
             guard session.table == nil else { return }
             link.isFollowing = true
             effects.append(.follow(after: session.position))

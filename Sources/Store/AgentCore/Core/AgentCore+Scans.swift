@@ -2,30 +2,32 @@ package import Ledger
 
 /// A long read that runs in steps, so that tills are answered between the steps.
 package struct AgentScan<Value: Sendable>: Sendable {
-    /// What the steps so far have found.
+    /// The result of the steps so far.
     package fileprivate(set) var value: Value
     package fileprivate(set) var isDone = false
-    /// The name of the last row that it has seen.
+    /// The name of the last row that the scan has read.
     fileprivate var after: String?
-    /// The last fact at its first step.
+    /// The sequence of the agent's last fact when the scan began.
     fileprivate var sequence: UInt64?
 
     package init(from value: Value) { self.value = value }
 
-    /// Without a name there are no further rows.
+    /// Moves the cursor after `name`, or ends the scan if `name` is nil.
     fileprivate mutating func advance(after name: String?) {
         after = name
         isDone = name == nil
     }
 }
 
-/// The steps of walks; each reads for a few milliseconds at most.
+/// The steps of scans, each of which reads for a few milliseconds at most.
 extension AgentCore {
     package static var titlesPerStep: Int { 2_000 }
     package static var allotmentsPerStep: Int { 500 }
     package static var receiptsPerStep: Int { 64 }
 
-    /// Items by words of their title, or the beginning of their SKU; a code finds its item alone.
+    /// Runs one step of an item search by title words or SKU prefix.
+    ///
+    /// A barcode finds only its own item.
     package mutating func findItems(
         matching text: String,
         limit: Int,
@@ -47,7 +49,7 @@ extension AgentCore {
         scan.advance(after: found.last)
     }
 
-    /// Units that may be sold without asking, of all items.
+    /// Runs one step of summing the usable allotments of all items.
     package mutating func addOpenUnits(_ scan: inout AgentScan<Quantity>) throws(Rows.Failure) {
         try flush()
         let page = try staged.records(.allotment, after: scan.after, limit: Self.allotmentsPerStep)
@@ -55,7 +57,7 @@ extension AgentCore {
         scan.advance(after: page.last?.name)
     }
 
-    /// The receipts that a day, YYMMDD, had when the walk began.
+    /// Runs one step of summing the receipts that a day (YYMMDD) had when the scan began.
     package mutating func addTakings(
         of day: String,
         _ scan: inout AgentScan<Takings>

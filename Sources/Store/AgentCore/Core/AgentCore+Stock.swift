@@ -1,6 +1,6 @@
 import Ledger
 
-/// What there is at the store, as the agent sees it.
+/// The store's stock as the agent sees it: the mirror plus the agent's pending facts.
 extension AgentCore {
     mutating func shop() throws(Rows.Failure) -> Location? {
         guard case .location(let location)? = try staged.record(.location) else { return nil }
@@ -42,7 +42,7 @@ extension AgentCore {
         return found
     }
 
-    /// On hand at the store, its own facts included.
+    /// Returns the units on hand at the store, including the effect of pending facts.
     mutating func ownOnHand(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         try level(sku).onHand + pending.onHand(sku)
     }
@@ -51,7 +51,7 @@ extension AgentCore {
         try level(sku).unavailable + pending.unavailable(sku)
     }
 
-    /// The counters of an item's rights, as of the epoch.
+    /// Returns the counters of an item's allotment in the current epoch.
     mutating func allotment(_ sku: SKU) throws(Rows.Failure) -> Allotment {
         allotment(in: try staged.record(AgentKey(.allotment, sku.text)))
     }
@@ -67,31 +67,32 @@ extension AgentCore {
         staged.set(.allotment(allotment), AgentKey(.allotment, sku.text))
     }
 
-    /// Promised to customers and not collected yet.
+    /// Returns the units that are reserved for customers and not yet collected.
     mutating func ownReserved(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         max(0, try level(sku).reserved - pending.handedOver(sku))
     }
 
-    /// On the shelf, fit for sale and not reserved, by the store's own book.
+    /// Returns the units that are on hand, fit for sale and not reserved, including the effect of pending facts.
     mutating func ownFree(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         try ownOnHand(sku) - ownUnavailable(sku) - ownReserved(sku)
     }
 
-    /// How many units may be sold without asking: the allotment, as far as the shelf covers it.
+    /// Returns how many units may be sold without contacting the cluster: the allotment, as far as stock covers it.
     mutating func usableAllotment(_ sku: SKU) throws(Rows.Failure) -> Quantity {
         let open = usableAllotment(in: try staged.record(AgentKey(.allotment, sku.text)))
         guard open > 0, try unsellable(sku) == nil else { return 0 }
         if settings.has(.keepsUncoveredAllotment) { return open }
-        // What the ledger will have available once it has all facts. Below zero, the allotment is too large.
+        // The units that the ledger will have available once it has all facts. Below zero, the allotment is too large.
         let available =
             try level(sku).available + pending.onHand(sku) - pending.unavailable(sku)
             + pending.handedOver(sku) + pending.used(sku, in: head.epoch)
         let covered = open + min(0, available)
-        // While connected, a grant may rest on a delivery that the copy is about to show. Offline, nothing more comes.
+        // While connected, a grant may rest on a delivery that the mirror is about to show. Offline, no such update
+        // comes.
         return max(0, link.isCutOff ? min(covered, try ownFree(sku)) : covered)
     }
 
-    /// Why the ledger would refuse to sell an item here; nil if it wouldn't.
+    /// Returns the reason why the ledger would refuse to sell an item at this store, or nil if there is none.
     mutating func unsellable(_ sku: SKU) throws(Rows.Failure) -> Refusal? {
         if try shop()?.state == .closed { return .locationClosed(head.location) }
         return try item(sku)?.state == .archived ? .itemArchived(sku) : nil
@@ -101,20 +102,20 @@ extension AgentCore {
         head.allotmentsUnknownThrough == nil ? max(0, allotment(in: record).open) : 0
     }
 
-    /// The store's own price, as changed here last.
+    /// Returns the store's own price for an item, including the latest local edit.
     mutating func offeredPrice(_ sku: SKU) throws(Rows.Failure) -> Money? {
         if let edit = edits[sku] { return edit.edit.price }
         return try offer(sku)?.price
     }
 
-    /// What a unit costs at the store.
+    /// Returns an item's unit price at this store: the store's own price, or else the catalogue's.
     mutating func price(_ sku: SKU) throws(Rows.Failure) -> Money? {
         if let price = try offeredPrice(sku) { return price }
         guard let item = try item(sku), !item.currency.isEmpty else { return nil }
         return Money(amount: item.price, currency: item.currency)
     }
 
-    /// The marks of an item, by what was sold of it.
+    /// Returns an item's watermarks, based on its recent sales.
     func watermarks(_ sku: SKU) -> (low: Quantity, high: Quantity) {
         settings.watermarks.watermarks(sold: demand.sold(sku), hours: demand.hoursCounted)
     }

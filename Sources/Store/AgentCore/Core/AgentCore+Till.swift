@@ -1,6 +1,6 @@
 import Ledger
 
-/// What tills ask for, and what they are told.
+/// Handles and answers the requests of tills.
 extension AgentCore {
     mutating func take(_ request: TillRequest, _ ticket: UInt64) throws(Rows.Failure) {
         let digest = request.digest
@@ -36,7 +36,7 @@ extension AgentCore {
         try attempt(sale, link.isCutOff ? .cutOff : .first)
     }
 
-    /// Why nothing can be done just now; nil: it can.
+    /// The reason why the agent can't accept requests at the moment, or nil if it can.
     var trouble: AgentUnavailability? {
         if let frozen = head.frozen { return .frozen(frozen) }
         if let fullDisk { return .diskFull(fullDisk.directory) }
@@ -48,7 +48,7 @@ extension AgentCore {
         return isFull ? .outboxFull : nil
     }
 
-    /// What a request was answered; nil: it is a new one.
+    /// Returns the stored answer to a request, or nil if the request is new.
     private mutating func remembered(
         _ request: RequestID
     ) throws(Rows.Failure) -> AnsweredTill? {
@@ -58,17 +58,17 @@ extension AgentCore {
         return till
     }
 
-    /// When a request is looked at.
+    /// The stage at which a till's request is attempted.
     enum Stage {
-        /// Rights may be asked for.
+        /// The request may still wait for a grant.
         case first
-        /// They were; what there is now decides.
+        /// The grant has been answered, so the current allotment decides.
         case granted
-        /// They can't be: the policy decides.
+        /// No grant can be had, so the offline policy decides.
         case cutOff
     }
 
-    /// Books what a till asked for, refuses it, or has it wait for rights.
+    /// Records a till's request as a fact, refuses it, or makes it wait for a grant.
     mutating func attempt(_ sale: WaitingSale, _ stage: Stage) throws(Rows.Failure) {
         let plan: FactPlan
         switch try self.plan(sale.request) {
@@ -99,7 +99,7 @@ extension AgentCore {
         }
     }
 
-    /// Says no, and remembers it; not what is malformed, which is no request at all.
+    /// Refuses a request, and stores the refusal for retries unless the request was malformed.
     mutating func refuse(_ sale: WaitingSale, _ refusal: Refusal) throws(Rows.Failure) {
         counts.refused += 1
         let answer = TillAnswer.refused(refusal)
@@ -110,7 +110,7 @@ extension AgentCore {
         )
     }
 
-    /// Keeps an answer that is no fact, and forgets the oldest when there are too many.
+    /// Stores an answer that has no fact, and deletes the oldest such answer when there are too many.
     mutating func remember(_ till: AnsweredTill) throws(Rows.Failure) {
         head.lastAnswer += 1
         staged.set(.answer(till), AgentKey(.answer, till.request.text))
@@ -125,7 +125,7 @@ extension AgentCore {
         staged.set(nil, oldest)
     }
 
-    /// Whoever has waited too long is answered as if the cluster were gone.
+    /// Decides the sales that have waited too long for a grant as if the agent were offline.
     mutating func endWaits() throws(Rows.Failure) {
         let isOver = { [now = clock.steady] (sale: WaitingSale) in sale.deadline <= now }
         guard waiting.contains(where: isOver) else { return }
@@ -134,14 +134,14 @@ extension AgentCore {
         for sale in over { try attempt(sale, .cutOff) }
     }
 
-    /// Everybody who waits is answered now.
+    /// Decides all waiting sales immediately, as if the agent were offline.
     mutating func endAllWaits() throws(Rows.Failure) {
         let over = waiting
         waiting = []
         for sale in over { try attempt(sale, .cutOff) }
     }
 
-    /// Makes a fact of what was planned: its row and what it changes, in the commit that is being made.
+    /// Turns a plan into a fact, and stages its outbox row and its changes for the current commit.
     mutating func recordFact(_ plan: FactPlan, for sale: WaitingSale?) throws(Rows.Failure) {
         let used = plan.lines.map(\.allotmentUsed)
         let fact = Fact(
@@ -267,14 +267,14 @@ extension AgentCore {
 }
 
 extension AgentKey {
-    /// Of the units of a sale's item that came back.
+    /// Returns the key under which the returned units of one item of a sale are counted.
     static func returned(_ sale: SaleID, _ sku: SKU) -> AgentKey {
         AgentKey(.returned, "\(sale.text) \(sku.text)")
     }
 }
 
 extension Fact {
-    /// What keeps it from being told; nil: nothing.
+    /// Returns the violation that prevents this fact from being submitted, or nil if it is valid.
     fileprivate func fault(at location: LocationID, _ encoded: EncodedFact) -> FieldViolation? {
         if let fault = violations(at: location).first { return fault }
         guard encoded.bytes.count > LedgerLimits.factBytesMax else { return nil }
@@ -285,12 +285,12 @@ extension Fact {
     }
 }
 
-/// The names that an agent gives.
+/// The ids that an agent generates.
 enum AgentNames {
-    /// The greatest sequence of a fact, for the same reason.
+    /// The greatest sequence of a fact, which bounds the length of a generated sale id.
     static let sequenceMax: UInt64 = 999_999_999_999
 
-    /// A sale: never the same on two devices, not even on two copies of one database.
+    /// Returns a sale id that is unique across devices, even across two copies of one database.
     static func sale(_ head: AgentHead, _ run: String) -> SaleID {
         SaleID(
             unchecked: "\(head.instance.text)-\(head.epoch)-\(head.sequence + 1)-\(run)"

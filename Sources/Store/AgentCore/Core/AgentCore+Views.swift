@@ -1,8 +1,8 @@
 package import Ledger
 
-/// What the agent shows.
+/// The agent's read-only queries.
 extension AgentCore {
-    /// What there is of an item; nil: it isn't in the copy.
+    /// Returns an item's stock at the store, or nil if the mirror doesn't have the item.
     package mutating func stock(_ sku: SKU) throws(Rows.Failure) -> AgentStock? {
         guard let item = try item(sku) else { return nil }
         return try stock(of: item)
@@ -22,7 +22,7 @@ extension AgentCore {
         )
     }
 
-    /// Open reservations of the location, with what was handed over here and isn't known yet.
+    /// Returns a page of the store's open reservations, including pick-ups that the mirror doesn't show yet.
     package mutating func pickUps(
         after name: String? = nil,
         limit: Int
@@ -39,7 +39,7 @@ extension AgentCore {
         }
     }
 
-    /// Open transfers from and to the location, with what went and came here and isn't known yet.
+    /// Returns a page of the store's open transfers, including shipments and arrivals that the mirror doesn't show yet.
     package mutating func transfers(
         after name: String? = nil,
         limit: Int
@@ -56,7 +56,6 @@ extension AgentCore {
         }
     }
 
-    /// How it stands with the agent.
     package mutating func status() throws(Rows.Failure) -> AgentStatus {
         let oldest =
             head.outboxDepth > 0 ? try staged.fact(head.acknowledged + 1)?.claimedTime : nil
@@ -77,49 +76,49 @@ extension AgentCore {
     }
 }
 
-/// What there is of an item at the store, as the agent sees it.
+/// An item's stock and price at the store, as the agent sees them.
 package struct AgentStock: Equatable, Sendable {
     package var item: Item
-    /// What a unit costs here.
+    /// The unit price at this store.
     package var price: Money?
-    /// The store's own book: everything that happened here is in it.
+    /// The units on hand, including every fact recorded at this store.
     package var onHand: Quantity
-    /// Damaged or on hold; a part of what is on hand.
+    /// The units that are damaged or set aside, which are part of `onHand`.
     package var unavailable: Quantity
-    /// Promised to customers, as far as it is known here.
+    /// The units reserved for customers, as far as the agent knows.
     package var reserved: Quantity
-    /// On its way, as far as it is known here.
+    /// The units on their way to the store, as far as the agent knows.
     package var incoming: Quantity
-    /// What may be sold without asking.
+    /// The units that may be sold without contacting the cluster.
     package var usableAllotment: Quantity
 }
 
-/// How it stands with an agent.
+/// A report of an agent's connection, outbox and counters.
 package struct AgentStatus: Equatable, Sendable {
-    /// Who it is, and how far it has come.
+    /// The agent's identity and progress.
     package var head: AgentHead
-    /// Whether tills are answered from its rights alone.
+    /// Whether the agent is offline, so that tills are answered from its allotments alone.
     package var isCutOff: Bool
-    /// Since when; nil: it isn't.
+    /// The time at which the agent went offline, or nil while it is online.
     package var cutOffSince: LogTime?
-    /// When the first fact happened that the ledger doesn't have yet, by the agent's clock.
+    /// The time of the oldest unacknowledged fact, by the agent's clock.
     package var oldestUnacknowledged: LogTime?
-    /// Bytes of the facts that wait.
+    /// The payload bytes of the unacknowledged facts.
     package var outboxBytes: UInt64
-    /// Tills that wait for a grant.
+    /// The number of till requests that wait for a grant.
     package var waiting: Int
-    /// Edits of prices that wait.
+    /// The number of price edits that the ledger hasn't decided yet.
     package var edits: Int
-    /// Whether the location is being copied.
+    /// Whether a new mirror is being downloaded.
     package var isSyncing: Bool
-    /// Why nothing can be done; nil: it can.
+    /// The reason why the agent can't accept requests, or nil if it can.
     package var trouble: AgentUnavailability?
-    /// Why the ledger didn't register it: another agent has the store, say; nil: it did.
+    /// The ledger's refusal of the last registration (for example, another agent has the store), or nil.
     package var registrationRefusal: Refusal?
-    /// Why the last call to the cluster failed, which only the driver knows; nil: it didn't.
+    /// The reason why the last call to the cluster failed, or nil if it succeeded, as filled in by the driver.
     package var callFailure: String?
-    /// What it has done since it was started.
+    /// The agent's counters since it started.
     package var counts: AgentCounts
-    /// With the store's name and bound; nil: the cluster hasn't told of it yet.
+    /// The store's catalogue entry, with its name and quantity bound, or nil until the cluster has sent it.
     package var shop: Location?
 }

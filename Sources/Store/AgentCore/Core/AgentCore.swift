@@ -1,29 +1,27 @@
 import Bytes
 import Ledger
 
-/// The agent of a store: sells while it is cut off, and tells the ledger everything exactly once.
+/// The logic of a store's agent, which sells while offline and delivers every fact to the ledger exactly once.
 ///
-/// Inputs in, effects out; no clock, randomness or I/O of its own but for the rows, whose `commit` is
-/// durable when it returns. What effects tell is committed before they come out, all inputs of one call
-/// with one commit. Invariants:
-/// * a fact and the row of the outbox that tells of it are one row, numbered 1, 2, 3, … without a gap;
-/// * rights: what the ledger is known to have granted in the epoch, less what own facts used of it;
-/// * the own book: the copy's level and the own facts that aren't in it.
-///
-/// When the rows fail, the core is thrown away and made again from them; when they only lack room, it does
-/// that itself (`+FullDisk`).
+/// The core takes inputs and returns effects. It has no clock, randomness or I/O of its own except the rows, whose
+/// `commit` is durable when it returns. All inputs of one call share a commit, which happens before their effects are
+/// returned. Invariants:
+/// * A fact and its outbox entry are one row, and facts are numbered 1, 2, 3, … without a gap.
+/// * An allotment is the units that the ledger is known to have granted in the epoch, less those that facts have used.
+/// * The store's stock is the mirrored level plus the agent's facts that the mirror doesn't include yet.
+/// If the rows fail, the driver discards the core and rebuilds it from them. If the disk is only full, the core does
+/// that itself (`AgentCore+FullDisk.swift`).
 package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
-    /// How it behaves.
     package let settings: AgentSettings
-    /// Who it is, and how far it has come.
+    /// The agent's identity and progress.
     package internal(set) var head: AgentHead
-    /// What it has done since it was started.
+    /// The agent's counters since it started.
     package internal(set) var counts = AgentCounts()
 
     let codec: Codec
-    /// Different with every start, so that not even two copies of one database name two sales alike.
+    /// A random tag for this run, so that even two copies of one database generate different sale ids.
     let run: String
-    /// Whether the store may be taken over from another agent, by an operator's word.
+    /// Whether an operator has allowed this agent to take the store over from another agent.
     let takesOver: Bool
     var staged: StagedRows<Rows>
     var savedHead: AgentHead
@@ -33,9 +31,9 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
 
     var link: ClusterLink
     var session: MirrorSync?
-    /// The copy there is can't be brought up to date.
+    /// Whether the mirror can't be updated from the feed and must be downloaded again.
     var needsResync = false
-    /// The feed has shown that the ledger knows another state of the agent.
+    /// Whether the feed has shown that the ledger has another epoch or instance for this store.
     var disagrees = false
     var pending: PendingChanges
     var outbox: OutboxSizes
@@ -44,26 +42,27 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var editCount = 0
     var demand: DemandMeter
     var review = ReviewQueue()
-    /// What the ledger last reported of the store's settings; the usual ones until the agent has registered.
+    /// The store's settings as the ledger last reported them, or the defaults until the agent has registered.
     var storeSettings = StoreSettings()
     var effects: [AgentEffect] = []
-    /// Why the ledger didn't register it, the last time; nil: it did, or wasn't asked.
+    /// The ledger's refusal of the last registration, or nil if there was none.
     var registrationRefusal: Refusal?
-    /// When it last heard nothing any more, by the wall clock.
+    /// The wall-clock time at which the agent went offline.
     var cutOffSince: LogTime?
-    /// The disk has no room: nothing is written, and nothing asked of the cluster; nil: it has.
+    /// Set while the disk is full, during which the agent writes nothing and sends no calls.
     var fullDisk: FullDisk?
 
-    /// The agent whose rows these are.
+    /// Loads an agent from its rows.
+    ///
     ///
     /// - Parameters:
-    ///   - rows: Everything that it keeps.
-    ///   - codec: The form of facts.
-    ///   - settings: How it behaves.
+    ///   - rows: The agent's durable state.
+    ///   - codec: The encoding and hashing of facts.
+    ///   - settings: The policy, timeouts and limits.
     ///   - takesOver: Whether a new database may take the store from another agent.
-    ///   - seed: Random with every start.
-    ///   - clock: What the clocks say.
-    /// - Throws: What the rows throw.
+    ///   - seed: A random number, which must differ at every start.
+    ///   - clock: The current time.
+    /// - Throws: Any failure to read the rows.
     package init(
         rows: Rows,
         codec: Codec,
@@ -95,20 +94,17 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try load()
     }
 
-    /// The rows as they were last committed; whoever changes them in a way that the core would see makes
-    /// it anew.
+    /// The rows as of the last commit.
+    ///
+    /// A caller that changes anything that the core reads must then create a new core.
     package var rows: Rows {
         get { staged.rows }
         set { staged.rows = newValue }
     }
 
-    /// Takes what has happened, and gives what is to be done.
+    /// Handles a batch of inputs in order, and appends the resulting effects to `effects`.
     ///
-    /// - Parameters:
-    ///   - inputs: In their order.
-    ///   - clock: What the clocks say now.
-    ///   - effects: What is to be done is appended.
-    /// - Throws: What the rows throw; then nothing of the effects may be done, and the core is over.
+    /// If the rows fail, this throws. The caller must then perform none of the effects, and discard the core.
     package mutating func handle(
         _ inputs: [AgentInput],
         at clock: AgentClock,
@@ -174,7 +170,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         head.cluster = cluster
     }
 
-    /// Commits what is staged, with the head as it is.
+    /// Commits the staged writes, together with the head if it has changed enough to need saving.
     mutating func flush() throws(Rows.Failure) {
         var known = savedHead
         if head.lastSeenTime < known.lastSeenTime.advanced(by: settings.ledgerTimeSaveInterval) {
@@ -192,7 +188,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try staged.flush()
     }
 
-    /// What follows from the rows and is kept in memory.
+    /// Rebuilds the in-memory state (pending changes, outbox sizes and price edits) from the rows.
     mutating func load() throws(Rows.Failure) {
         var after = min(head.mirror?.known ?? 0, head.acknowledged)
         while after < head.sequence {
@@ -222,7 +218,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         }
     }
 
-    /// A name for a request of the agent's own.
+    /// Returns a new id for one of the agent's own requests.
     mutating func mintRequest() -> RequestID {
         lastRequest += 1
         return RequestID(
@@ -230,7 +226,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         )
     }
 
-    /// The database is not what the ledger knows: nothing is sold or told any more.
+    /// Stops selling and sending for good, because the database contradicts the ledger.
     mutating func freeze(_ reason: AgentHead.Frozen) throws(Rows.Failure) {
         head.frozen = head.frozen ?? reason
         session = nil
@@ -251,7 +247,7 @@ struct NumberedEdit: Sendable {
     let edit: PriceEdit
 }
 
-/// The bytes of the payloads that aren't acknowledged.
+/// The payload sizes of the unacknowledged facts, and their total.
 struct OutboxSizes: Sendable {
     private var sizes: [Int] = []
     private var droppedCount = 0
@@ -262,7 +258,7 @@ struct OutboxSizes: Sendable {
         bytes += UInt64(size)
     }
 
-    /// The first of them are acknowledged.
+    /// Removes the sizes of the oldest `count` facts, which have been acknowledged.
     mutating func drop(_ count: UInt64) {
         let end = min(sizes.count, droppedCount + Int(clamping: count))
         for size in sizes[droppedCount..<end] { bytes -= UInt64(size) }
@@ -272,6 +268,6 @@ struct OutboxSizes: Sendable {
         droppedCount = 0
     }
 
-    /// The ledger wants facts again that it had acknowledged.
+    /// Clears the sizes, so that they can be reloaded from the rows.
     mutating func restart() { self = OutboxSizes() }
 }

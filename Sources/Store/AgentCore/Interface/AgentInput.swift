@@ -1,21 +1,22 @@
 package import Ledger
 
-/// Something that happens to an agent.
+/// An event that the driver passes to `AgentCore`.
 package enum AgentInput: Equatable, Sendable {
-    /// A till asks; it is answered under the ticket, once.
+    /// A till's request, which is answered exactly once under the ticket.
     indirect case till(ticket: UInt64, TillRequest)
-    /// The cluster may be reachable; it is this one, if that is known: a ledger that was restored from a
-    /// backup is another cluster.
+    /// The cluster may be reachable, and has this id if the id is known.
+    ///
+    /// A ledger that was restored from a backup has a new cluster id.
     case connected(to: Reference?)
     /// The cluster can't be reached.
     case disconnected
-    /// What a call gave.
+    /// The result of a call to the cluster.
     case answered(call: UInt64, ClusterAnswer)
-    /// What the feed told: rows in their order, whole entries of the log.
+    /// Rows from the feed, in order, which cover whole log entries.
     case changes([FeedRow], after: Position, through: Position)
     /// The feed has ended.
     case feedLost(FeedLoss)
-    /// The store's own entry of the catalogue, as it is now.
+    /// The store's current catalogue entry.
     indirect case described(Location)
     /// Time has passed.
     case tick
@@ -23,21 +24,21 @@ package enum AgentInput: Equatable, Sendable {
 
 /// Why the feed ended.
 package enum FeedLoss: Equatable, Sendable {
-    /// The connection broke: the same feed can be had again.
+    /// The connection broke, and the feed can be resumed at the same position.
     case broken
-    /// What comes after the position is gone: the location must be copied anew.
+    /// The rows after the position are gone, so the mirror must be downloaded again.
     case compacted
 }
 
-/// Something that an agent wants done; what it rests on is durable already.
+/// An action for the driver to perform, which depends only on state that is already durable.
 package enum AgentEffect: Equatable, Sendable {
     indirect case answer(ticket: UInt64, TillAnswer)
-    /// The cluster is asked.
+    /// Sends a call to the cluster.
     indirect case call(ClusterCall)
-    /// The feed of the location is followed from here on, and any other is ended.
+    /// Follows the location's feed after this position, and ends any earlier feed.
     case follow(after: Position)
-    /// A tick is due at this time of the steady clock; it takes the place of what was asked for before.
+    /// Schedules a tick at this time of the monotonic clock, replacing any tick scheduled before.
     case wake(at: Milliseconds)
-    /// The connection is torn down and dialled again.
+    /// Closes the connection and connects again.
     case redial
 }

@@ -3,43 +3,42 @@ package import Ledger
 /// A request from the agent to the cluster, which the driver answers at most once.
 package struct ClusterCall: Equatable, Sendable {
     package enum Payload: Equatable, Sendable {
-        /// A command, to be sent with this one id until there is an answer.
+        /// A command, which is retried with the same request id until it is answered.
         indirect case command(Request)
-        /// Facts.
+        /// A submission of facts.
         indirect case submit(OutboxSubmission)
-        /// A page of the location's books, no older than the position.
+        /// A request for one page of a mirrored table, no older than the position.
         case page(MirrorTable, token: String?, atLeast: Position)
-        /// Items as they are, no older than the position; some of the first will do.
+        /// A request for items, no older than the position, whose answer may cover only the first SKUs.
         case items([SKU], atLeast: Position)
     }
 
-    /// SKUs in one question.
+    /// The maximum number of SKUs in one request for items.
     package static let itemsMax = 100
 
-    /// Names the call, among those of one run of the agent.
+    /// The id of the call, which is unique within one run of the agent.
     package var id: UInt64
     package var payload: Payload
 }
 
-/// Facts on their way, as the agent keeps them: a node makes the links again.
+/// A batch of facts to submit, in the agent's stored form, whose hashes the receiving node recomputes.
 package struct OutboxSubmission: Equatable, Sendable {
-    /// Names the request.
     package var request: RequestID
     package var location: LocationID
-    /// The epoch of the links.
+    /// The epoch in which the facts' hashes were computed.
     package var epoch: UInt32
-    /// The first fact's; without facts, that of the next one to come.
+    /// The sequence of the first fact, or of the next future fact if the submission is empty.
     package var firstSequence: UInt64
-    /// The link before the first.
+    /// The chain's hash before the first fact.
     package var previousHash: FactHash
-    /// In order.
+    /// The facts, in sequence order.
     package var facts: [OutboxRow]
-    /// See `SubmitFacts`.
+    /// The ledger time up to which the store has no further facts (see `SubmitFacts`).
     package var completeThrough: LogTime?
 }
 
 extension OutboxSubmission {
-    /// The command that a node makes of it, with links of its own.
+    /// Returns the command that a node builds from this submission, with recomputed hashes.
     package func command(by codec: some FactCodec) -> SubmitFacts {
         var link = previousHash
         let facts = self.facts.map { row in
@@ -69,13 +68,14 @@ extension OutboxSubmission {
 
 /// The result of a ``ClusterCall``.
 package enum ClusterAnswer: Equatable, Sendable {
-    /// The ledger's answer to a command or to facts, a refusal too; to facts with how many of them may
-    /// be under way from now on, if it says.
+    /// The ledger's answer to a command or a submission, which may be a refusal.
+    ///
+    /// The answer to a submission may carry a credit: the number of facts that may be in flight from now on.
     indirect case applied(Answer, credit: Int? = nil)
     indirect case page(MirrorPage)
-    /// Those that there are, of so many of the SKUs.
+    /// The items that exist among the first `ofFirst` requested SKUs.
     case items([Item], ofFirst: Int)
-    /// Nobody knows what became of it, or nothing did.
+    /// The call failed, and may or may not have been applied.
     case failed
 }
 
@@ -87,13 +87,13 @@ package enum MirrorTable: UInt8, CaseIterable, Sendable {
     case allotments = 4
     /// Open reservations that name the location.
     case reservations = 5
-    /// Open transfers from or to it.
+    /// Open transfers from or to the location.
     case transfers = 6
 }
 
 /// One page of a ``MirrorTable``.
 package struct MirrorPage: Equatable, Sendable {
-    /// The rows of one of the books.
+    /// The rows of one mirrored table.
     package enum Rows: Equatable, Sendable {
         case items([Item])
         case offers([Offer])
@@ -103,11 +103,10 @@ package struct MirrorPage: Equatable, Sendable {
         case transfers([Transfer])
     }
 
-    /// The position at which it holds.
+    /// The log position at which the page was read.
     package var position: Position
-    /// What is on it.
     package var rows: Rows
-    /// Nil: it is the last one.
+    /// The token for the next page, or nil if this page is the last.
     package var nextToken: String?
 
     package init(position: Position, rows: Rows, nextToken: String?) {

@@ -2,33 +2,33 @@ package import Ledger
 
 /// One row of the journal that concerns a location, as its agent follows it.
 package struct FeedRow: Equatable, Sendable {
-    /// The log entry that caused it.
+    /// The position of the log entry that produced the row.
     package var position: Position
     package var logTime: LogTime
-    /// The fact that the row tells of, if it is one of the location's.
+    /// The fact that the row records, if it is one of this location's facts.
     package var fact: FactMark?
-    /// The location's levels that moved, as they were afterwards.
+    /// The location's levels that changed, with their values after the change.
     package var levels: [LevelView] = []
-    /// Whether a count moved them.
+    /// Whether a stock count changed the levels.
     package var isCount = false
     /// The item that was created or edited.
     package var editedItem: SKU?
-    /// The offer of the location as the row left it.
+    /// The location's offer after this row.
     package var offer: Offer?
-    /// The reservation as the row left it, if it names the location.
+    /// The reservation after this row, if it names the location.
     package var reservation: Reservation?
-    /// The transfer as the row left it, if it is from or to the location.
+    /// The transfer after this row, if it is from or to the location.
     package var transfer: Transfer?
-    /// The location's rights as the row left them.
+    /// The location's allotments after this row.
     package var allotments: Allotments?
-    /// The location's agent as the row left it.
+    /// The ledger's record of the location's agent after this row.
     package var store: StoreAgent?
 
-    /// Rights, in an epoch.
+    /// A location's allotments in one epoch.
     package struct Allotments: Equatable, Sendable {
         package var epoch: UInt32
         package var views: [AllotmentView]
-        /// Whether the ledger asked for some of them back with this row.
+        /// Whether this row recalls some of the allotted units.
         package var isRecall: Bool
         package init(epoch: UInt32, views: [AllotmentView], isRecall: Bool) {
             self.epoch = epoch
@@ -37,25 +37,22 @@ package struct FeedRow: Equatable, Sendable {
         }
     }
 
-    /// A row that tells of nothing yet.
+    /// Creates an empty row.
     package init(position: Position, logTime: LogTime) {
         self.position = position
         self.logTime = logTime
     }
 
-    /// Whether there is anything in it.
+    /// Whether the row reports no change.
     package var isEmpty: Bool {
         self == FeedRow(position: position, logTime: logTime)
     }
 }
 
 extension FeedRow {
-    /// What a row of the journal says of a location; nil when nothing.
+    /// Extracts the part of a journal row that concerns `location`, or returns nil if no part does.
     ///
-    /// - Parameters:
-    ///   - row: As the ledger wrote it.
-    ///   - location: The location.
-    ///   - name: Finds the item and the location of a level.
+    /// `name` resolves a level's key to its item and location.
     package init?(
         _ row: JournalRow,
         at location: LocationID,

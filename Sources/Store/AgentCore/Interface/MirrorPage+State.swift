@@ -1,8 +1,9 @@
 package import Ledger
 
 extension MirrorPage {
-    /// A page of a location's book out of a ledger in memory, with so many rows at most; nil: there is no
-    /// such token.
+    /// Builds a page of at most `size` rows of a location's table from an in-memory ledger.
+    ///
+    /// Returns nil if the token is invalid.
     package init?(
         _ table: MirrorTable,
         _ token: String?,

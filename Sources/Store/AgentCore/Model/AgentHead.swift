@@ -1,25 +1,24 @@
 package import Ledger
 
-/// The row that says who the agent is and how far it has come; changed with every commit that moves
-/// any of it.
+/// The row that holds the agent's identity and progress, saved by the commits that change them.
 ///
 /// Invariant: `firstRetained − 1 ≤ acknowledged ≤ sequence`.
 package struct AgentHead: Equatable, Sendable {
-    /// Why the agent sells no more until somebody sets the store up anew.
+    /// The reason why the agent has stopped selling until an operator reprovisions the store.
     package enum Frozen: UInt8, Sendable {
-        /// The ledger has facts of this name that aren't in this database: it is an old copy, or a clone.
+        /// The ledger has facts from this instance that this database lacks, so the database is an old copy or a clone.
         case oldCopy = 1
-        /// The ledger has another fact in the place of one of this database's: one of two clones.
+        /// The ledger has a different fact at one of this database's sequences, so the database was cloned.
         case forked = 2
         /// Another agent has taken over the store.
         case taken = 3
-        /// The ledger has frozen the store: two databases speak for it.
+        /// The ledger has frozen the store, because two databases submitted facts for it.
         case storeFrozen = 4
-        /// The ledger lost more than is kept here.
+        /// A restored ledger lacks facts that this database has already deleted.
         case ledgerLost = 5
     }
 
-    /// The acknowledgement of facts at a time of the ledger.
+    /// Records that facts up to `sequence` were acknowledged by a given ledger time.
     package struct Acknowledgement: Equatable, Sendable {
         package var sequence: UInt64
         package var time: LogTime
@@ -27,56 +26,56 @@ package struct AgentHead: Equatable, Sendable {
 
     /// How far the mirror, the agent's local copy of its location's rows, has followed the log.
     package struct Mirror: Equatable, Sendable {
-        /// Everything up to it is in the copy.
+        /// The mirror includes every log entry up to this position.
         package var position: Position
-        /// The agent's own facts up to this one are in it too.
+        /// The mirror includes the agent's own facts up to this sequence.
         package var known: UInt64
     }
 
     package var location: LocationID
-    /// Minted with the database: at most 32 bytes.
+    /// The id of this database, which is generated when it is created and has at most 32 bytes.
     package var instance: Reference
-    /// What the ledger gave; 0: none yet.
+    /// The epoch that the ledger assigned, or 0 before the first registration.
     package var epoch: UInt32 = 0
-    /// The first one that this database had.
+    /// The first epoch that this database had.
     package var firstEpoch: UInt32 = 0
-    /// Nil: all is well.
+    /// The reason why the agent has stopped selling, or nil if it hasn't.
     package var frozen: Frozen?
-    /// The cluster that keeps the ledger, when it is known.
+    /// The id of the cluster that holds the ledger, once it is known.
     package var cluster: Reference?
-    /// The ledger was restored from a backup, and hasn't been told again yet what it lost.
+    /// Whether the cluster's id has changed, which indicates a restore, and the agent hasn't registered since.
     package var isRestored = false
-    /// The last fact; 0: none yet.
+    /// The sequence of the last fact, or 0 if there is none yet.
     package var sequence: UInt64 = 0
-    /// Its link.
+    /// The chain's hash at the last fact.
     package var hash = FactHash.start
-    /// The last fact that the ledger is known to have.
+    /// The sequence of the last fact that the ledger has acknowledged.
     package var acknowledged: UInt64 = 0
-    /// Its link.
+    /// The chain's hash at the last acknowledged fact.
     package var acknowledgedHash = FactHash.start
-    /// The first fact whose row is kept.
+    /// The sequence of the oldest fact whose row is still stored.
     package var firstRetained: UInt64 = 1
-    /// The latest time of the ledger that was heard of.
+    /// The latest ledger time that the agent has received.
     package var lastSeenTime = LogTime(microseconds: 0)
-    /// Rising; about one an hour.
+    /// Past acknowledgements, oldest first and about one per hour, which decide when facts may be deleted.
     package var acknowledgements: [Acknowledgement] = []
-    /// Nil: there is none yet.
+    /// The mirror's progress, or nil until the first download is complete.
     package var mirror: Mirror?
-    /// While a restored ledger is told again what it had been told: the last fact before that.
+    /// The sequence of the last fact that must be sent again to a restored ledger, or nil in normal operation.
     ///
-    /// Until it is told, nobody knows what rights there are.
+    /// Until the ledger has that fact, the agent's allotments are unknown.
     package var allotmentsUnknownThrough: UInt64?
-    /// The number of the last edit of a price.
+    /// The number of the last price edit.
     package var lastEdit: UInt64 = 0
-    /// The number of the last answer that is kept apart from facts.
+    /// The number of the last stored answer that has no fact.
     package var lastAnswer: UInt64 = 0
 
-    /// Of a new database.
+    /// Creates the head of a new database.
     package init(location: LocationID, instance: Reference) {
         self.location = location
         self.instance = instance
     }
 
-    /// Facts that the ledger isn't known to have.
+    /// The number of unacknowledged facts.
     package var outboxDepth: UInt64 { sequence - acknowledged }
 }

@@ -1,18 +1,18 @@
 package import Ledger
 
-/// What the parts of the store's open count add up to for one item.
+/// The sum of all partial counts of one item in the store's open count.
 package struct OpenCountLine: Equatable, Sendable {
     /// The units that were found damaged or set aside.
     package struct Damage: Equatable, Sendable {
         package var counted: Quantity
-        /// What the books had as unavailable when the first of them was entered.
+        /// The book quantity of unavailable units when the first damaged unit was entered.
         package var book: Quantity
     }
 
     /// All units, good and damaged.
     package var total: CountLine
-    /// Nil if no part has given a number.
+    /// The damaged units, or nil if no partial count entered any number.
     ///
-    /// Then booking leaves the unavailable units as they are.
+    /// If this is nil, booking the count leaves the unavailable units unchanged.
     package var damage: Damage?
 }

@@ -1,23 +1,21 @@
 package import Ledger
 
-/// A fact as it is kept and sent: a link of the chain.
+/// A fact as the agent stores and sends it, with its hashes in the store's chain.
 ///
-/// The payload never changes; epoch and links do, while it isn't acknowledged and the ledger begins a
-/// new epoch.
+/// The payload never changes. The epoch and the hashes change if a new epoch begins before the fact is acknowledged.
 package struct OutboxRow: Equatable, Sendable {
-    /// Counted from 1, without a gap.
+    /// The fact's number, counted from 1 without a gap.
     package var sequence: UInt64
-    /// The epoch of the link.
+    /// The epoch in which the hash was computed.
     package var epoch: UInt32
-    /// The link before.
+    /// The chain's hash before this fact.
     package var previous: FactHash
-    /// The link.
+    /// The chain's hash including this fact.
     package var hash: FactHash
-    /// What it says.
     package var fact: EncodedFact
-    /// What the agent's clock said.
+    /// The time of the fact by the agent's wall clock.
     package var claimedTime: LogTime
-    /// What was asked and answered; nil: the agent did it by itself.
+    /// The till's request and its answer, or nil if the agent created the fact itself.
     package var till: AnsweredTill?
 
     package init(
@@ -41,11 +39,9 @@ package struct OutboxRow: Equatable, Sendable {
 
 /// A till's request with its answer, so that the same request gets the same answer.
 package struct AnsweredTill: Equatable, Sendable {
-    /// The request's name.
     package var request: RequestID
-    /// Of what it asked for.
+    /// A hash of the request's content, which detects an id that is reused for another request.
     package var digest: UInt64
-    /// What it was told.
     package var answer: TillAnswer
 
     package init(request: RequestID, digest: UInt64, answer: TillAnswer) {
@@ -57,11 +53,10 @@ package struct AnsweredTill: Equatable, Sendable {
 
 /// The bytes of a fact.
 package struct EncodedFact: Equatable, Sendable {
-    /// What it tells of.
+    /// The number that identifies the kind of fact.
     package var kind: UInt32
-    /// The form of the payload.
+    /// The version of the payload's format.
     package var version: UInt32
-    /// The payload.
     package var bytes: [UInt8]
 
     package init(kind: UInt32, version: UInt32, bytes: [UInt8]) {
@@ -71,14 +66,15 @@ package struct EncodedFact: Equatable, Sendable {
     }
 }
 
-/// How facts become bytes and links; the same on all machines.
+/// Encodes and hashes facts, with the same results on every machine.
 package protocol FactCodec: Sendable {
-    /// The bytes of a fact and of when it happened by the agent's clock: with that, two facts that are
-    /// else the same have links of their own, so that a clone is told by its first fact.
+    /// Encodes a fact together with its time by the agent's clock.
+    ///
+    /// The time gives otherwise identical facts different hashes, so a cloned database is detected at its first fact.
     func encode(_ fact: Fact, occurredAt time: LogTime) -> EncodedFact
-    /// The fact behind the bytes; nil when this version can't read them.
+    /// Decodes a fact, or returns nil if this release can't read it.
     func decode(_ encoded: EncodedFact, at location: LocationID) -> Fact?
-    /// The link of a fact.
+    /// Returns the chain's hash after appending a fact.
     func link(
         after previous: FactHash,
         epoch: UInt32,

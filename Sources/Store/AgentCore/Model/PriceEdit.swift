@@ -2,15 +2,15 @@ package import Ledger
 
 /// A price that was changed here and isn't in the ledger yet.
 package struct PriceEdit: Equatable, Sendable {
-    /// Under which it is sent, however often.
+    /// The request id, which stays the same across retries.
     package var request: RequestID
     package var sku: SKU
-    /// Nil: the item's own price holds again.
+    /// The new price, or nil to return to the catalogue's price.
     package var price: Money?
-    /// The price that it was based on.
+    /// The store's price before the edit, with which the ledger detects a concurrent change.
     package var base: Money?
 
-    /// As the ledger is asked.
+    /// Returns the command that submits this edit to the ledger.
     func command(at location: LocationID) -> Command {
         .setOffer(
             SetOffer(

@@ -1,8 +1,8 @@
 package import Ledger
 
-/// What receipts add up to: the close of a day.
+/// The totals of a day's receipts, for closing the day.
 package struct Takings: Equatable, Sendable {
-    /// Minor units under one label, in one currency.
+    /// An amount in minor currency units, for one label and one currency.
     package struct Sum: Equatable, Sendable {
         package let label: Reference
         package let currency: String
@@ -11,12 +11,12 @@ package struct Takings: Equatable, Sendable {
 
     package private(set) var sales: Int64 = 0
     package private(set) var returns: Int64 = 0
-    /// Units that were sold beyond the agent's rights.
+    /// The units that were sold beyond the agent's allotment.
     package private(set) var overdrawnUnits: Quantity = 0
-    /// By way of payment, less the change.
+    /// The money taken, by payment method, less the change given.
     package private(set) var taken: [Sum] = []
     package private(set) var refunded: [Sum] = []
-    /// By reason.
+    /// The discounts given, by reason.
     package private(set) var discounts: [Sum] = []
 
     package init() {}

@@ -1,23 +1,22 @@
 package import Ledger
 
-/// What a till or the back office asks of the agent.
+/// A request from a till or the back office to the store's agent.
 package struct TillRequest: Equatable, Sendable {
-    /// Names the request: the same one is answered with the same answer.
+    /// The idempotency key: a repeated id gets the same answer.
     package var id: RequestID
-    /// About goods (``Command/isPhysical``), or a price (`SetOffer`).
+    /// A command that moves or counts goods (``Command/isPhysical``), or sets a price (`SetOffer`).
     package var command: Command
-    /// Of a sale: what units are sold for, where it isn't the price on the shelf.
+    /// For a sale, the unit prices that override the shelf prices.
     package var prices: [ItemPrice]
-    /// Of a count: whether the agent's book is what it has when it takes the request, and not what the
-    /// lines say.
+    /// For a count, whether to use the agent's current stock as the book quantity instead of the lines' own values.
     package var countsAgainstBook: Bool
-    /// Of a sale or a return; its `receipt` is only the day, as YYMMDD, until the agent has numbered it.
+    /// The payment of a sale or a return, whose `receipt` holds only the day (YYMMDD) until the agent numbers it.
     package var payment: Payment?
-    /// Of a sale or a shipment: somebody has the goods in hand, so they leave whatever the books say.
+    /// For a sale or a shipment, whether someone has the goods in hand, so that they leave whatever the recorded stock.
     package var isInHand = false
-    /// Of a count that several people make.
+    /// For a count that several people make, the action on the open count.
     package var countStep: CountStep?
-    /// Of a count: how many of the counted units are damaged or set aside, for the items where that was entered.
+    /// For a count, how many of the counted units are damaged or set aside, for the items where that was entered.
     package var damaged: [ItemLine] = []
 
     package init(
@@ -32,7 +31,7 @@ package struct TillRequest: Equatable, Sendable {
         self.countsAgainstBook = countsAgainstBook
     }
 
-    /// By which an id that is used for two different things is noticed.
+    /// A hash of the request's content, which detects an id that is reused for another request.
     var digest: UInt64 {
         var digest = command.payloadDigest() ^ (countsAgainstBook ? 1 : 0)
         for price in prices {
@@ -50,10 +49,9 @@ package struct TillRequest: Equatable, Sendable {
     }
 }
 
-/// What a unit of an item costs.
+/// The unit price of an item.
 package struct ItemPrice: Equatable, Sendable {
     package var sku: SKU
-    /// For one unit.
     package var price: Money
 
     package init(sku: SKU, price: Money) {
@@ -62,54 +60,54 @@ package struct ItemPrice: Equatable, Sendable {
     }
 }
 
-/// What a till is told.
+/// The agent's answer to a till's request.
 package enum TillAnswer: Equatable, Sendable {
-    /// Done, and durable here.
+    /// The request succeeded, and is durable in the agent's database.
     case done(TillReceipt)
-    /// A rule said no; the same request is told the same again.
+    /// A rule refused the request, and a retry gets the same refusal.
     case refused(Refusal)
-    /// Not now: nothing was done, and nothing is remembered.
+    /// The agent can't accept the request now, and has neither applied nor remembered it.
     case unavailable(AgentUnavailability)
 }
 
 /// Why the agent cannot accept a till's request at the moment.
 package enum AgentUnavailability: Equatable, Sendable {
-    /// It has no copy of its location yet.
+    /// The agent hasn't downloaded its mirror yet.
     case notReady
-    /// It sells no more until the store is set up anew.
+    /// The agent has stopped selling until the store is reprovisioned.
     case frozen(AgentHead.Frozen)
-    /// More facts wait for the cluster than may.
+    /// The outbox has reached its limit of unacknowledged facts.
     case outboxFull
-    /// More tills wait for a grant than may.
+    /// Too many till requests are waiting for a grant.
     case tooManyWaiting
-    /// More edits of prices wait than may.
+    /// Too many price edits are waiting to be sent.
     case tooManyEdits
-    /// There is no room left to write down what happens; where that is.
+    /// The disk that holds this directory is full.
     case diskFull(String)
 }
 
-/// What was done at a till.
+/// The result of a till's successful request.
 package struct TillReceipt: Equatable, Sendable {
     package struct Line: Equatable, Sendable {
         package var sku: SKU
         package var quantity: Quantity
-        /// What a unit was sold for.
+        /// The unit price at which the item was sold.
         package var price: Money?
-        /// How many of them were beyond the agent's rights.
+        /// The number of units that exceeded the agent's allotment.
         package var overdrawn: Quantity
-        /// The agent's own book afterwards.
+        /// The store's units on hand after the request.
         package var onHand: Quantity
     }
 
-    /// The epoch in which it happened.
+    /// The agent's epoch at the time of the request.
     package var epoch: UInt32
-    /// The fact's; 0: an edit of a price or a part of a count, which are no facts.
+    /// The sequence of the fact, or 0 for a price edit or a partial count, which create no fact.
     package var sequence: UInt64
-    /// Of a sale: its name.
+    /// The id of the sale, if the request was a sale.
     package var sale: SaleID?
-    /// What the agent's clock said.
+    /// The time of the request by the agent's wall clock.
     package var time: LogTime
-    /// One an item.
+    /// One line for each item.
     package var lines: [Line]
     package var payment: Payment?
 }

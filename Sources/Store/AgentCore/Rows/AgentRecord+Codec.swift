@@ -1,8 +1,7 @@
 import Ledger
 
-/// Records as bytes; the kind of a record is known from its key.
+/// The binary encoding of records, which omits a record's kind because its key gives it.
 extension AgentRecord {
-    /// The record's bytes.
     package func encoded() -> [UInt8] {
         var writer = RecordWriter()
         switch self {
@@ -35,7 +34,7 @@ extension AgentRecord {
         return writer.bytes
     }
 
-    /// The record of a kind that exactly these bytes are.
+    /// Decodes a record of the given kind, and fails if any bytes are left over.
     package init(_ kind: AgentKey.Kind, _ bytes: [UInt8]) throws(AgentCodecError) {
         var reader = try RecordReader(bytes)
         switch kind {
@@ -86,14 +85,14 @@ extension AgentRecord {
 }
 
 extension AnsweredTill {
-    /// The bytes that are kept with a fact.
+    /// Returns the encoding that is stored with the fact.
     package func encoded() -> [UInt8] {
         var writer = RecordWriter()
         write(to: &writer)
         return writer.bytes
     }
 
-    /// What exactly these bytes are.
+    /// Decodes a stored answer, and fails if any bytes are left over.
     package init(_ bytes: [UInt8]) throws(AgentCodecError) {
         var reader = try RecordReader(bytes)
         try self.init(from: &reader)

@@ -1,6 +1,6 @@
 package import Ledger
 
-/// One of the small rows that an agent keeps beside its outbox; found by their key.
+/// A small keyed row that an agent stores in addition to its outbox.
 package enum AgentRecord: Equatable, Sendable {
     indirect case head(AgentHead)
     indirect case item(Item)
@@ -13,15 +13,15 @@ package enum AgentRecord: Equatable, Sendable {
     case edit(PriceEdit)
     indirect case location(Location)
     case counted(OpenCountLine)
-    /// Units of a sale that came back; the position at which an item was edited; and the like.
+    /// A number, such as the returned units of a sale or the position at which an item was edited.
     case number(Int64)
     /// The name of another row.
     case name(String)
 }
 
-/// Where an `AgentRecord` is kept.
+/// The key of an `AgentRecord`.
 package struct AgentKey: Hashable, Comparable, Sendable {
-    /// The kinds; a number is never used again for something else.
+    /// The kinds of record, whose numbers are stored and must never be reused.
     package enum Kind: UInt8, CaseIterable, Sendable {
         case head = 1
         case item = 2
@@ -30,42 +30,41 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case reservation = 5
         case transfer = 6
         case allotment = 7
-        /// By the request's name: answers that are no facts.
+        /// Answers that have no fact, keyed by request id.
         case answer = 8
-        /// By number: the names of their requests, so that the oldest can be forgotten.
+        /// The request ids of stored answers, keyed by a counter so that the oldest can be deleted.
         case answerOrder = 9
         case edit = 10
-        /// By the sale's name and the item: units of own sales that came back.
+        /// The returned units of this store's sales, keyed by sale id and SKU.
         case returned = 11
-        /// Items that were edited, and whose new text isn't here yet: where in the log.
+        /// The log position of the last edit of each item that must be fetched again, keyed by SKU.
         case stale = 12
-        /// The store's own entry of the catalogue.
+        /// The store's own catalogue entry.
         case location = 13
-        /// By item: what the parts of the open count add up to.
+        /// The totals of the open count, keyed by SKU.
         case counted = 14
-        /// By a receipt's number: the sequence of its fact. By a day: how many receipts it has.
+        /// The sequence of each receipt's fact, keyed by receipt number, and each day's receipt count, keyed by day.
         case receipt = 15
-        // A copy that isn't complete yet.
+        // The rows of a new mirror whose download isn't complete.
         case nextItem = 18
         case nextOffer = 19
         case nextLevel = 20
         case nextReservation = 21
         case nextTransfer = 22
 
-        /// The kind that it becomes when the copy is complete.
+        /// The kind that a row of a new mirror gets when the download is complete, or nil for other kinds.
         package var promoted: Kind? {
             self.rawValue < 16 ? nil : Kind(rawValue: rawValue - 16)
         }
 
-        /// Those of a copy that isn't complete.
+        /// The kinds that hold a new mirror during its download.
         package static let next: [Kind] = [
             .nextItem, .nextOffer, .nextLevel, .nextReservation, .nextTransfer,
         ]
     }
 
-    /// What is kept there.
     package var kind: Kind
-    /// Its name among those of its kind.
+    /// The record's name, which is unique within its kind.
     package var name: String
 
     package init(_ kind: Kind, _ name: String) {
@@ -73,17 +72,17 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         self.name = name
     }
 
-    /// The only one of its kind.
+    /// The key of the single head record.
     package static let head = AgentKey(.head, "head")
     static let location = AgentKey(.location, "own")
 
-    /// Of a row that has a number: in the order of numbers.
+    /// Creates the key of a numbered row, padded with zeros so that keys sort in numeric order.
     package init(_ kind: Kind, number: UInt64) {
         let digits = String(number)
         self.init(kind, String(repeating: "0", count: 20 - digits.utf8.count) + digits)
     }
 
-    /// By kind, then name.
+    /// Orders keys by kind, then by name.
     package static func < (left: Self, right: Self) -> Bool {
         (left.kind.rawValue, left.name) < (right.kind.rawValue, right.name)
     }

@@ -1,23 +1,24 @@
 package import Ledger
 
-/// Everything that an agent keeps, whatever keeps it.
+/// The agent's durable storage.
 ///
-/// Reads see what was committed. A failure is the disk's: the core that meets one is thrown away and
-/// made again from the rows.
+/// Reads see only committed writes. A failure means that the disk failed, after which the core is discarded and rebuilt
+/// from the rows.
 package protocol AgentRows {
     associatedtype Failure: Error
 
     mutating func record(_ key: AgentKey) throws(Failure) -> AgentRecord?
-    /// Those of a kind by name, after one; at most `limit`.
+    /// Returns at most `limit` records of a kind, in name order after `name`.
     mutating func records(
         _ kind: AgentKey.Kind,
         after name: String?,
         limit: Int
     ) throws(Failure) -> [AgentEntry]
-    /// The first item of the copy, by SKU, that has the code.
+    /// Returns the first mirrored item, in SKU order, that has the code.
     mutating func item(withCode code: ItemCode) throws(Failure) -> Item?
-    /// Among so many items of the copy after one, those whose title has all the words, or whose SKU begins
-    /// with the text; by SKU, and at most `limit`.
+    /// Searches the next `count` mirrored items after `name`, and returns at most `limit` matches in SKU order.
+    ///
+    /// An item matches if its title contains all the words, or if its SKU begins with the text.
     mutating func items(
         matching text: String,
         after name: String?,
@@ -25,24 +26,24 @@ package protocol AgentRows {
         limit: Int
     ) throws(Failure) -> AgentSearch.Found
     mutating func fact(_ sequence: UInt64) throws(Failure) -> OutboxRow?
-    /// In order; at most `limit`.
+    /// Returns at most `limit` facts after `sequence`, in order.
     mutating func facts(after sequence: UInt64, limit: Int) throws(Failure) -> [OutboxRow]
     mutating func fact(answering request: RequestID) throws(Failure) -> OutboxRow?
     mutating func fact(selling sale: SaleID) throws(Failure) -> OutboxRow?
-    /// All of it or nothing, and durable when it returns.
+    /// Applies the writes atomically, and returns once they are durable.
     mutating func commit(_ writes: AgentWrites) throws(Failure)
-    /// Where there was no room, if a commit failed for want of room alone; reads go on then.
+    /// Returns the full directory if a commit failed only for lack of space, in which case reads still work.
     func fullDisk(behind failure: Failure) -> String?
 }
 
 extension AgentRows {
-    /// Rows without a disk always have room.
+    /// Returns nil, because in-memory rows never run out of space.
     package func fullDisk(behind failure: Failure) -> String? { nil }
 }
 
 /// A record with its name.
 package struct AgentEntry: Equatable, Sendable {
-    /// Its name among those of its kind.
+    /// The record's name, which is unique within its kind.
     package var name: String
     package var record: AgentRecord
 
@@ -52,17 +53,17 @@ package struct AgentEntry: Equatable, Sendable {
     }
 }
 
-/// What one commit changes: in the order of the fields.
+/// The changes of one commit, which are applied in the order of these fields.
 package struct AgentWrites: Equatable, Sendable {
-    /// Kinds of which every record is forgotten.
+    /// The kinds whose records are all deleted.
     package var cleared: Set<AgentKey.Kind> = []
-    /// Records that are stored, or forgotten (nil).
+    /// The records to store, or to delete where the value is nil.
     package var records: [AgentKey: AgentRecord?] = [:]
-    /// Facts that are appended, or take the place of those with their sequence; in order.
+    /// The facts to append, in order, each replacing any stored fact with the same sequence.
     package var facts: [OutboxRow] = []
-    /// Facts up to it are forgotten.
+    /// The sequence up to which facts are deleted.
     package var forgottenThrough: UInt64?
-    /// Whether the rows of the copy that was being made join the old one, each in the place of its namesake.
+    /// Whether the rows of the new mirror move into the current one, replacing the rows with the same names.
     package var promotesMirror = false
 
     package init() {}

@@ -1,11 +1,11 @@
 package import Ledger
 
-/// How items are found: the same words, whatever keeps the rows.
+/// The text handling for item search, which all implementations of `AgentRows` share.
 package enum AgentSearch {
-    /// What a search has found among a part of the items.
+    /// The result of searching one range of items.
     package struct Found: Equatable, Sendable {
         package var items: [Item]
-        /// After which SKU it goes on; nil: it has enough, or the part was not full.
+        /// The SKU after which the search continues, or nil if it has enough matches or has reached the end.
         package var last: String?
 
         package init(items: [Item], last: String?) {
@@ -14,10 +14,10 @@ package enum AgentSearch {
         }
     }
 
-    /// Words that are looked at.
+    /// The maximum number of words of a query that are matched.
     package static let wordsMax = 8
 
-    /// Words are looked for in its first line, and codes in the others.
+    /// Returns an item's search text: the lower-case title on the first line, and its codes on the following lines.
     package static func label(_ item: Item) -> String {
         item.title.lowercased() + item.codes.map { "\n\(ItemCode($0).text)\n" }.joined()
     }
@@ -28,7 +28,7 @@ package enum AgentSearch {
         }
     }
 
-    /// The words of a question.
+    /// Splits a query into lower-case words.
     package static func words(_ text: String) -> [String] {
         text.lowercased().split(separator: " ").prefix(wordsMax).map(String.init)
     }

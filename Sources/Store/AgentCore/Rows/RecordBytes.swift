@@ -1,18 +1,17 @@
 import Bytes
 import Ledger
 
-/// Bytes that an agent kept and that make no sense.
+/// An error for a stored row of the agent that can't be decoded.
 package struct AgentCodecError: Error, Equatable, Sendable {
-    /// What couldn't be read.
+    /// A description of the problem.
     package var what: String
 }
 
-/// Appends values to bytes: numbers in eight bytes, little-endian, and everything else with its length
-/// before it.
+/// Encodes a record, with numbers as eight little-endian bytes and variable-length values prefixed by their length.
 struct RecordWriter {
     private(set) var bytes: [UInt8]
 
-    /// Begins with the format's number.
+    /// Starts a record with the format's version number.
     init() { bytes = [RecordReader.format] }
 
     mutating func add(_ number: UInt64) {
@@ -45,7 +44,7 @@ struct RecordWriter {
     }
 }
 
-/// Reads what `RecordWriter` wrote.
+/// Decodes the bytes that `RecordWriter` produces.
 struct RecordReader {
     static let format: UInt8 = 1
     private var reader: ByteReader

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Rows with the writes over them that the next commit will make: many inputs are one commit.
+/// Buffers uncommitted writes on top of the rows, so that many inputs share one commit.
 struct StagedRows<Rows: AgentRows> {
     var rows: Rows
     private var writes = AgentWrites()
@@ -59,7 +59,7 @@ struct StagedRows<Rows: AgentRows> {
         return try rows.fact(selling: sale)
     }
 
-    /// Lists are read from what is committed: everything else must be by then.
+    /// Lists committed records, so all staged writes must be flushed first.
     mutating func records(
         _ kind: AgentKey.Kind,
         after name: String?,
@@ -89,12 +89,12 @@ struct StagedRows<Rows: AgentRows> {
         return try rows.facts(after: sequence, limit: limit)
     }
 
-    /// Forgets every record of some kinds, those too that are staged.
+    /// Deletes every record of the given kinds, including staged ones.
     mutating func clear(_ kinds: Set<AgentKey.Kind>) {
         writes.cleared.formUnion(kinds)
         writes.records = writes.records.filter { !kinds.contains($0.key.kind) }
     }
 
-    /// See ``AgentWrites/promotesMirror``; with whatever is staged.
+    /// Makes the next commit promote the new mirror, including its staged rows (see ``AgentWrites/promotesMirror``).
     mutating func promote() { writes.promotesMirror = true }
 }

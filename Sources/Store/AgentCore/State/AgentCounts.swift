@@ -1,26 +1,26 @@
-/// What an agent has done since it was started.
+/// The agent's counters since it started.
 package struct AgentCounts: Equatable, Sendable {
-    /// Sales, and units of them.
+    /// The number of sales.
     package var sales: UInt64 = 0
-    /// Facts of all kinds.
+    /// The number of facts of all kinds.
     package var facts: UInt64 = 0
-    /// Requests of tills that were refused.
+    /// The number of till requests that were refused.
     package var refused: UInt64 = 0
-    /// Units that were sold beyond the rights there were.
+    /// The number of units sold beyond the allotment.
     package var overdrawnUnits: UInt64 = 0
-    /// Facts of which the ledger said that a person should look at them.
+    /// The number of facts for which the ledger reported a conflict.
     package var conflicts: UInt64 = 0
-    /// Facts that the ledger put aside.
+    /// The number of facts that the ledger quarantined instead of booking.
     package var quarantined: UInt64 = 0
-    /// How often the connection was torn down because nothing was acknowledged.
+    /// The number of reconnections caused by a stalled outbox.
     package var redials: UInt64 = 0
-    /// How often the location was copied anew.
+    /// The number of full downloads of the mirror.
     package var resyncs: UInt64 = 0
-    /// Edits of prices that the ledger refused.
+    /// The number of price edits that the ledger refused.
     package var editsRefused: UInt64 = 0
-    /// Grants that were asked for.
+    /// The number of grant requests.
     package var grants: UInt64 = 0
-    /// From a fact to its acknowledgement.
+    /// A histogram of the time from a fact to its acknowledgement.
     package var delays = FactDelays()
 
     package init() {}

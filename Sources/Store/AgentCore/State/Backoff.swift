@@ -1,8 +1,7 @@
 import Bytes
 import Ledger
 
-/// How long to wait before the next attempt: a random part of a pause that doubles ("full jitter"), so
-/// that agents that failed together don't come back together.
+/// Exponential backoff with full jitter, so that agents that failed together don't retry together.
 struct Backoff: Sendable {
     private var attempts: UInt64 = 0
 

@@ -2,10 +2,12 @@ import Ledger
 
 /// The agent's connection state and its calls in flight, none of which survives a restart.
 struct ClusterLink: Sendable {
-    /// What a call is for.
+    /// The purpose of a call, which decides how its answer is handled.
     enum Purpose: Equatable, Sendable {
         case register
-        /// Facts after the first and through the last number; equal: none, only how things stand.
+        /// A submission of the facts in `after + 1 ...
+        ///
+        /// through`, or a heartbeat if the two numbers are equal.
         case submit(after: UInt64, through: UInt64, bytes: Int)
         case grant([SKU])
         case page
@@ -19,23 +21,23 @@ struct ClusterLink: Sendable {
         let since: Milliseconds
     }
 
-    /// The driver's word.
+    /// Whether the driver reports a connection to the cluster.
     var isConnected = false
-    /// Registered since the last failure.
+    /// Whether the agent has registered since the last failure.
     var isUp = false
-    /// Nothing has been answered since the last failure: what tills ask is decided here.
+    /// Whether the agent is offline, and so decides till requests without waiting for grants.
     var isCutOff = true
     var calls: [OpenCall] = []
-    /// Facts up to here were sent.
+    /// The sequence of the last fact that was sent.
     var sentThrough: UInt64 = 0
-    /// Facts that may be under way, as the ledger said last; few, until it has.
+    /// The number of facts that may be in flight, which starts small and is then set by the ledger.
     var credit = 16
     var retryAt: Milliseconds?
     var backoff = Backoff()
-    /// When the outbox last got shorter, or began to fill.
+    /// The time at which the outbox last shrank or stopped being empty.
     var progressAt = Milliseconds(0)
     var lastSubmission: Milliseconds?
-    /// Whether the feed was asked for since the link came up.
+    /// Whether the feed has been requested since the last registration.
     var isFollowing = false
     private var lastCall: UInt64 = 0
 
@@ -45,7 +47,7 @@ struct ClusterLink: Sendable {
         return lastCall
     }
 
-    /// The open call with this id, which it isn't any more then; nil: late, or twice.
+    /// Removes and returns the call with this id, or returns nil if the answer is late or a duplicate.
     mutating func close(_ id: UInt64) -> OpenCall? {
         guard let index = calls.firstIndex(where: { $0.id == id }) else { return nil }
         return calls.remove(at: index)
@@ -72,15 +74,15 @@ struct ClusterLink: Sendable {
         }
     }
 
-    /// How many facts may be sent now; one at least may be under way.
+    /// The number of facts that may be sent now, given that at least one may always be in flight.
     var freeCredit: Int { max(0, max(1, credit) - inFlightFacts) }
 
     var isGranting: Bool { has { if case .grant = $0 { true } else { false } } }
 
-    /// Has the next heartbeat sent as soon as the outbox is empty.
+    /// Makes the next heartbeat due as soon as the outbox is empty.
     mutating func reportSoon() { lastSubmission = nil }
 
-    /// The agent has to register before anything else; answers that are still to come mean nothing.
+    /// Forgets the calls in flight, so that late answers are ignored, and requires a new registration.
     mutating func renew() {
         isUp = false
         isFollowing = false
@@ -90,19 +92,19 @@ struct ClusterLink: Sendable {
 
 /// The progress of a full download of the mirror.
 struct MirrorSync: Sendable {
-    /// Where the feed begins: the position of the agent's registration.
+    /// The position of the agent's registration, at which the feed begins.
     let base: Position
-    /// The agent's own facts that the feed has shown, or that the registration knew of.
+    /// The sequence of the agent's last fact that the feed or the registration has shown.
     var known: UInt64
-    /// Where the feed is.
+    /// The position that the feed has reached.
     var position: Position
     /// The latest position of any page.
     var through: Position
     var table: MirrorTable? = .items
     var token: String?
-    /// Then the ledger's counts of rights take the place of the agent's, and any row may be gone.
+    /// Whether the ledger was restored, so that its allotments replace the agent's and any row may be gone.
     let isOfRestoredLedger: Bool
-    /// What the ledger wants back, of the rights that pages and feed told of.
+    /// The recalled units of each item, as the pages and the feed have reported them.
     var recalls: [SKU: Quantity] = [:]
 
     init(base: Position, known: UInt64, isOfRestoredLedger: Bool) {
@@ -113,20 +115,22 @@ struct MirrorSync: Sendable {
         self.isOfRestoredLedger = isOfRestoredLedger
     }
 
-    /// The books of which nothing stays: documents end, while no ledger forgets an item, an offer or a level.
+    /// The kinds of the old mirror that are dropped entirely.
+    ///
+    /// Documents close, but items, offers and levels disappear only when the ledger is restored.
     var dropped: Set<AgentKey.Kind> {
         isOfRestoredLedger
             ? [.reservation, .transfer, .item, .offer, .level] : [.reservation, .transfer]
     }
 }
 
-/// A sale for which rights were asked.
+/// A till's request that may have to wait for a grant.
 struct WaitingSale: Sendable {
     let request: TillRequest
     let digest: UInt64
-    /// Whoever asked for it, each to be answered.
+    /// The tickets of all calls that sent this request, each of which gets the answer.
     var tickets: [UInt64]
     let deadline: Milliseconds
-    /// The grant that decides about it; nil: none was asked for yet.
+    /// The id of the grant call that decides this request, or nil if no grant has been requested yet.
     var grantCall: UInt64?
 }

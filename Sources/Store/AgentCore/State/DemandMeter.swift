@@ -1,6 +1,6 @@
 import Ledger
 
-/// How much of each item was sold in the last hours, by the steady clock; begins anew with each run.
+/// Counts each item's sales in recent hours by the monotonic clock, starting from zero at each restart.
 struct DemandMeter: Sendable {
     static let hours = 24
     static let itemsMax = 50_000
@@ -9,12 +9,12 @@ struct DemandMeter: Sendable {
     private var sold: [SKU: [Quantity]] = [:]
     private var current: UInt64
 
-    /// How many hours are counted so far; at least one.
+    /// The number of hours measured so far, which is at least one.
     private(set) var hoursCounted: Quantity = 1
 
     init(from start: Milliseconds) { current = start.rawValue / Self.hour }
 
-    /// Time has passed.
+    /// Advances the hourly buckets to `time`.
     mutating func turn(to time: Milliseconds) {
         let hour = time.rawValue / Self.hour
         guard hour > current else { return }
@@ -29,7 +29,7 @@ struct DemandMeter: Sendable {
         }
     }
 
-    /// Units were sold, or asked for.
+    /// Adds sold units to the current hour.
     mutating func note(_ quantity: Quantity, of sku: SKU) {
         guard sold[sku] != nil || sold.count < Self.itemsMax else { return }
         var counts = sold[sku] ?? [Quantity](repeating: 0, count: Self.hours)
@@ -37,7 +37,7 @@ struct DemandMeter: Sendable {
         sold[sku] = counts
     }
 
-    /// Units sold in the hours that are counted.
+    /// Returns the units sold in the measured hours.
     func sold(_ sku: SKU) -> Quantity {
         (sold[sku] ?? []).reduce(0) { min(LedgerLimits.bucketMax, $0 + $1) }
     }

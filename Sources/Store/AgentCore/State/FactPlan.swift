@@ -1,43 +1,43 @@
 import Ledger
 
-/// What a request comes to, before it is booked.
+/// The fact that a request would create, before it is recorded.
 struct FactPlan: Sendable {
     struct Line: Sendable {
         let sku: SKU
-        /// Units, as the till counts them.
+        /// The quantity that appears on the till's receipt.
         let quantity: Quantity
-        /// What is used of the rights, or gained (below zero).
+        /// The units taken from the allotment, or a negative number for units gained.
         var allotmentUsed: Quantity = 0
     }
 
     var command: Command
     var lines: [Line]
-    /// For each line, or none.
+    /// The unit price of each line, or an empty array if any line has no price.
     var prices: [Money] = []
     var sale: SaleID?
-    /// The own sale of which something comes back.
+    /// For a return, this store's sale from which the goods came.
     var returnedSale: SaleID?
-    /// Of a sale or a shipment: what the rights don't cover.
+    /// For a sale or a shipment, the lines that the allotment doesn't cover.
     var shortages: [Shortage] = []
 
-    /// Of a shipment: what the store's own book doesn't cover.
+    /// For a shipment, the lines that the store's stock doesn't cover.
     var missing: [Shortage] = []
 
     var isSale: Bool { if case .sell = command { true } else { false } }
-    /// Such a fact says in its lines what it gives back.
+    /// Whether the fact gives an allotment back, in which case its lines already state the units.
     var isReturnOfAllotment: Bool { if case .returnAllotment = command { true } else { false } }
 }
 
-/// What a till asks for can be booked, or why not.
+/// The result of planning a till's request: a plan, or a refusal.
 enum Planned: Sendable {
     case accept(FactPlan)
     case refuse(Refusal)
 }
 
-/// Units of items, each item once: a fact doesn't name one twice.
+/// Lines merged by SKU, because a fact must not name an item twice.
 struct MergedItems: Sendable {
     private(set) var lines: [(sku: SKU, quantity: Quantity)] = []
-    /// An item of which more is named than can be counted.
+    /// The item whose merged quantity overflowed, if any.
     private(set) var overflow: SKU?
 
     init(_ pairs: [(sku: SKU, quantity: Quantity)]) {

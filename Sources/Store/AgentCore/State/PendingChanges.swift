@@ -1,18 +1,18 @@
 import Ledger
 
-/// What one fact did to the books of its store.
+/// The change that one fact makes to its store's stock, allotments and documents.
 struct FactEffect: Equatable, Sendable {
     struct Line: Equatable, Sendable {
         let sku: SKU
-        /// The change on hand.
+        /// The change in units on hand.
         var onHand: Quantity = 0
-        /// The change of what is damaged or on hold.
+        /// The change in units that are damaged or set aside.
         var unavailable: Quantity = 0
-        /// Rights that were given back.
+        /// The units of the allotment that were given back.
         var givenBack: Quantity = 0
         /// Units of the allotment that were used or given back; below zero if they were gained.
         var used: Quantity = 0
-        /// Units of the reservation, or of the transfer, that went or came.
+        /// The units of the reservation or transfer that were handed over, shipped or received.
         var ofDocument: Quantity = 0
     }
 
@@ -106,9 +106,9 @@ struct PendingChanges: Sendable {
     }
 
     private var effects: [FactEffect] = []
-    /// The sequence of the first of them.
+    /// The sequence of the oldest pending fact.
     private var first: UInt64
-    /// How many at the front are gone already.
+    /// The number of elements at the front of `effects` that have already been dropped.
     private var droppedCount = 0
     private var onHand: [SKU: Quantity] = [:]
     private var unavailable: [SKU: Quantity] = [:]
@@ -117,7 +117,7 @@ struct PendingChanges: Sendable {
     private var handedOver: [SKU: Quantity] = [:]
     private var ofDocuments: [DocumentLine: Quantity] = [:]
 
-    /// Nothing yet after a fact.
+    /// Creates an empty set of changes, whose first fact will be `known + 1`.
     init(after known: UInt64) { first = known + 1 }
 
     func onHand(_ sku: SKU) -> Quantity { onHand[sku] ?? 0 }
@@ -127,21 +127,21 @@ struct PendingChanges: Sendable {
         used[AllotmentLine(epoch: epoch, sku: sku)] ?? 0
     }
 
-    /// Reserved units that customers have collected.
+    /// Returns the reserved units that customers have collected in pending facts.
     func handedOver(_ sku: SKU) -> Quantity { handedOver[sku] ?? 0 }
 
     func moved(_ document: FactEffect.Document, _ sku: SKU) -> Quantity {
         ofDocuments[DocumentLine(document: document, sku: sku)] ?? 0
     }
 
-    /// Adds the next fact; nil: one that can't be read.
+    /// Adds the next fact's effect, where nil stands for a fact that can't be decoded.
     mutating func add(_ effect: FactEffect?) {
         let effect = effect ?? FactEffect(.batch(Batch(commands: [])))
         effects.append(effect)
         count(effect, 1)
     }
 
-    /// Facts up to this one are in the copy now.
+    /// Removes the facts up to `known`, which the mirror includes.
     mutating func drop(through known: UInt64) {
         while droppedCount < effects.count, first <= known {
             count(effects[droppedCount], -1)
@@ -149,7 +149,7 @@ struct PendingChanges: Sendable {
             first += 1
         }
         if droppedCount == effects.count { first = max(first, known + 1) }
-        // The room is given back when half of it is free.
+        // Compact the array once more than half of it has been dropped.
         guard droppedCount > 1_024, droppedCount * 2 > effects.count else { return }
         effects.removeFirst(droppedCount)
         droppedCount = 0

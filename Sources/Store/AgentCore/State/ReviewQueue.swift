@@ -1,17 +1,17 @@
 import Ledger
 
-/// Items whose rights are to be held against their marks, each once, in the order they came.
+/// A FIFO queue, without duplicates, of the items whose allotments are to be compared with their watermarks.
 struct ReviewQueue: Sendable {
     private var order: [SKU] = []
     private var members: Set<SKU> = []
     private var dryUntil: [SKU: Milliseconds] = [:]
-    /// Units that the ledger wants back.
+    /// The recalled units of each item that are still to be given back.
     var recalls: [SKU: Quantity] = [:]
-    /// Items that were recalled, and until when they aren't refilled.
+    /// The time until which each recalled item isn't refilled.
     private var refillAt: [SKU: Milliseconds] = [:]
-    /// The earliest of those times, or one before it.
+    /// A time no later than the earliest in `refillAt`.
     private(set) var nextRefill: Milliseconds?
-    /// Behind which item of the copy the review of all goes on; nil: it isn't going on.
+    /// The SKU after which the periodic review of all items continues, or nil at its start.
     var cursor: String?
     var isReviewing = false
     var nextReview = Milliseconds(0)

@@ -10,7 +10,7 @@ final class AdaptivePageSize: Sendable {
         portion = Mutex(AdaptiveBatchSize(bounds, in: .seconds(1), timeout: timeout))
     }
 
-    /// Makes a call for so many rows, and learns from its time; nothing from one that had hardly any.
+    /// Calls `request` with the current page size, and adapts the size to the time that a full page or a timeout took.
     func call<Value>(
         _ request: (Int) async throws(EstoqueError) -> (Value, isFull: Bool)
     ) async throws(EstoqueError) -> Value {

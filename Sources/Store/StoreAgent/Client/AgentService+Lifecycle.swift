@@ -1,8 +1,9 @@
 import ServiceLifecycle
 
-/// Runs among other services: a graceful shutdown (SIGTERM) ends it when what it was asked is on the disk.
+/// Lets the agent run in a service group, where a graceful shutdown (SIGTERM) waits until accepted requests are
+/// durable.
 extension AgentService: Service {
-    /// Talks with the cluster until the service group shuts down.
+    /// Runs the agent's connection to the cluster until the service group shuts down.
     package func run() async throws {
         try await cancelWhenGracefulShutdown { try await self.serve() }
     }

@@ -3,7 +3,7 @@ import Ledger
 import LedgerClient
 
 extension FeedRow {
-    /// What an entry of the journal says of a location; nil when nothing.
+    /// Extracts the part of a journal entry that concerns `location`, or returns nil if no part does.
     init?(_ entry: JournalEntry, at location: LocationID) {
         self.init(position: entry.position, logTime: entry.logTime)
         if let mark = entry.fact?.mark, mark.location == location { fact = mark }
@@ -55,7 +55,7 @@ extension FeedRow {
 }
 
 extension StockLevel {
-    /// The buckets that move; the others are of no use to an agent.
+    /// Creates a level from a journal entry's quantities, which are all that an agent needs.
     fileprivate init(_ buckets: JournalEntry.Buckets) {
         self.init()
         onHand = buckets.onHand

@@ -18,13 +18,14 @@ package final class GRPCClusterConnection: ClusterConnection {
     private let timeout: Duration
     private let binding: LedgerBinding?
 
-    /// A way to the cluster for the agent of a location.
+    /// Creates the connection for a store's agent.
+    ///
     ///
     /// - Parameters:
     ///   - location: The store.
-    ///   - timeout: After so long a call is given up; less than what the agent's core waits.
-    ///   - binding: Keeps the agent away from any ledger but its own.
-    ///   - makeClient: Makes a client that speaks for the agent.
+    ///   - timeout: The timeout for each call, which must be shorter than the core's `callTimeout`.
+    ///   - binding: Prevents the agent from registering with any ledger but its own.
+    ///   - makeClient: Creates a client with the agent's credentials.
     package init(
         at location: LocationID,
         timeout: Duration = .seconds(8),
@@ -44,10 +45,9 @@ package final class GRPCClusterConnection: ClusterConnection {
 
     package var lastFailure: String? { failure.withLock { $0 } }
 
-    /// Closes the connections.
     package func close() async { await client.close() }
 
-    /// Sends a request of a till that only the cluster can answer, over the agent's own connection.
+    /// Forwards a till's request that only the cluster can answer, over the agent's own connection.
     package func send(
         _ request: Request,
         timeout: Duration
@@ -55,17 +55,17 @@ package final class GRPCClusterConnection: ClusterConnection {
         try await client.send(request, timeout: timeout)
     }
 
-    /// Who may do anything at the store.
+    /// Fetches the access grants that apply to this store.
     package func access() async throws(EstoqueError) -> [AccessGrant] {
         try await client.storeAccess(at: location, timeout: timeout)
     }
 
-    /// What the catalogue says of the store.
+    /// Fetches the store's catalogue entry.
     package func shop() async throws(EstoqueError) -> Location {
         try await client.location(location, timeout: timeout).value
     }
 
-    /// Asks the leader which cluster it leads, unless that is known.
+    /// Returns the cluster's id, from the cache or else from the leader.
     package func find() async throws -> Reference? {
         let (id, doubts) = known.withLock { ($0.id, $0.doubts) }
         if let id { return id }
@@ -82,9 +82,9 @@ package final class GRPCClusterConnection: ClusterConnection {
         return found
     }
 
-    /// Carries a call to the cluster.
+    /// Sends a call to the cluster, and returns its answer or `.failed`.
     package func answer(_ call: ClusterCall) async -> ClusterAnswer {
-        // A ledger takes facts only from a registered agent, so this is the one way into another ledger.
+        // A ledger accepts facts only from a registered agent, so checking the binding here covers all writes.
         if binding != nil, case .command(let request) = call.payload,
             case .registerStore = request.command
         {
@@ -159,7 +159,7 @@ package final class GRPCClusterConnection: ClusterConnection {
                 return (.items(items, ofFirst: first.count), isFull: first.count == rows)
             }
         } catch {
-            // A node of an earlier version gives one at a time.
+            // A node of an earlier release can only return one item per call.
             guard error.code == .unimplemented, let sku = skus.first else { throw error }
             return .items(try await item(sku, consistency).map { [$0] } ?? [], ofFirst: 1)
         }
@@ -232,9 +232,10 @@ package final class GRPCClusterConnection: ClusterConnection {
         )
     }
 
-    /// Follows the location's changes, at another node when one is lost: positions are the same on all.
+    /// Follows the location's changes, and resumes at another node if one is lost, because positions are the same on
+    /// all.
     ///
-    /// It ends when nobody has told anything for `feedSilenceTimeout`.
+    /// The feed ends when no node has sent anything for `feedSilenceTimeout`.
     package func follow(
         after position: Position,
         onChanges: @escaping @Sendable ([FeedRow], Position) -> Bool
@@ -256,27 +257,27 @@ package final class GRPCClusterConnection: ClusterConnection {
                     return goesOn
                 }
             } catch {
-                // Cut off for longer than the ledger's retention: the agent copies its location anew.
+                // The agent was offline for longer than the journal's retention, so it must download its mirror again.
                 if error.code == .outOfRange { return .compacted }
             }
             let reached = feed.withLock { $0 }
             guard reached.isWanted, reached.lastSeenAt + Self.feedSilenceTimeout > .now else {
                 break
             }
-            // Apart from all others that lost the same node. A cancelled sleep ends the loop.
+            // Jitter spreads out the agents that lost the same node. A cancelled sleep ends the loop.
             try? await Task.sleep(for: .seconds(1) * Double.random(in: 0...1))
         }
         return .broken
     }
 
-    /// How far a feed is.
+    /// The progress of a feed.
     private struct Feed {
         var through: Position
         var lastSeenAt = ContinuousClock.now
         var isWanted = true
     }
 
-    /// Goes on with a new client; what the old one has under way fails.
+    /// Replaces the client with a new one, which fails the old client's calls in flight.
     package func redial() async {
         let new = makeClient()
         let old = current.withLock { current in

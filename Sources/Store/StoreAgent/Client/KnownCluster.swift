@@ -1,15 +1,15 @@
 import Ledger
 
-/// Which cluster answers, for as long as that can't have changed: asking every few seconds would be a third of what an
-/// idle agent costs the nodes.
+/// Caches the cluster's id for as long as it can't have changed.
 ///
-/// Another cluster has other processes, so the agent's stream of changes would have broken.
+/// Another cluster runs in other processes, so the id is valid while the agent's change stream stays open. Polling it
+/// every few seconds would be a third of the load that an idle agent puts on the nodes.
 struct KnownCluster {
-    /// Nil: the cluster has to be asked.
+    /// The cached id, or nil if it must be fetched.
     private(set) var id: Reference?
-    /// Counts the reasons to ask anew; an answer counts only if there was none while it was awaited.
+    /// The number of invalidations so far, so that an id fetched before an invalidation isn't cached.
     private(set) var doubts = 0
-    /// Those that have told something, and not ended.
+    /// The change streams that have delivered a message and are still open.
     private var streams: Set<UInt64> = []
     private var lastStream: UInt64 = 0
 
@@ -17,7 +17,7 @@ struct KnownCluster {
         if doubts == self.doubts, !streams.isEmpty { self.id = id }
     }
 
-    /// A call has failed: whether the cluster is there is to be seen, and so is its return.
+    /// Invalidates the cached id, because a call has failed or a stream has started or ended.
     mutating func doubt() {
         doubts += 1
         id = nil
@@ -28,7 +28,7 @@ struct KnownCluster {
         return lastStream
     }
 
-    /// Only its first message shows that a stream has reached a node.
+    /// Records a message on a stream, whose first message is the only proof that it has reached a node.
     mutating func noteReceived(on stream: UInt64) {
         if streams.insert(stream).inserted { doubt() }
     }

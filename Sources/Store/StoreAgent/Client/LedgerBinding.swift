@@ -6,7 +6,7 @@ import Synchronization
 /// Without it, an agent of a pilot would send its test sales to the ledger that replaced the pilot. A restored ledger
 /// keeps its identity, so agents still send it the sales that it lacks.
 package final class LedgerBinding: Sendable {
-    /// The cluster holds a ledger that this agent must not write to.
+    /// The error for a cluster that holds a different ledger from the one that this agent is bound to.
     package struct Mismatch: Error, CustomStringConvertible {
         package let description: String
     }

@@ -2,12 +2,10 @@ package import AgentCore
 package import Ledger
 import LedgerAPI
 
-/// Facts as `estoque.v1.FactPayload`, and links of SHA-256: what nodes read and make again.
+/// Encodes facts as `estoque.v1.FactPayload` and hashes them with SHA-256, as the nodes do.
 package struct ProtobufFactCodec: FactCodec {
-    /// The only one of its kind.
     package init() {}
 
-    /// The payload.
     package func encode(_ fact: Fact, occurredAt time: LogTime) -> EncodedFact {
         let payload = FactPayload.encode(fact, occurredAt: time)
         return EncodedFact(
@@ -17,7 +15,6 @@ package struct ProtobufFactCodec: FactCodec {
         )
     }
 
-    /// What the payload says.
     package func decode(_ encoded: EncodedFact, at location: LocationID) -> Fact? {
         let content = FactPayload.decode(
             kind: encoded.kind,

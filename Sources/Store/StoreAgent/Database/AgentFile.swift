@@ -2,11 +2,10 @@ import AgentCore
 package import Ledger
 package import SQLiteSupport
 
-/// The database file of a store's agent: made, opened and checked here.
+/// Creates, opens and verifies the database file of a store's agent.
 package enum AgentFile {
-    /// "Esto", so that no other program's file is taken for it, nor it for another's.
+    /// The SQLite application id ("Esto" in ASCII), which tells this file apart from other programs' databases.
     static let applicationID: Int64 = 0x4573_746F
-    /// The form of its tables.
     static let schemaVersion: Int64 = 1
 
     private static let schema = """
@@ -34,7 +33,7 @@ package enum AgentFile {
         ) STRICT, WITHOUT ROWID;
         """
 
-    /// A name for a database that is to be made: random, 32 bytes.
+    /// Generates a random instance id of 32 bytes for a new database.
     package static func mintInstance(
         using random: inout some RandomNumberGenerator
     ) -> Reference {
@@ -45,16 +44,17 @@ package enum AgentFile {
         return Reference(unchecked: digits.joined())
     }
 
-    /// Opens the file of a store, or makes it.
+    /// Opens a store's database, and creates it if it doesn't exist.
+    ///
     ///
     /// - Parameters:
-    ///   - path: Where it is, or is to be.
+    ///   - path: The database file.
     ///   - location: The store.
-    ///   - instance: Names the database, if it is to be made: random, at most 32 bytes.
-    ///   - busyMilliseconds: How long another process that has it is waited for.
-    ///   - checksIntegrity: Whether a damaged one is refused, since what it says of rights can't be trusted.
-    /// - Returns: Its rows.
-    /// - Throws: What is wrong with it: not an agent's file, of a later version, another store's, damaged.
+    ///   - instance: The id to give a new database, which is random and has at most 32 bytes.
+    ///   - busyMilliseconds: How long to wait for another process that has the file locked.
+    ///   - checksIntegrity: Whether to refuse a damaged database, whose allotments can't be trusted.
+    /// - Returns: The agent's rows.
+    /// - Throws: An error if the file is not an agent's, has another schema version, belongs to another store or is damaged.
     package static func open(
         _ path: String,
         location: LocationID,
@@ -65,7 +65,7 @@ package enum AgentFile {
         guard instance.text.utf8.count <= 32 else {
             throw DatabaseError(.sqlite, "the name of an agent's database has at most 32 bytes")
         }
-        // Before SQLite has it open, which would put a new log in the place of the damaged one.
+        // Check before SQLite opens the file, because SQLite would replace a damaged write-ahead log with a new one.
         if checksIntegrity, try WriteAheadLog.hasLostTransactions(of: path) {
             throw DatabaseError(.corrupt, "the write-ahead log of \(path) is damaged; \(remedy)")
         }
@@ -74,8 +74,8 @@ package enum AgentFile {
             mode: .write,
             busyMilliseconds: busyMilliseconds
         )
-        // Before anything is read: nobody else has the file then, from now until it is closed, so that no
-        // other connection's checkpoint meets a commit. Sorting needs no file either.
+        // Lock the file exclusively before the first read and until it is closed, so that no other connection's
+        // checkpoint can collide with a commit. Sorting uses memory, so it needs no temporary file.
         try connection.execute("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY")
         let application = try connection.integer("PRAGMA application_id")
         let version = try connection.integer("PRAGMA user_version")
@@ -90,7 +90,7 @@ package enum AgentFile {
                 "\(path) has schema \(version); this program knows \(schemaVersion)"
             )
         }
-        // No sale is told before it is on the disk.
+        // Full syncs ensure that a sale is on the disk before it is confirmed to the till.
         try connection.execute(
             "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = OFF"
         )
@@ -110,8 +110,8 @@ package enum AgentFile {
         if checksIntegrity {
             try check(head, rows: rows, path)
             try rows.readCodes()
-            // What a death left behind the end of the log would look like a later transaction, were the next one torn
-            // too. On a full disk it stays.
+            // Remove what a crash left after the end of the write-ahead log. If the next transaction were torn too,
+            // those frames would look like a later transaction. On a full disk this fails, and they stay.
             try? connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         }
         return rows
@@ -135,7 +135,7 @@ package enum AgentFile {
         }
     }
 
-    /// A damaged file is not sold from.
+    /// Runs SQLite's integrity check, because the agent must not sell from a damaged file.
     private static func check(_ connection: Connection, _ path: String) throws(DatabaseError) {
         let check = try connection.prepare("PRAGMA integrity_check(1)")
         guard try check.step(), check.text(0) == "ok" else {
@@ -150,7 +150,8 @@ package enum AgentFile {
         "restore nothing over it: 'estoque store reprovision' makes the store a new database and keeps "
         + "this one, and 'estoque store salvage' tells the ledger what can still be read of it"
 
-    /// The outbox ends where the head says, and what isn't acknowledged is there.
+    /// Checks that the outbox has no gaps, ends at the head's last fact, and hasn't lost facts that the watermark
+    /// records.
     private static func check(
         _ head: AgentHead,
         rows: SQLiteAgentRows,

@@ -1,10 +1,10 @@
 import AgentCore
 import Ledger
 
-/// Which items a code may mean, so that a scan reads a row or two however long the catalogue is.
+/// Maps each barcode to its candidate SKUs, so that a scan reads only a row or two however large the catalogue is.
 ///
-/// It is kept in memory, since earlier agents would not keep a table up to date. Nothing ever leaves it, not even
-/// after a commit that failed: whoever asks looks at the items.
+/// The index is in memory, because agents of earlier releases would not maintain a table. Entries are never removed,
+/// even after a failed commit, so callers must check each candidate item.
 final class CodeIndex {
     private var names: [ItemCode: [String]] = [:]
 

@@ -10,23 +10,23 @@ import RaftLog
 struct FactWatermark: Sendable {
     private let file: any LogFile
 
-    /// The mark of a database; nil where it has none yet and there is no room for one.
+    /// Opens the watermark of a database, or returns nil if the file can't be opened or created, as on a full disk.
     init?(beside database: String) {
         let path = database + "-facts"
         guard let file = try? PosixFileSystem().open(path, create: true) else { return nil }
         self.file = file
     }
 
-    /// Notes how far a head has come.
+    /// Records the head's last fact.
     func note(_ head: AgentHead) {
         let digits = String(head.sequence)
         let number = String(repeating: "0", count: 20 - digits.utf8.count) + digits
         let line = Array("\(number) \(head.instance)\n".utf8)
-        // Without it a loss would be told later, by the ledger; nothing is refused for that.
+        // A failed write is ignored, because without the watermark the ledger still detects a loss later.
         try? file.write(line.span.bytes, at: 0)
     }
 
-    /// The last fact of a database that is known to have been written; 0: nothing is known of it.
+    /// Returns the recorded last fact of the head's database, or 0 if the watermark is missing or another database's.
     func sequence(of head: AgentHead) -> UInt64 {
         guard let bytes = try? file.read(at: 0, count: 128) else { return 0 }
         let parts = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)

@@ -2,9 +2,8 @@ package import AgentCore
 package import Ledger
 package import SQLiteSupport
 
-/// The rows of an agent in a SQLite file; used by one thread at a time.
+/// The agent's rows in a SQLite file, for use by one thread at a time.
 package struct SQLiteAgentRows: AgentRows {
-    /// What the disk or SQLite says.
     package typealias Failure = DatabaseError
 
     private let connection: Connection
@@ -20,12 +19,12 @@ package struct SQLiteAgentRows: AgentRows {
         watermark = FactWatermark(beside: path)
     }
 
-    /// The rows of a file as they are, without a look at what they say.
+    /// Opens the rows of a file without validating them.
     package init(unchecked path: String) throws(DatabaseError) {
         try self.init(Connection(path: path, mode: .write, busyMilliseconds: 0), path)
     }
 
-    /// Who the agent is, and how far it has come.
+    /// Returns the head record, which holds the agent's identity and progress.
     package func head() throws(DatabaseError) -> AgentHead {
         guard case .head(let head)? = try record(.head) else {
             throw DatabaseError(.corrupt, "\(path) doesn't say whose it is")
@@ -53,7 +52,6 @@ package struct SQLiteAgentRows: AgentRows {
         }
     }
 
-    /// Those of a kind.
     package func records(
         _ kind: AgentKey.Kind,
         after name: String?,
@@ -62,7 +60,7 @@ package struct SQLiteAgentRows: AgentRows {
         let statement = statements.records
         defer { statement.reset() }
         statement.bind(1, Int64(kind.rawValue))
-        // No name is empty.
+        // No name is empty, so the empty string sorts before all names.
         statement.bind(2, name ?? "")
         statement.bind(3, Int64(limit))
         var entries: [AgentEntry] = []
@@ -82,7 +80,7 @@ package struct SQLiteAgentRows: AgentRows {
         return nil
     }
 
-    /// Learns the codes of the items that the file had when it was opened.
+    /// Fills the barcode index from the items that are already in the file.
     package func readCodes() throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT name, label FROM record WHERE kind IN (?, ?) AND instr(label, char(10))"
@@ -92,7 +90,6 @@ package struct SQLiteAgentRows: AgentRows {
         while try statement.step() { codes.note(label: statement.text(1), of: statement.text(0)) }
     }
 
-    /// Items by words of their titles, or the beginning of their SKU.
     package func items(
         matching text: String,
         after name: String?,
@@ -132,7 +129,6 @@ package struct SQLiteAgentRows: AgentRows {
         return try statement.step() ? try OutboxRow(statement) : nil
     }
 
-    /// Facts in their order.
     package func facts(after sequence: UInt64, limit: Int) throws(DatabaseError) -> [OutboxRow] {
         let statement = statements.facts
         defer { statement.reset() }
@@ -143,12 +139,12 @@ package struct SQLiteAgentRows: AgentRows {
         return rows
     }
 
-    /// The fact that a request was answered with.
+    /// Returns the fact that a till's request created.
     package func fact(answering request: RequestID) throws(DatabaseError) -> OutboxRow? {
         try fact(statements.factOfRequest, request.text)
     }
 
-    /// The fact that tells of a sale.
+    /// Returns the fact that records a sale.
     package func fact(selling sale: SaleID) throws(DatabaseError) -> OutboxRow? {
         try fact(statements.factOfSale, sale.text)
     }
@@ -159,7 +155,7 @@ package struct SQLiteAgentRows: AgentRows {
         return try statement.step() ? try OutboxRow(statement) : nil
     }
 
-    /// The first and the last fact that are kept, and how many.
+    /// Returns the first and last sequence in the outbox, and its number of rows.
     func span() throws(DatabaseError) -> (first: UInt64, last: UInt64, count: UInt64) {
         let statement = try connection.prepare(
             "SELECT ifnull(min(sequence), 0), ifnull(max(sequence), 0), count(*) FROM outbox"
@@ -168,9 +164,9 @@ package struct SQLiteAgentRows: AgentRows {
         return (statement.unsigned(0), statement.unsigned(1), statement.unsigned(2))
     }
 
-    /// Changes the rows in one transaction, which is on the disk when it returns.
+    /// Applies the writes in one transaction, and returns once it is durable.
     ///
-    /// On a full disk the write-ahead log may still have room of its own, once the database has all of it.
+    /// On a full disk it checkpoints and tries once more, because the write-ahead log can then reuse its own space.
     package func commit(_ writes: AgentWrites) throws(DatabaseError) {
         do throws(DatabaseError) {
             try write(writes)
@@ -183,12 +179,12 @@ package struct SQLiteAgentRows: AgentRows {
         if case .head(let head)?? = writes.records[.head] { watermark?.note(head) }
     }
 
-    /// The last fact that this database is known to have had.
+    /// Returns the sequence of the last fact that the watermark records for this database.
     func writtenThrough(_ head: AgentHead) -> UInt64 { watermark?.sequence(of: head) ?? 0 }
 
     private static let emptyLog = "PRAGMA wal_checkpoint(RESTART)"
 
-    /// The directory of the file, if its disk is full.
+    /// Returns the file's directory if `failure` means that the disk is full.
     package func fullDisk(behind failure: DatabaseError) -> String? {
         guard failure.code == .full else { return nil }
         return path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
@@ -266,7 +262,7 @@ package struct SQLiteAgentRows: AgentRows {
 }
 
 extension OutboxRow {
-    /// The row that a statement stands on.
+    /// Decodes the statement's current row.
     fileprivate init(_ statement: Statement) throws(DatabaseError) {
         guard let previous = FactHash(bytes: statement.bytes(2)),
             let hash = FactHash(bytes: statement.bytes(3)),

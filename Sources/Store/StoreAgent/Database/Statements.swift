@@ -1,6 +1,6 @@
 import SQLiteSupport
 
-/// The prepared statements of an agent's file.
+/// The prepared statements for an agent's database.
 final class Statements {
     private static let columns =
         "sequence, epoch, previous_hash, hash, kind, version, payload, claimed_us, till"

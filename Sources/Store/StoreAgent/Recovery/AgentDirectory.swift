@@ -2,41 +2,40 @@ import RaftLog
 package import SQLiteSupport
 import Threads
 
-/// The directory in which a store's agent keeps its database; nothing in it is ever deleted here.
+/// The directory that holds a store agent's database, from which this type never deletes anything.
 package struct AgentDirectory: Sendable {
-    /// Where it is.
     package let path: String
     private let files = PosixFileSystem()
 
-    /// The directory at a path, whether it is there or not.
+    /// Names the directory at `path`, which need not exist yet.
     package init(_ path: String) {
         self.path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
     }
 
-    /// The database file.
+    /// The path of the database file.
     package var database: String { path + "/agent.sqlite" }
 
-    /// Takes the directory for this process, and makes it if it isn't there.
+    /// Locks the directory for this process, and creates it if it doesn't exist.
     ///
     /// It also completes a database swap that was interrupted, so that the caller never sees half of one.
-    ///
-    /// - Throws: Who has it, or why it can't be made.
+    /// - Throws: An error if another process has the lock, or if the directory can't be created.
     package func take() throws(DatabaseError) -> LockedAgentDirectory {
         let held = try lock()
         try translated { () throws(FileSystemError) in try DatabaseSwap(in: self).finish() }
         return held
     }
 
-    /// Makes the directory if it isn't there, locks it, and closes it to other users.
+    /// Creates the directory if necessary, locks it, and removes other users' access to it.
     func lock() throws(DatabaseError) -> LockedAgentDirectory {
         try translated { () throws(FileSystemError) in try files.createDirectory(path) }
         let held = try LockedAgentDirectory(self, files)
-        // Earlier releases left the database readable. Files of another owner fail to open right afterwards.
+        // Earlier releases left the database world-readable. A failure is ignored, because opening the files reports
+        // it.
         _ = PrivateFiles.restrictDataDirectory(path, owning: ["agent.sqlite*", "next*", "old-*"])
         return held
     }
 
-    /// Takes a directory that must have a database.
+    /// Locks a directory that must already contain a database.
     package func takeExisting() throws(DatabaseError) -> LockedAgentDirectory {
         let isSwapping = try translated { () throws(FileSystemError) in
             try DatabaseSwap(in: self).hasBegun()
@@ -59,7 +58,7 @@ package struct AgentDirectory: Sendable {
     }
 }
 
-/// Does something with files; what is wrong with them is the store's to say.
+/// Runs a file operation, and converts its `FileSystemError` to a `DatabaseError`.
 @discardableResult
 func translated<Value>(_ body: () throws(FileSystemError) -> Value) throws(DatabaseError) -> Value {
     do throws(FileSystemError) {

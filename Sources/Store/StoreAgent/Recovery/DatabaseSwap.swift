@@ -16,7 +16,7 @@ import RaftLog
 struct DatabaseSwap {
     /// The files that belong to one database.
     ///
-    /// The token and the cached grants go too, because a clone shares them.
+    /// The admin token and the cached grants are replaced too, because a clone of the database shares them.
     private static let fileNames =
         ["", "-wal", "-shm", "-journal", "-facts"].map { "agent.sqlite" + $0 } + [
             "ledger-id", "admin.token", "access.json",
@@ -50,9 +50,8 @@ struct DatabaseSwap {
     /// Commits to the swap: from now on ``finish()`` completes it, also after a crash.
     func begin() throws(FileSystemError) { try files.createDirectory(old) }
 
-    /// Does what is left of a swap that has begun.
-    ///
-    /// - Returns: The directory in which this call has put the old database, if it has.
+    /// Completes a swap that has begun.
+    /// - Returns: The directory to which this call moved the old database, or nil if it moved none.
     @discardableResult
     func finish() throws(FileSystemError) -> String? {
         if try files.exists(old) {

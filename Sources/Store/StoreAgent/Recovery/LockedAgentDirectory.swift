@@ -16,23 +16,18 @@ package struct LockedAgentDirectory: Sendable {
             throw Self.inUse(directory, by: try? files.open(path, create: false).read())
         }
         self.lock = lock
-        // The lock is what counts: without room on the disk the name of who has it is missing.
+        // The process id is only for error messages, so it doesn't matter if a full disk prevents writing it.
         try? files.open(path, create: false).replace(with: "\(getpid())")
-        // What has the database open without this lock: an earlier version's agent, or somebody's tool.
+        // An agent of an earlier release, or another tool, may have the database open without holding this lock.
         if let process = Self.user(of: directory.database) {
             lock.release()
             throw Self.inUse(directory, by: process > 0 ? "\(process)" : nil)
         }
     }
 
-    /// Opens the database of the store, or makes it.
+    /// Opens the store's database, and creates it if it doesn't exist.
     ///
-    /// - Parameters:
-    ///   - location: The store.
-    ///   - instance: The name for a database that has to be made; a random one by default.
-    ///   - checksIntegrity: Whether a damaged one is refused.
-    /// - Returns: Its rows.
-    /// - Throws: What is wrong with it.
+    /// A new database gets the id `instance`, or a random one. With `checksIntegrity`, a damaged database is refused.
     package func open(
         _ location: LocationID,
         instance: Reference? = nil,
@@ -47,7 +42,7 @@ package struct LockedAgentDirectory: Sendable {
         )
     }
 
-    /// Gives the directory back; the database must be closed by then.
+    /// Releases the lock, which the caller must do only after closing the database.
     package func release() { lock.release() }
 
     private static func inUse(_ directory: AgentDirectory, by process: String?) -> DatabaseError {
@@ -59,9 +54,8 @@ package struct LockedAgentDirectory: Sendable {
         )
     }
 
-    /// The process that has SQLite's lock on a database; 0 where its number can't be seen from here.
-    ///
-    /// - Precondition: this process hasn't the database open: it would lose its own locks.
+    /// Returns the process that holds SQLite's lock on a database, or 0 if its id isn't visible from this process.
+    /// - Precondition: This process doesn't have the database open, because closing the file would drop its locks.
     private static func user(of database: String) -> pid_t? {
         let descriptor = Glibc.open(database, O_RDWR | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }
@@ -69,7 +63,7 @@ package struct LockedAgentDirectory: Sendable {
         var range = flock()
         range.l_type = Int16(F_WRLCK)
         range.l_whence = Int16(SEEK_SET)
-        // Where SQLite keeps its locks (sqlite.org/fileformat2.html, "The Lock-Byte Page").
+        // SQLite locks this byte range (sqlite.org/fileformat2.html, "The Lock-Byte Page").
         range.l_start = 0x4000_0000
         range.l_len = 512
         guard fcntl(descriptor, F_GETLK, &range) == 0, range.l_type != Int16(F_UNLCK) else {

@@ -5,33 +5,30 @@ package import LedgerClient
 import RaftLog
 import SQLiteSupport
 
-/// Gives a store a new database, which takes it over with the next epoch.
+/// Gives a store a new database, which takes the store over in the next epoch.
 ///
-/// The old database is kept in a subdirectory, and never deleted: should it be readable after all, its facts can be
-/// salvaged. An interrupted run can be repeated. The new database is made first and keeps its instance name, so the
-/// ledger starts only one new epoch.
+/// The old database is kept in a subdirectory and never deleted, so that any readable facts can be salvaged. An
+/// interrupted run can be repeated: the new database is created first and keeps its instance id, so the ledger starts
+/// only one new epoch.
 package struct Reprovisioning: Sendable {
     package struct Report: Equatable, Sendable {
-        /// The store as the ledger has it now.
+        /// The ledger's record of the store's agent after the takeover.
         package var agent: StoreAgent
-        /// The directory in which the old database is now; nil: there was none.
+        /// The directory that holds the old database, or nil if there was none.
         package var oldDirectory: String?
     }
 
     private let directory: AgentDirectory
     private let location: LocationID
 
-    /// Of the directory of a store.
     package init(_ directory: AgentDirectory, of location: LocationID) {
         self.directory = directory
         self.location = location
     }
 
-    /// Refuses while the old database is in use, makes the new one, and has the ledger know it.
+    /// Creates the new database and registers it with the ledger, using the operator's client.
     ///
-    /// - Parameter client: Speaks for whoever does it.
-    /// - Returns: What came of it.
-    /// - Throws: What is wrong with the disk, or why the ledger said no.
+    /// Throws if the old database is in use, if the disk fails, or if the ledger refuses.
     package func run(_ client: EstoqueClient) async throws -> Report {
         try await run { instance in
             let takeover = RegisterStore(location: location, instance: instance, takeover: true)
@@ -39,7 +36,7 @@ package struct Reprovisioning: Sendable {
         }
     }
 
-    /// Runs with a function that registers an instance of the store in the ledger.
+    /// Reprovisions the store, calling `takeOver` to register the new instance with the ledger.
     func run(takeOver: (Reference) async throws -> StoreAgent) async throws -> Report {
         let held = try directory.lock()
         defer { held.release() }
@@ -80,10 +77,10 @@ package struct Reprovisioning: Sendable {
         return instance
     }
 
-    /// Returns the instance name of the empty database that an interrupted run of release 0.2.0 or earlier left.
+    /// Returns the instance id of the empty database that an interrupted run of release 0.2.0 or earlier left behind.
     ///
-    /// Those releases prepared it beside the agent's directory, and the ledger may have that name already.
-    /// A database on which an agent has run since may hold sales, and is left alone.
+    /// Those releases prepared that database beside the agent's directory, and the ledger may already have its id. A
+    /// database on which an agent has run since then may hold sales, and is left alone.
     private func unusedInstance(in sibling: AgentDirectory) throws(DatabaseError) -> Reference? {
         guard access(sibling.path, W_OK) == 0, access(sibling.database, W_OK) == 0 else {
             return nil
@@ -94,7 +91,7 @@ package struct Reprovisioning: Sendable {
         return head.epoch == 0 && head.sequence == 0 ? head.instance : nil
     }
 
-    /// Removes the empty database durably, so that no later run gives its name to another database.
+    /// Removes the empty database durably, so that no later run gives its instance id to another database.
     private func remove(_ sibling: AgentDirectory) throws(DatabaseError) {
         let files = PosixFileSystem()
         try translated { () throws(FileSystemError) in

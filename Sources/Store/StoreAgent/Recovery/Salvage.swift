@@ -3,32 +3,28 @@ package import Ledger
 package import LedgerClient
 import SQLiteSupport
 
-/// Tells the ledger what an old disk has beyond what was taken in of its epoch; it is put aside there, for a
-/// person to look at.
+/// Sends the unacknowledged facts of a replaced database to the ledger, which quarantines them for a person to review.
 package struct Salvage: Sendable {
     package struct Report: Equatable, Sendable {
-        /// The old epoch.
+        /// The epoch of the old database.
         package var epoch: UInt32
-        /// Facts that were told now, or had been before.
+        /// The number of facts submitted, including any that the ledger already had.
         package var submittedCount: UInt64
-        /// The last one of the old chain.
+        /// The sequence of the old database's last fact.
         package var last: UInt64
     }
 
     private let directory: AgentDirectory
     private let location: LocationID
 
-    /// Of an old directory of a store.
     package init(_ directory: AgentDirectory, of location: LocationID) {
         self.directory = directory
         self.location = location
     }
 
-    /// Tells everything that isn't known to have been acknowledged; what was is told again in vain.
+    /// Submits every unacknowledged fact, using the operator's client.
     ///
-    /// - Parameter client: Speaks for whoever does it.
-    /// - Returns: What came of it.
-    /// - Throws: What is wrong with the disk, or why the ledger said no.
+    /// Facts that the ledger already has are ignored there. Throws if the disk fails or the ledger refuses.
     package func run(_ client: EstoqueClient) async throws -> Report {
         let held = try directory.takeExisting()
         defer { held.release() }

@@ -2,9 +2,9 @@ package import SQLiteSupport
 
 /// Why the agent's thread has exited.
 package enum AgentExit: Error, Equatable, Sendable, CustomStringConvertible {
-    /// It was asked to.
+    /// The agent was asked to stop.
     case stopped
-    /// The disk failed: what was told is on it, and nothing more is told.
+    /// The database failed; every answered request is durable, and no further request is answered.
     case failed(DatabaseError)
 
     package var description: String {

@@ -1,13 +1,13 @@
 import AgentCore
 
 extension [AgentInput] {
-    /// Rows and levels of the feed that end a turn: some milliseconds of work.
+    /// The number of feed rows and levels after which a turn ends, which is a few milliseconds of work.
     private static let changesPerTurn = 1_000
 
-    /// Takes out what one commit is to have.
+    /// Removes and returns the inputs for one commit.
     ///
-    /// A node tells what an agent has missed faster than that can write it, so tills go ahead of the rest of it; all
-    /// else keeps its order.
+    /// After an outage, a node sends missed changes faster than the agent can write them. Till requests therefore
+    /// overtake the changes that don't fit in this turn. All other inputs keep their order.
     mutating func takeTurn() -> [AgentInput] {
         var (turn, remainder) = ([AgentInput](), [AgentInput]())
         var budget = Self.changesPerTurn

@@ -3,9 +3,9 @@ import Ledger
 import SQLiteSupport
 import Threads
 
-/// The thread that owns an agent's core: the disk is written here, and never on a thread of others.
+/// The thread that owns an agent's core, and the only one that writes its database.
 ///
-/// Whatever came while it wrote is taken with the next commit: many tills are one write to the disk.
+/// All inputs that arrive during one commit share the next, so many till requests cost one sync.
 final class AgentLoop<Codec: FactCodec>: Sendable {
     typealias Core = AgentCore<SQLiteAgentRows, Codec>
 
@@ -15,15 +15,15 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         let fail: @Sendable () -> Void
     }
 
-    /// Inputs that may wait for the thread.
+    /// The maximum number of queued inputs.
     static var inputsMax: Int { 20_000 }
 
-    /// What waits for the thread.
+    /// The work that is queued for the thread.
     private struct Inbox: Sendable {
         var inputs: [AgentInput] = []
         var queries: [Query] = []
         var isStopping = false
-        /// Why the thread has ended; nil: it runs.
+        /// The reason why the thread has exited, or nil while it runs.
         var end: AgentExit?
 
         var isEmpty: Bool { inputs.isEmpty && queries.isEmpty }
@@ -41,25 +41,25 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         self.onEnd = onEnd
     }
 
-    /// Begins with a core that nobody else has.
+    /// Starts the thread, which takes sole ownership of the core.
     func start(_ core: sending Core) {
         let box = Handoff(core)
         PlatformThread(name: "agent") { [self] in
             let (end, queries) = run(box)
-            // The core has gone by now, and its file is closed: whoever waits may do with it as they like.
+            // The core is released and its file is closed by now, so whoever waits for the exit may use the file.
             finish(end, queries)
         }
     }
 
-    /// What becomes of something that is handed over.
+    /// The result of posting an input to the thread.
     enum Posted: Equatable, Sendable {
         case taken
-        /// More waits already than may.
+        /// The queue of inputs is full.
         case full
         case ended
     }
 
-    /// Hands an input over.
+    /// Queues an input for the next turn.
     @discardableResult
     func post(_ input: AgentInput) -> Posted {
         inbox.update { inbox in
@@ -70,7 +70,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         }
     }
 
-    /// Has a look at the core between two commits.
+    /// Queues a read that runs on the core between two commits.
     func post(_ query: Query) {
         let end = inbox.update { inbox -> AgentExit? in
             if inbox.end == nil { inbox.queries.append(query) }
@@ -79,17 +79,17 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         if end != nil { query.fail() }
     }
 
-    /// Ends the thread after the tills that have come by now.
+    /// Stops the thread after it has answered the till requests that are already queued.
     func stop() {
         inbox.update { $0.isStopping = true }
     }
 
-    /// Waits for the end of the thread.
+    /// Waits for the thread to exit.
     func join() -> AgentExit {
         inbox.wait { $0.end }
     }
 
-    /// Works until it is to stop, or the disk fails; gives why, and who has seen nothing.
+    /// Runs turns until it is stopped or the disk fails, and returns the reason and the queries that didn't run.
     private func run(_ box: Handoff<Core>) -> (end: AgentExit, queries: [Query]) {
         guard var core = box.take() else { return (.stopped, []) }
         var wake: Milliseconds?

@@ -3,10 +3,9 @@ package import Ledger
 package import SQLiteSupport
 import Synchronization
 
-/// The agent of a store as it runs: its core on a thread of its own, the cluster on the other side, and
-/// what tills, the back office and pages call.
+/// A running store agent, which connects its core (on its own thread) to the cluster and to the tills.
 ///
-/// A call returns when what it did is on the disk.
+/// A till's request is answered only when its changes are durable.
 package final class AgentService<Codec: FactCodec>: TillService {
     typealias Core = AgentLoop<Codec>.Core
 
@@ -17,20 +16,20 @@ package final class AgentService<Codec: FactCodec>: TillService {
     private let tills: PendingTillReplies
     private let effects: AsyncStream<AgentEffect>
     private let feed = Mutex<UInt64>(0)
-    /// How often it is looked which cluster it is that answers.
+    /// How often the agent checks that the cluster is reachable, and which cluster it is.
     private let findEvery: Duration
 
-    /// The agent whose rows these are; it answers tills at once, and talks with the cluster while
-    /// `serve` runs.
+    /// Starts an agent, which answers tills immediately and talks to the cluster while `serve` runs.
+    ///
     ///
     /// - Parameters:
-    ///   - rows: Its file.
-    ///   - codec: The form of facts.
-    ///   - cluster: Its connection to the cluster.
-    ///   - settings: How it behaves.
+    ///   - rows: The agent's database.
+    ///   - codec: The encoding and hashing of facts.
+    ///   - cluster: The connection to the cluster.
+    ///   - settings: The policy, timeouts and limits.
     ///   - takesOver: Whether a new database may take the store from another agent.
-    ///   - findEvery: How often it is looked which cluster it is that answers.
-    /// - Throws: What is wrong with the file.
+    ///   - findEvery: How often to check that the cluster is reachable, and which cluster it is.
+    /// - Throws: Any failure to read the database.
     package init(
         rows: sending SQLiteAgentRows,
         codec: Codec,
@@ -72,9 +71,10 @@ package final class AgentService<Codec: FactCodec>: TillService {
         loop.start(core)
     }
 
-    /// Talks with the cluster until the task is cancelled, or the disk fails; to be called once.
+    /// Talks to the cluster until the task is cancelled or the database fails.
     ///
-    /// - Throws: The disk's failure.
+    /// Call this only once.
+    /// - Throws: The database's failure.
     package func serve() async throws(AgentExit) {
         await withTaskCancellationHandler {
             await withDiscardingTaskGroup { group in
@@ -88,7 +88,8 @@ package final class AgentService<Codec: FactCodec>: TillService {
                             number += 1
                             return number
                         }
-                        // Left to end with its next message, it would share a slow line with the new one.
+                        // Cancel the old feed now. Otherwise it would share a slow link with the new feed until its
+                        // next message.
                         following?.cancel()
                         let task = Task { await self.follow(after: position, number) }
                         following = task
@@ -108,7 +109,7 @@ package final class AgentService<Codec: FactCodec>: TillService {
         if case .failed = end { throw end }
     }
 
-    /// Ends the agent: `serve` returns.
+    /// Stops the agent, which makes `serve` return.
     package func stop() { loop.stop() }
 
     private func send(_ call: ClusterCall) async {
@@ -130,7 +131,7 @@ package final class AgentService<Codec: FactCodec>: TillService {
         loop.post(.feedLost(loss))
     }
 
-    /// Looks whether the cluster is there, and which one it is.
+    /// Periodically checks whether the cluster is reachable, and which cluster it is.
     private func keepFinding() async {
         while !Task.isCancelled {
             do {
@@ -138,13 +139,13 @@ package final class AgentService<Codec: FactCodec>: TillService {
             } catch {
                 loop.post(.disconnected)
             }
-            // Apart from other agents that lost the cluster together. Cancelled while it slept: the
-            // loop's condition ends it.
+            // Jitter spreads out the agents that lost the cluster together. After a cancelled sleep, the loop's
+            // condition ends it.
             try? await Task.sleep(for: findEvery * Double.random(in: 0.5...1.5))
         }
     }
 
-    // MARK: What tills call
+    // MARK: Till requests
 
     package func submit(
         _ request: TillRequest,
@@ -158,10 +159,10 @@ package final class AgentService<Codec: FactCodec>: TillService {
         }
     }
 
-    /// Tells the agent what the catalogue says of its store.
+    /// Passes the store's current catalogue entry to the core.
     package func describe(_ location: Location) { loop.post(.described(location)) }
 
-    /// Looks at the core, between two commits.
+    /// Runs a read on the core, between two commits.
     func query<Value: Sendable>(
         _ body: @escaping @Sendable (inout Core) throws(DatabaseError) -> Value
     ) async throws(AgentStopped) -> Value {
@@ -184,7 +185,7 @@ package final class AgentService<Codec: FactCodec>: TillService {
         return try result.get()
     }
 
-    /// Takes a look for each step, so that whatever has come meanwhile goes between them.
+    /// Runs each step of a scan as a separate query, so that till requests are served between the steps.
     func scan<Value>(
         from value: Value,
         by step:
@@ -214,7 +215,8 @@ private final class PendingTillReplies: Sendable {
 
     private let state = Mutex(State())
 
-    /// A ticket for a till; nil: it was told that the agent has ended.
+    /// Registers a reply callback and returns its ticket, or fails the callback and returns nil if the agent has
+    /// stopped.
     func open(_ waiter: @escaping Waiter) -> UInt64? {
         let ticket = state.withLock { state -> UInt64? in
             guard !state.isClosed else { return nil }
@@ -231,7 +233,7 @@ private final class PendingTillReplies: Sendable {
         waiter?(.success(answer))
     }
 
-    /// Nobody is answered any more.
+    /// Fails all pending and future replies with `AgentStopped`.
     func close() {
         let waiting = state.withLock { state in
             state.isClosed = true
@@ -243,7 +245,7 @@ private final class PendingTillReplies: Sendable {
 }
 
 extension AgentClock {
-    /// What the clocks of this machine say.
+    /// Reads this machine's clocks.
     static func read() -> AgentClock {
         let (wall, steady) = MachineClock.read()
         return AgentClock(

@@ -3,29 +3,27 @@ package import Ledger
 
 /// The interface through which an agent's driver reaches the cluster.
 package protocol ClusterConnection: Sendable {
-    /// Why the last call failed, for people; nil once one is answered.
+    /// A readable reason for the last call's failure, or nil once a call has been answered.
     var lastFailure: String? { get }
 
-    /// Finds the cluster: its identity, if it says; a ledger that was restored is another cluster.
+    /// Returns the cluster's id, or nil if the cluster reports none.
     ///
-    /// - Throws: When nobody answers.
+    /// A ledger that was restored from a backup has a new cluster id.
+    /// - Throws: An error if no node answers.
     func find() async throws -> Reference?
 
-    /// Carries a call there; gives up within a bounded time.
+    /// Sends a call to the cluster, and returns within a bounded time.
     func answer(_ call: ClusterCall) async -> ClusterAnswer
 
-    /// Follows what changes at the location after a position.
+    /// Follows the location's changes after `position`, and returns the reason why the feed ended.
     ///
-    /// - Parameters:
-    ///   - position: Everything up to it is known.
-    ///   - onChanges: Rows of whole entries of the log, and through which position they tell everything;
-    ///     says whether to go on.
-    /// - Returns: Why it ended.
+    /// `onChanges` receives the rows of whole log entries and the position that they cover, and returns whether to
+    /// continue.
     func follow(
         after position: Position,
         onChanges: @escaping @Sendable ([FeedRow], Position) -> Bool
     ) async -> FeedLoss
 
-    /// Tears its connections down; the next call dials again.
+    /// Closes all connections, so that the next call connects again.
     func redial() async
 }
