@@ -3,7 +3,7 @@ package import LedgerClient
 import NIOCore
 import Synchronization
 
-/// Says that it is enough.
+/// A thread-safe flag that tells a running load to stop.
 package final class StopFlag: Sendable {
     private let flag = Atomic<Bool>(false)
     package init() {}
@@ -11,7 +11,7 @@ package final class StopFlag: Sendable {
     var isSet: Bool { flag.load(ordering: .relaxed) }
 }
 
-/// Whose turn it is, over all callers.
+/// Hands out consecutive numbers to concurrent callers.
 private final class Turns: Sendable {
     private let taken = Atomic<Int>(0)
 
@@ -21,20 +21,20 @@ private final class Turns: Sendable {
     }
 }
 
-/// Sells one unit at a time at a steady rate, and notes how long each took from when it was due.
+/// Sells one unit at a time at a steady rate, and measures each sale's latency from the time at which it was due.
 ///
-/// A sale that is due and has to wait for the one before counts its waiting too.
+/// The latency includes any wait behind earlier sales, which avoids coordinated omission.
 package struct PacedWriter: Sendable {
     package struct Result: Sendable {
         var latencies: [Int64] = []
-        /// The second in which each was due.
+        /// For each latency, the second of the run in which its sale was due.
         var dueSeconds: [Int] = []
         package var failures = 0
         var seconds = 0.0
 
         package var perSecond: Double { Double(latencies.count) / max(seconds, 0.001) }
 
-        /// Those that were due in each second.
+        /// The results split by the second in which each sale was due.
         package var bySecond: [Result] {
             var parts = [Result](repeating: Result(), count: (dueSeconds.max() ?? -1) + 1)
             for (second, latency) in zip(dueSeconds, latencies) {
@@ -56,7 +56,7 @@ package struct PacedWriter: Sendable {
     private let rate: Int
     private let callers = 128
 
-    /// Sells of these levels, so many times a second.
+    /// Creates a writer that sells from the given levels, `rate` times per second.
     package init(
         client: EstoqueClient,
         stock: [(sku: SKU, location: LocationID)],
@@ -67,7 +67,7 @@ package struct PacedWriter: Sendable {
         self.rate = rate
     }
 
-    /// Sells for so long, or until it is enough; what isn't due by then is no part of it.
+    /// Sells for `seconds` or until `stop` is set, and doesn't count the sales that weren't due by then.
     package func run(seconds: Int, until stop: StopFlag? = nil) async -> Result {
         let turns = Turns()
         let begun = NIODeadline.now() + .milliseconds(50)

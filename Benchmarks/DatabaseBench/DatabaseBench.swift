@@ -64,7 +64,7 @@ struct DatabaseBench {
     ) throws {
         let (items, locations, count) = (numbers[0], numbers[1], numbers[2])
         var ledger = try timed("open") { try BenchedLedger(path) }
-        // What is read for the first time is not what is measured.
+        // Warm the caches first, so that cold reads aren't measured.
         let warmUp = numbers.count > 3 ? numbers[3] : count / 4
         try ledger.reserve(warmUp, items: items, locations: locations, skewed: skewed)
         ledger.resetClocks()

@@ -9,7 +9,7 @@ import Musl
 import Darwin
 #endif
 
-/// A ledger in SQLite that is filled and used by one thread, transaction by transaction.
+/// A ledger in SQLite that one thread fills and uses, one transaction at a time.
 struct BenchedLedger {
     let file: DatabaseFile
     var state: SQLiteLedgerState
@@ -17,12 +17,12 @@ struct BenchedLedger {
     private var changes = LedgerChanges()
     private var unsealed = 0
     private var numbers = SystemRandomNumberGenerator()
-    /// What was spent in memory, and with SQLite: processor time, which other load on the machine moves least.
+    /// The CPU time spent applying, which is less sensitive to other load on the machine than elapsed time.
     var applied = Duration.zero
     var written = Duration.zero
     var checkpointed = Duration.zero
 
-    /// Entries of one transaction, as a node under load closes it.
+    /// The number of entries in a transaction, which is typical of a node under load.
     static let entriesPerTransaction = 8_192
 
     static let entriesPerTurn = 256
@@ -33,7 +33,7 @@ struct BenchedLedger {
         writer = try file.openWriter()
     }
 
-    /// Applies a command a millisecond of log time after the last.
+    /// Applies a command one millisecond of log time after the previous one.
     mutating func apply(_ command: Command) throws {
         let id = RequestID(unchecked: uuid())
         let request = Request(id: id, actor: Actor(unchecked: "till-7"), command: command)
@@ -41,7 +41,7 @@ struct BenchedLedger {
         let entry = LedgerEntry.request(request, stamp: stamp)
         let position = Position(state.header.position.rawValue + 1)
         let start = ProcessorTime.now
-        // A turn of a node applies some hundred entries.
+        // Begin reads as often as a node does, whose turns apply a few hundred entries each.
         if unsealed.isMultiple(of: Self.entriesPerTurn) { try state.beginReads() }
         let outcome = try LedgerRules.apply(entry, at: position, to: &state, changes: &changes)
         applied += ProcessorTime.now - start
@@ -58,11 +58,11 @@ struct BenchedLedger {
         try writer.write([generation])
         state.committed(through: generation.number)
         written += ProcessorTime.now - start
-        // A node's checkpointer has a thread of its own; here it takes its turn.
+        // A node checkpoints on a separate thread, but this benchmark does it inline.
         if writer.walPages >= file.limits.walPagesDue { try checkpoint() }
     }
 
-    /// Copies the write-ahead log into the file.
+    /// Copies the write-ahead log into the database file.
     mutating func checkpoint() throws {
         let start = ProcessorTime.now
         let checkpointer = try Checkpointer(file, progress: DatabaseProgress(DatabaseHeader())) {
@@ -83,7 +83,7 @@ struct BenchedLedger {
 }
 
 extension BenchedLedger {
-    /// A catalogue, and stock of each item at each location.
+    /// Creates the catalogue, and stock of each item at each location.
     mutating func stock(items: Int, locations: Int) throws {
         for number in 0..<locations {
             let id = Self.place(number)
@@ -101,23 +101,24 @@ extension BenchedLedger {
                     StockLine(sku: Self.sku($0), location: Self.place(place), quantity: 1_000_000)
                 }
                 try apply(.receive(Receive(lines: lines)))
-                // A transaction of some ten thousand levels.
+                // Commit after every 16,000 levels.
                 if first / 1_000 % 16 == 15 { try commit() }
             }
         }
         try commit()
     }
 
-    /// An item by chance: each as likely, or the n-th with a likelihood of 1/n, as goods sell.
+    /// Picks a random item: uniformly, or if `skewed` the n-th with a probability proportional to 1/n, as real goods
+    /// sell.
     private mutating func item(of items: Int, skewed: Bool) -> Int {
         guard skewed else { return Int.random(in: 0..<items, using: &numbers) }
         let exponent = Double.random(in: 0..<1, using: &numbers)
         let rank = min(Int(pow(Double(items), exponent)), items) - 1
-        // The best sellers are spread over the catalogue: a stride without a common factor visits all.
+        // Spread the best sellers over the catalogue, with a prime stride that reaches every item.
         return rank * 7_919 % items
     }
 
-    /// Reservations of one unit that end after ten minutes of log time.
+    /// Makes `count` reservations of one unit, which expire after one minute of log time.
     mutating func reserve(_ count: Int, items: Int, locations: Int, skewed: Bool = false) throws {
         for _ in 0..<count {
             let line = StockLine(
@@ -149,7 +150,7 @@ extension BenchedLedger {
     }
 }
 
-/// What this process has used of the processors.
+/// The CPU time that this process has used.
 enum ProcessorTime {
     static var now: Duration {
         var time = timespec()

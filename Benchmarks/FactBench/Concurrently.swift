@@ -1,5 +1,5 @@
 extension Collection where Element: Sendable {
-    /// All results in their order, made at the same time.
+    /// Maps all elements concurrently, and returns the results in the elements' order.
     func concurrently<Result: Sendable>(
         _ make: @escaping @Sendable (Element) async throws -> Result
     ) async throws -> [Result] {

@@ -7,7 +7,7 @@ import LedgerClient
 import NIOCore
 import NIOPosix
 
-/// What it takes to take in the facts of many stores that come back at once, and what others notice.
+/// Measures how fast a cluster books the facts of many stores that reconnect at once, and the effect on other writes.
 @main
 struct FactBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -40,7 +40,7 @@ struct FactBench: AsyncParsableCommand {
     var salesBefore = 0
 
     private static let stockEach: Quantity = 1_000_000
-    /// No sale that is timed waits in this program while a store's facts are encoded.
+    /// A separate thread for the stores' clients, so that encoding their facts doesn't delay the timed sales.
     private static let threadOfStores = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
     func validate() throws {
@@ -68,7 +68,7 @@ struct FactBench: AsyncParsableCommand {
         async let beside = writer.run(seconds: 600, until: stop)
         let begun = NIODeadline.now()
         let tallies = try await chains.indices.concurrently {
-            // Agents come back apart from each other, and have a processor each.
+            // Stagger the stores slightly, because real agents reconnect independently and each have their own CPU.
             try await Task.sleep(for: .milliseconds($0))
             let pace = perSecond.map { Duration.seconds(stores) / $0 }
             return try await chains[$0].tell(owns[$0], atOnce: atOnce, pace: pace)
@@ -98,10 +98,10 @@ struct FactBench: AsyncParsableCommand {
         guard differences == 0 else { throw ExitCode.failure }
     }
 
-    /// Each store is a machine with a connection of its own.
+    /// Opens a separate connection for a store, assigning the stores to the nodes in turn.
     ///
-    /// They are dealt to the nodes in turn. By their names, as agents choose, twenty fall as unevenly as 4, 7 and 9, and
-    /// the run would measure the fullest node alone.
+    /// Real agents choose a node by their name, which can split twenty stores as unevenly as 4, 7 and 9. The run would
+    /// then measure only the busiest node.
     private func connect(_ index: Int, to nodes: [NodeAddress]) async throws -> EstoqueClient {
         let store = Self.store(index)
         let first = index % nodes.count
@@ -160,7 +160,7 @@ struct FactBench: AsyncParsableCommand {
         (0..<stores * skus * holds).map { .reserve(hold("hold", $0, units: 1)) }
     }
 
-    /// By its number, one level has its turn after the other.
+    /// Returns a reservation, where consecutive numbers cycle through all levels.
     private func hold(_ kind: String, _ number: Int, units: Quantity) -> Reserve {
         let line = StockLine(
             sku: Self.sku(number % skus),
@@ -192,7 +192,7 @@ struct FactBench: AsyncParsableCommand {
         }
     }
 
-    /// Registers a store and writes its facts, as an agent would have in its outbox.
+    /// Registers a store, and builds the chain of facts that its agent would have in its outbox.
     private func chain(_ index: Int, _ client: EstoqueClient) async throws -> StoreChain {
         let location = Self.store(index)
         let registered = try await client.registerStore(
@@ -211,7 +211,7 @@ struct FactBench: AsyncParsableCommand {
         return chain
     }
 
-    /// How many levels are not what the facts leave.
+    /// Returns the number of levels whose stock differs from what the facts imply.
     private func compare(_ client: EstoqueClient, _ chains: [StoreChain]) async throws -> Int {
         var differences = 0
         for chain in chains {

@@ -2,12 +2,12 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// What came of telling facts.
+/// The counters of submitting facts.
 struct FactTally: Sendable {
     var facts = 0
     var submissions = 0
     var retries = 0
-    /// From when a fact was made until its store knew it taken in.
+    /// The longest time from a fact's creation until its store received the acknowledgement.
     var longestLag = Duration.zero
 
     mutating func add(_ other: Self) {
@@ -18,12 +18,12 @@ struct FactTally: Sendable {
     }
 }
 
-/// The facts of one store in its outbox, each with its link.
+/// One store's outbox: its facts and their chain of hashes.
 struct StoreChain: Sendable {
     let location: LocationID
     let epoch: UInt32
     private var facts: [WrittenFact] = []
-    /// The link before each fact, and at last that of the last one.
+    /// The chain's hash before each fact, followed by the hash after the last fact.
     private var links: [FactHash] = [.start]
     /// Units sold of each item.
     private(set) var sold: [SKU: Quantity] = [:]
@@ -33,7 +33,7 @@ struct StoreChain: Sendable {
         self.epoch = epoch
     }
 
-    /// A sale.
+    /// Appends the fact of a sale.
     mutating func append(_ line: StockLine, _ number: Int) {
         let time = LogTime(microseconds: UInt64(1_700_000_000_000_000 + number * 1_000_000))
         let command = Command.sell(
@@ -68,15 +68,15 @@ struct StoreChain: Sendable {
         sold[line.sku, default: 0] += line.quantity
     }
 
-    /// Tells all of them as an agent does: one submission at a time, of what has been made and the credit allows.
+    /// Submits all facts, one submission at a time and within the node's credit.
     ///
-    /// With a pace, a fact is made each time that it has passed; without, all have been.
+    /// With a `pace`, one fact becomes available per interval. Without one, all facts are available from the start.
     func tell(_ client: EstoqueClient, atOnce: Int, pace: Duration?) async throws -> FactTally {
-        // Stores don't sell in step.
+        // Start at a random phase, because stores don't sell in step.
         let begun = ContinuousClock.now + (pace ?? .zero) * Double.random(in: 0..<1)
         var tally = FactTally()
         var next = 0
-        // Until the node has named its credit.
+        // Use a small size until the node has reported its credit.
         var size = min(16, atOnce)
         while next < facts.count {
             var end = min(next + size, facts.count)

@@ -4,7 +4,9 @@ import Foundation
 import Ledger
 import LedgerClient
 
-/// Sells of `item-0` and so on at `online`, which the script has stocked: a new item would wake every store's agent.
+/// Measures sales of `item-0`, `item-1`, … at the location `online`.
+///
+/// The calling script must stock those items beforehand, because creating an item would wake every store's agent.
 @main
 struct SaleBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -67,7 +69,7 @@ struct SaleBench: AsyncParsableCommand {
 
     private func sell(atRate rate: Int, _ client: EstoqueClient) async throws -> [String: [Double]]
     {
-        // Connecting is no part of a sale.
+        // Connect with an untimed sale first, so that connecting isn't measured.
         _ = try await client.send(sale(0, lines: 1), id: .mint())
         let stop = StopFlag()
         if untilInputEnds {

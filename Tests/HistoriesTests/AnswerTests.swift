@@ -2,9 +2,9 @@ import Histories
 import Ledger
 import Testing
 
-/// What was acknowledged once must be found again, unchanged.
+/// Tests the check that every retry of a request gets the same answer.
 @Suite struct AnswerTests {
-    @Test func `the same request may be asked again and gets the same answer`() {
+    @Test func `a history in which retries of a request get the same answer passes`() {
         var play = Play()
         let request = play.request(.receive(5))
         play.lose(request, 100...110)
@@ -13,7 +13,7 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `another answer to the same request is found`() {
+    @Test func `a different answer to a retried request is detected`() {
         var play = Play()
         let request = play.request(.receive(5))
         play.call(request, 100...110)
@@ -21,7 +21,7 @@ import Testing
         #expect(play.history.check().map(\.kind).contains(.answerChanged))
     }
 
-    @Test func `a request that is applied a second time is found`() {
+    @Test func `a request that is applied a second time is detected`() {
         var play = Play()
         let request = play.request(.receive(5))
         play.call(request, 100...110)
@@ -29,7 +29,8 @@ import Testing
         #expect(play.history.check().map(\.kind).contains(.answerChanged))
     }
 
-    @Test func `another command under a used id is refused, and that is no other answer`() {
+    @Test
+    func `refusing another command under a used request id doesn't count as a changed answer`() {
         var play = Play()
         let request = play.request(.receive(5))
         play.call(request, 100...110)

@@ -2,9 +2,9 @@ import Histories
 import Ledger
 import Testing
 
-/// Where entries end holds by small portions, histories are allowed that much and no more.
+/// Tests that the checks allow exactly the delay in expiry that paced expiry can cause.
 @Suite struct `Histories with a crowd of holds` {
-    /// Holds of one unit each that are all due with the next entry, and one of five that isn't.
+    /// Returns a history with `holds` holds of one unit that are about to be due, and a longer hold of five units.
     private func play(holds: UInt64) -> Play {
         var play = Play(isPaced: true)
         play.call(.receive(1_000), 100...110)
@@ -27,7 +27,10 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 2], [true, false])
-    func `pass, whatever ticks nobody saw`(ticks: Int, isRead: Bool) {
+    func `a correct history with paced expiry passes, however many unseen ticks it had`(
+        ticks: Int,
+        isRead: Bool
+    ) {
         var play = play(holds: 150)
         let late = late(in: play)
         for _ in 0..<ticks { play.tick(to: late) }
@@ -42,7 +45,9 @@ import Testing
     }
 
     @Test(arguments: [16, 17] as [UInt64])
-    func `may show a due hold only beyond a request's portion`(holds: UInt64) {
+    func `a read may still show a due hold only if more holds were due than one request expires`(
+        holds: UInt64
+    ) {
         var play = play(holds: holds)
         play.call(.receive(1, Play.other), 1_000...1_010, at: late(in: play))
         play.read(Play.sku, .linearizable, 1_020...1_030) {
@@ -51,7 +56,7 @@ import Testing
         #expect(kinds(play).contains(.witnessDiffers) == (holds == 16))
     }
 
-    @Test func `end the oldest first`() {
+    @Test func `a history in which a newer hold expires before an older one is rejected`() {
         var play = play(holds: 40)
         play.call(.receive(1), 1_000...1_010, at: late(in: play))
         play.read(.reservation(ReservationID(unchecked: "h30")), .linearizable, 1_020...1_030) {
@@ -63,7 +68,7 @@ import Testing
         #expect(kinds(play).contains(.witnessDiffers))
     }
 
-    @Test func `end no hold before its time`() {
+    @Test func `a history in which paced expiry ends a hold before its time is rejected`() {
         var play = play(holds: 40)
         play.call(.receive(1, Play.other), 1_000...1_010, at: late(in: play))
         play.read(Play.sku, .linearizable, 1_020...1_030) {

@@ -2,9 +2,9 @@ import Histories
 import Ledger
 import Testing
 
-/// Units neither appear nor vanish.
+/// Tests the check that units neither appear nor vanish.
 @Suite struct ConservationTests {
-    /// Everything that moves stock, answered.
+    /// A history of answered commands that receive, sell, reserve, fulfil, release and confirm.
     private var play: Play {
         var play = Play()
         play.call(.receive(20), 100...110)
@@ -22,14 +22,15 @@ import Testing
         play.history.check().contains { $0.kind == .stockNotConserved }
     }
 
-    @Test func `what is there in the end is what came less what went`() {
+    @Test func `a history whose final stock equals the units received less the units sold passes`()
+    {
         var play = play
         play.read(Play.sku, .linearizable, 300...310)
         #expect(play.history.check() == [])
     }
 
     @Test(arguments: [(12, 1), (14, 1), (13, 0), (13, 2)])
-    func `units that appear or vanish are found`(onHand: Quantity, reserved: Quantity) {
+    func `units that appear or vanish are detected`(onHand: Quantity, reserved: Quantity) {
         var play = play
         play.read(Play.sku, .linearizable, 300...310) {
             guard case .level(var level?) = $0.value else { return }
@@ -40,17 +41,20 @@ import Testing
         #expect(finds(play))
     }
 
-    @Test func `only what has settled is counted`() {
-        // While the last command is under way.
+    @Test
+    func
+        `the conservation check skips levels that haven't settled, and allows for holds that may have expired`()
+    {
+        // This read begins while the last command is in flight.
         var early = play
         early.read(Play.sku, .linearizable, 245...310) { $0.value = .level(StockLevel()) }
         #expect(!finds(early))
-        // With a command whose outcome nobody knows.
+        // This history has a command whose outcome is unknown.
         var unclear = play
         unclear.lose(unclear.request(.sell(1)), 260...270)
         unclear.read(Play.sku, .linearizable, 300...310)
         #expect(unclear.history.check() == [])
-        // A hold that may have expired or not.
+        // This history has a hold that may or may not have expired.
         var held = play
         let last = held.call(.reserve("d", 5, ttl: 10), 260...270)
         held.read(Play.sku, .linearizable, 300...310)

@@ -2,16 +2,16 @@ import Histories
 import Ledger
 import Testing
 
-/// Histories of which it is known whether a correct ledger can have done them.
+/// Tests the checker on handwritten histories that are known to be correct or incorrect.
 @Suite struct LinearizabilityTests {
-    /// The kinds of faults, without those that positions show.
+    /// Returns the kinds of fault that the checks find in a history.
     private func faults(_ play: Play) -> Set<HistoryFault.Kind> {
         Set(play.history.check().map(\.kind))
     }
 
-    // MARK: - Good
+    // MARK: - Correct histories
 
-    @Test func `reads in the midst of writes see either side of them`() {
+    @Test func `a read that overlaps a write may see the state before or after it`() {
         var play = Play()
         play.read(Play.sku, .linearizable, 100...160)
         play.call(.receive(5), 100...150)
@@ -21,7 +21,7 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `what got no answer may take effect later`() {
+    @Test func `an unanswered command may take effect later, or never`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let sale = play.request(.sell(3))
@@ -35,7 +35,7 @@ import Testing
         #expect(late.history.check() == [])
     }
 
-    @Test func `what got no answer may have taken effect at once`() {
+    @Test func `an unanswered command may have taken effect immediately`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.lose(play.request(.sell(3)), 120...130)
@@ -44,7 +44,7 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `a stale read may show the past`() {
+    @Test func `a stale read may show an earlier state`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.read(Play.sku, .stale, 300...310, staleness: 250)
@@ -53,7 +53,7 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `a hold that expired gives its stock back`() {
+    @Test func `a history in which an expired hold's units are sold again passes`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let held = play.call(.reserve("a", 5, ttl: 1_000), 120...130)
@@ -65,11 +65,12 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `refusals on either side of an expiry are told apart by log time`() {
+    @Test
+    func `concurrent refusals before and after a hold's expiry are ordered by their log times`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let full = play.call(.reserve("a", 5, ttl: 10), 120...130)
-        // Refused, so that releasing it is refused, too; but it is about the same stock.
+        // This reservation is refused, so releasing it is refused too, but it touches the same level.
         play.call(.reserve("b", 5), 140...150)
         play.call(.release("b"), 220...400)
         play.call(.release("b"), 200...300, at: full.logTime.advanced(by: Milliseconds(20)))
@@ -77,7 +78,10 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `what begins at the very moment at which something ends may come before it`() {
+    @Test
+    func
+        `an operation that begins at the instant at which another returns may be ordered before it`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         let held = play.call(.reserve("a", 2, ttl: 1_000), 120...130)
@@ -87,9 +91,9 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    // MARK: - Bad
+    // MARK: - Incorrect histories
 
-    @Test func `a stale answer to a linearizable read`() {
+    @Test func `a stale answer to a linearizable read is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.read(Play.sku, .linearizable, 200...210)
@@ -97,7 +101,7 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `a lost update`() {
+    @Test func `a lost update is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.receive(5), 120...130)
@@ -107,7 +111,7 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `the last unit sold twice`() {
+    @Test func `selling the last unit twice is not linearizable`() {
         var play = Play()
         play.call(.receive(1), 100...110)
         let first = play.call(.sell(1), 120...140)
@@ -115,14 +119,15 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `a read from the future`() {
+    @Test func `a read that shows a write which began after the read returned is not linearizable`()
+    {
         var play = Play()
         play.call(.receive(5), 200...210)
         play.read(Play.sku, .linearizable, 100...110)
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `reads that go back in time`() {
+    @Test func `a read that shows an older state than an earlier read is not linearizable`() {
         var play = Play()
         play.read(Play.sku, .linearizable, 160...170)
         play.call(.receive(5), 100...200)
@@ -130,14 +135,14 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `a stale read that is older than it claims`() {
+    @Test func `a stale read that is older than its reported staleness bound is detected`() {
         var play = Play()
         play.read(Play.sku, .stale, 300...310, staleness: 150)
         play.call(.receive(5), 100...110)
         #expect(faults(play).isSuperset(of: [.notLinearizable, .staleness]))
     }
 
-    @Test func `what got no answer took effect twice`() {
+    @Test func `an unanswered command that took effect twice is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.respond(play.request(.sell(2)), .unknown, 120...130)
@@ -147,7 +152,7 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `what was not applied took effect`() {
+    @Test func `a command that was reported as not applied but took effect is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let sale = play.request(.sell(2))
@@ -166,7 +171,7 @@ import Testing
         #expect(faults(lying).contains(.notLinearizable))
     }
 
-    @Test func `half of a reservation`() {
+    @Test func `a reservation that applied only one of its two lines is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.receive(5, Play.other), 100...110)
@@ -178,7 +183,7 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `two keys of one read from different moments`() {
+    @Test func `a read that shows two items as of different moments is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.receive(5, Play.other), 100...110)
@@ -193,7 +198,7 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `a refusal without a reason`() {
+    @Test func `a refusal for lack of stock while there is enough is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.sell(2), 120...130) { answer in
@@ -206,23 +211,24 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `a hold that ends before its time`() {
+    @Test func `a hold that expires before its time is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.reserve("a", 5, ttl: 1_000), 120...130)
         play.read(Play.sku, .linearizable, 140...150) {
             $0.value = .level(StockLevel(onHand: 5, version: 3))
         }
-        // Its log time says that the hold can't have expired by then.
+        // This command's log time shows that the hold can't have expired yet.
         play.call(.receive(1), 160...170)
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `an operation that finds a hold ended which it came before`() {
+    @Test func `a sale that uses a hold's units before the hold's expiry time is not linearizable`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.reserve("a", 5, ttl: 1_000), 120...130)
-        // Its log time is before the end of the hold, so it can't have had these units.
+        // The sale's log time is before the hold's expiry, so it can't have had these units.
         let level = StockLevel(onHand: 0, version: 4)
         play.call(.sell(5), 140...150) { answer in
             answer.outcome = .levels([
@@ -232,7 +238,9 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `an operation that finds the other line of a hold ended too early`() {
+    @Test
+    func `a command that sees a two-line hold expired before its expiry time is not linearizable`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.receive(5, Play.other), 100...110)
@@ -249,7 +257,10 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `a request whose answer was known before a read, and is asked again after it`() {
+    @Test
+    func
+        `a read must include a request that was answered before it, even if the request is retried afterwards`()
+    {
         var play = Play()
         play.read(Play.sku, .linearizable, 120...130)
         let request = play.request(.receive(5))
@@ -258,7 +269,10 @@ import Testing
         #expect(faults(play).contains(.notLinearizable))
     }
 
-    @Test func `what was acknowledged is not found, and no position told`() {
+    @Test
+    func
+        `a read that misses an acknowledged reservation is not linearizable, even if it reports no position`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.reserve("a", 5), 120...130)
@@ -269,7 +283,7 @@ import Testing
         #expect(faults(play) == [.notLinearizable])
     }
 
-    @Test func `an id refused to the command that it belongs to`() {
+    @Test func `refusing a request id as reused to the command that owns it is not linearizable`() {
         var play = Play()
         let request = play.request(.receive(5))
         let other = Request(id: request.id, actor: request.actor, command: .receive(6))
@@ -283,7 +297,7 @@ import Testing
         #expect(faults(play) == [.notLinearizable])
     }
 
-    @Test func `a hold that lives on after its time`() {
+    @Test func `a hold that outlives its expiry time is not linearizable`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let held = play.call(.reserve("a", 5, ttl: 1_000), 120...130)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Histories
 
-/// The search knows configurations again by their fingerprints, and takes back what it did.
+/// Tests the fingerprints by which the search recognizes states, and the undoing of changes.
 @Suite struct ModelStateTests {
     private static let level = Slot(index: 0)
     private static let slot = Slot(index: 1)
@@ -37,7 +37,7 @@ import Testing
         return reservation
     }
 
-    /// States that differ in one thing only.
+    /// Returns states that each differ in only one field.
     private static func variants() -> [ModelState] {
         let levels: [StockLevel] = [
             StockLevel(onHand: 1, version: 1), StockLevel(onHand: 0, reserved: 1, version: 1),
@@ -70,12 +70,12 @@ import Testing
         return [ModelState(variables: 2)] + ofLevels + ofReservations + ofIdentities
     }
 
-    @Test func `states that differ have different fingerprints`() {
+    @Test func `different model states have different fingerprints`() {
         let fingerprints = Self.variants().map(\.fingerprint)
         #expect(Set(fingerprints).count == fingerprints.count)
     }
 
-    @Test func `the way to a state does not show in its fingerprint`() {
+    @Test func `a model state's fingerprint doesn't depend on the changes that led to it`() {
         let direct = ModelState(variables: 2)
         direct.set(StockLevel(onHand: 2, version: 2), at: Self.level)
         direct.set(Self.reservation { $0.reservation.version = 2 }, at: Self.slot)
@@ -87,7 +87,8 @@ import Testing
         #expect(direct.fingerprint == detour.fingerprint)
     }
 
-    @Test func `what is taken back leaves no trace`() {
+    @Test
+    func `rewinding a model state restores its values, its fingerprint and its index of holds`() {
         let state = ModelState(variables: 2)
         state.set(StockLevel(onHand: 1, version: 1), at: Self.level)
         let before = (state.fingerprint, state.changeCount)

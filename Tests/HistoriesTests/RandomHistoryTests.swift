@@ -4,15 +4,15 @@ import Testing
 
 @testable import Histories
 
-/// The search against every possible order, on many small histories.
+/// Compares the search with brute force, on many small random histories.
 @Suite struct RandomHistoryTests {
-    /// `HISTORIES_TESTS_SEEDS` asks for more, by hand.
+    /// The seeds to test, whose number `HISTORIES_TESTS_SEEDS` can raise.
     private static var seeds: Range<UInt64> {
         let requested = ProcessInfo.processInfo.environment["HISTORIES_TESTS_SEEDS"]
         return 0..<(requested.flatMap { UInt64($0) } ?? 1_000)
     }
 
-    /// Histories in which holds last as long as two or three operations.
+    /// The shape of histories whose holds last about as long as two or three operations.
     private static var shortHolds: RandomPlay.Shape {
         var shape = RandomPlay.Shape()
         shape.ttl = 1...4
@@ -22,13 +22,13 @@ import Testing
         return shape
     }
 
-    @Test func `good histories pass`() {
+    @Test func `random correct histories pass all checks`() {
         for seed in Self.seeds {
             #expect(RandomPlay.history(seed: seed).check() == [], "seed \(seed)")
         }
     }
 
-    @Test func `good histories in which holds expire pass`() {
+    @Test func `random correct histories in which holds expire pass all checks`() {
         var shape = Self.shortHolds
         shape.operations = 20
         for seed in Self.seeds {
@@ -36,7 +36,8 @@ import Testing
         }
     }
 
-    @Test func `good histories pass amid a crowd of holds that ends by small portions`() {
+    @Test func `random correct histories with paced expiry of a burst of holds are never rejected`()
+    {
         var shape = Self.shortHolds
         (shape.operations, shape.ticks) = (25, 10)
         var options = HistoryOptions()
@@ -45,32 +46,35 @@ import Testing
             shape.burst = seed.isMultiple(of: 2) ? 30 : 90
             shape.lost = seed.isMultiple(of: 3) ? 5 : 0
             let faults = RandomPlay.history(shape, seed: seed).check(options)
-            // Holds that nobody was told of may leave too many orders to try, but never a wrong verdict.
+            // Unanswered holds may leave too many orders to try, but must never cause a wrong verdict.
             #expect(faults.allSatisfy { $0.kind == .undecided && shape.lost > 0 }, "seed \(seed)")
         }
     }
 
-    @Test func `spoilt histories are judged as by trying every order`() {
+    @Test func `the search and brute force agree on randomly mutated histories`() {
         var good = 0
         var bad = 0
         for seed in Self.seeds {
             let history = Mutation.spoil(RandomPlay.history(seed: seed), seed: ~seed)
             let isGood = BruteForce.explains(history)
             let kinds = history.check().map(\.kind)
-            // Another answer to the same request is found by itself.
+            // A changed answer to the same request is found by a separate check.
             let isFound = kinds.contains(.notLinearizable) || kinds.contains(.answerChanged)
             #expect(isFound == !isGood, "seed \(seed)")
             #expect(!kinds.contains(.undecided), "seed \(seed)")
-            // What the commands' answers add up to is no business of the order.
+            // A history that some order explains must also pass the conservation check.
             if isGood { #expect(!kinds.contains(.stockNotConserved), "seed \(seed)") }
             if isGood { good += 1 } else { bad += 1 }
         }
-        // Else the comparison says little.
+        // The comparison is meaningful only if both correct and incorrect histories are common.
         #expect(good > Self.seeds.count / 6)
         #expect(bad > Self.seeds.count / 6)
     }
 
-    @Test func `spoilt histories in which holds expire are not found bad for nothing`() {
+    @Test
+    func
+        `the search never rejects a mutated history with expiring holds that brute force can explain`()
+    {
         var found = 0
         var missed = 0
         for seed in Self.seeds {
@@ -83,12 +87,12 @@ import Testing
             #expect(!(isBad && isGood), "seed \(seed)")
             if !isGood { if isBad { found += 1 } else { missed += 1 } }
         }
-        // An order against log time is for the check of positions to find.
+        // The search may miss an order that contradicts log time, which the position check finds instead.
         #expect(found > 10 * missed, "\(found) found, \(missed) missed")
     }
 
-    @Test func `the verdict does not depend on where the search looks first`() {
-        // Many at a time, so that the same configurations are reached in many ways.
+    @Test func `the search's verdict is the same with and without ordering hints`() {
+        // Use many overlapping operations, so that the same configurations are reached in many ways.
         var shape = RandomPlay.Shape()
         shape.operations = 12
         shape.reach = 800

@@ -3,7 +3,7 @@ import Ledger
 import Testing
 
 @Suite struct RecorderTests {
-    @Test func `a call is unknown until it ends`() throws {
+    @Test func `a recorded call's outcome is unknown until the call is completed`() throws {
         var history = HistoryRecorder()
         let subject = ReadSubject.location(LocationID(unchecked: "store-1"))
         let call = history.invoke(

@@ -2,9 +2,10 @@ import Histories
 import Ledger
 import Testing
 
-/// Histories of the size that clusters produce.
+/// Tests the checker on histories of the size that real clusters produce.
 @Suite struct ScaleTests {
-    /// Some thirty operations at any time, on few keys, in one part by reservations of two lines.
+    /// Returns a shape with about thirty concurrent operations on few keys, which two-line reservations link into one
+    /// part.
     private static func busy(_ operations: Int) -> RandomPlay.Shape {
         var shape = RandomPlay.Shape()
         shape.operations = operations
@@ -18,11 +19,11 @@ import Testing
         return shape
     }
 
-    @Test func `ten thousand operations of thirty clients are judged`() {
+    @Test func `a correct history of ten thousand operations by thirty clients passes`() {
         #expect(RandomPlay.history(Self.busy(10_000), seed: 1).check() == [])
     }
 
-    @Test func `one wrong answer among thousands is found`() {
+    @Test func `a history with one wrong answer among thousands does not pass`() {
         var history = RandomPlay.history(Self.busy(3_000), seed: 2)
         let subject = ReadSubject.level(SKU(unchecked: "sku-0"), LocationID(unchecked: "store-0"))
         let late = HistoryInstant(nanoseconds: 2_000_000)
@@ -39,7 +40,7 @@ import Testing
         #expect(kinds.contains(.notLinearizable) || kinds.contains(.undecided), "\(kinds)")
     }
 
-    @Test func `a search that runs out of steps says so`() {
+    @Test func `a search that runs out of steps reports the history as undecided`() {
         var options = HistoryOptions()
         options.searchStepsMax = 100
         let faults = RandomPlay.history(Self.busy(1_000), seed: 1).check(options)

@@ -2,7 +2,7 @@ import Histories
 import Ledger
 import Testing
 
-/// Commands that the model does not know.
+/// Tests histories with commands that the search's model does not know.
 @Suite struct UnmodelledTests {
     private func kinds(_ play: Play) -> [HistoryFault.Kind] {
         play.history.check().map(\.kind)
@@ -14,14 +14,17 @@ import Testing
         ])
     )
 
-    @Test func `commands that the model does not know are judged by the rules alone`() {
+    @Test
+    func
+        `a history with an unmodelled command is undecided by the search, but still checked by replay`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(Self.count, 120...130)
         play.call(.sell(7), 140...150)
         var wrong = play
         play.read(Play.sku, .linearizable, 160...170)
-        // The search can't know, and says so.
+        // The search can't check this history, and reports it as undecided.
         #expect(kinds(play) == [.undecided])
         wrong.call(.receive(1), 160...170) { answer in
             guard case .levels(var views) = answer.outcome else { return }
@@ -31,7 +34,7 @@ import Testing
         #expect(kinds(wrong) == [.witnessDiffers, .undecided])
     }
 
-    @Test func `a wrong answer to a command that the model does not know is found`() {
+    @Test func `a wrong answer to an unmodelled command is detected by replay`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(Self.count, 120...130) { $0.outcome = .counted(applied: [], outdated: []) }
@@ -39,7 +42,11 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `with one of them an unknown outcome could explain anything`(isLostOneOfThem: Bool) {
+    func
+        `a history with both an unmodelled command and an unknown outcome is only reported as undecided`(
+            isLostOneOfThem: Bool
+        )
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.lose(play.request(isLostOneOfThem ? Self.count : .sell(1)), 120...130)
@@ -55,7 +62,9 @@ import Testing
             .batch(Batch(commands: [.sell(1)])),
         ] as [Command]
     )
-    func `options that the model does not know make a history undecided`(_ command: Command) {
+    func `a command with an option that the model does not know makes a history undecided`(
+        _ command: Command
+    ) {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(command, 120...130)

@@ -2,7 +2,7 @@ import Histories
 import Ledger
 import Testing
 
-/// Replaying in the order of positions finds what the search can't, and nothing that isn't there.
+/// Tests that replaying in position order finds faults that the search can't, without false alarms.
 @Suite struct WitnessTests {
     private func kinds(
         _ play: Play,
@@ -11,14 +11,14 @@ import Testing
         play.history.check(options).map(\.kind)
     }
 
-    @Test func `a read of any age shows exactly what was there at its position`() {
+    @Test func `a stale read must show exactly the state at its reported position`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.receive(5), 120...130)
         var wrong = play
         play.read(Play.sku, .stale, 140...150)
         #expect(play.history.check() == [])
-        // It was so once, but not at this position.
+        // This value was once correct, but not at the read's position.
         wrong.read(Play.sku, .stale, 140...150) {
             $0.value = .level(StockLevel(onHand: 5, version: 1))
         }
@@ -26,7 +26,11 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a kept line has a version more just where it moves`(moves: Bool) {
+    func
+        `replacing a hold raises an unchanged level's version only if the request sets movesUnchangedLines`(
+            moves: Bool
+        )
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.reserve("old", 2), 120...130)
@@ -43,7 +47,7 @@ import Testing
         }
     }
 
-    @Test func `what was not told is not compared`() {
+    @Test func `fields that an availability answer omits are not compared`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let skus = [Play.sku, SKU(unchecked: "unknown")]
@@ -65,12 +69,12 @@ import Testing
         #expect(Set(kinds(play)) == [.witnessDiffers, .notLinearizable])
     }
 
-    @Test func `an answer that belongs to another place in the log is found`() {
+    @Test func `answers whose positions are swapped are detected by replay`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let first = play.request(.sell(4))
         let second = play.request(.sell(1))
-        // Both orders explain the answers, but only one of them agrees with the positions.
+        // An order exists that explains the answers, but it contradicts their positions.
         let before = play.apply(first)
         let after = play.apply(second)
         play.respond(first, .answered(before.moved(to: after)), 120...130)
@@ -78,7 +82,7 @@ import Testing
         #expect(kinds(play) == [.witnessDiffers])
     }
 
-    @Test func `what shares variables with an unknown outcome is not judged`() {
+    @Test func `replay skips the operations that share variables with an unanswered command`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.lose(play.request(.receive(2)), 120...130)
@@ -87,20 +91,22 @@ import Testing
         #expect(play.history.check() == [])
     }
 
-    @Test func `holds may expire unseen between two entries, when there is room for it`() {
+    @Test
+    func `holds may expire unseen between two entries if there is a free position for a tick`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let held = play.call(.reserve("a", 2, ttl: 10), 120...130)
         play.call(.reserve("b", 2, ttl: 20), 120...130)
         play.read(Play.sku, .stale, 140...150)
-        // One entry that no client sees lets both expire.
+        // One tick that no client sees expires both holds.
         play.tick(to: held.logTime.advanced(by: Milliseconds(30)))
         play.read(Play.sku, .stale, 160...170)
         play.call(.sell(5), 180...190)
         #expect(play.history.check() == [])
     }
 
-    @Test func `reads at one position may need different unseen expiries of one entry`() {
+    @Test
+    func `reads at one position may each reveal a different hold that one unseen tick expired`() {
         var play = Play()
         play.call(.receive(5), 100...110)
         let held = play.call(.reserve("a", 2, ttl: 10), 120...130)
@@ -110,7 +116,7 @@ import Testing
         var wrong = play
         play.read(.reservation(ReservationID(unchecked: "b")), .stale, 160...170)
         #expect(play.history.check() == [])
-        // But all of them see one state.
+        // All reads at that position must still agree on one state.
         play.read(Play.sku, .stale, 180...190) {
             $0.value = .level(StockLevel(onHand: 5, reserved: 2, version: 4))
         }
@@ -121,7 +127,9 @@ import Testing
         #expect(kinds(wrong) == [.witnessDiffers])
     }
 
-    @Test func `holds don't expire where there is no room for it`() {
+    @Test
+    func `a read can't show a hold as expired if positions or log times leave no place for a tick`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         play.call(.reserve("a", 2, ttl: 10), 120...130)
@@ -129,14 +137,15 @@ import Testing
         var early = play
         play.read(Play.sku, .stale, 140...150) { $0.value = expired }
         #expect(kinds(play) == [.witnessDiffers])
-        // A position later, but the next entry's log time says that it is not yet due.
+        // There is a free position, but the next entry's log time shows that the hold isn't due yet.
         early.tick(to: LogTime(microseconds: 0))
         early.read(Play.sku, .stale, 140...150) { $0.value = expired }
         early.call(.receive(1, Play.other), 160...170)
         #expect(Set(kinds(early)) == [.witnessDiffers, .notLinearizable])
     }
 
-    @Test func `holds don't expire later than the ledger's time can be`() {
+    @Test func `a read can't show a hold as expired beyond the ledger's latest possible log time`()
+    {
         var play = Play()
         play.call(.receive(5), 100...110)
         let held = play.call(.reserve("a", 2, ttl: 10), 120...130)
@@ -149,9 +158,12 @@ import Testing
         #expect(Set(kinds(play, options)) == [.witnessDiffers, .notLinearizable])
     }
 
-    /// One entry expires 256 holds; ticks that nobody sees may have expired more.
+    /// One entry expires at most 256 holds, and unseen ticks may have expired more.
     @Test(arguments: [0, 1, 2, 3], [true, false])
-    func `more holds than one entry lets expire`(ticks: Int, isSeen: Bool) {
+    func `a correct history passes when more holds are due than one entry can expire`(
+        ticks: Int,
+        isSeen: Bool
+    ) {
         var play = Play()
         play.call(.receive(1_000), 100...110)
         for number in 0..<600 as Range<UInt64> {
@@ -169,7 +181,7 @@ import Testing
 }
 
 extension Answer {
-    /// The same, at the place of another one.
+    /// Returns this answer with the position and log time of another.
     fileprivate func moved(to other: Answer) -> Answer {
         Answer(position: other.position, logTime: other.logTime, outcome: outcome)
     }

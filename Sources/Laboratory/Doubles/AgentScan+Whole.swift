@@ -1,7 +1,7 @@
 package import AgentCore
 
 extension AgentScan {
-    /// What a walk comes to when nothing happens between its steps.
+    /// Runs all steps of a scan with nothing in between, and returns its result.
     package static func whole(from value: Value, by step: (inout Self) -> Void) -> Value {
         var walk = Self(from: value)
         while !walk.isDone { step(&walk) }

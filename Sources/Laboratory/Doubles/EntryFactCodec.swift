@@ -1,12 +1,11 @@
 package import AgentCore
 package import Ledger
 
-/// Facts as bytes of the log, and links of a quick hash: for tests and simulation, where nobody forges.
+/// A fact codec for tests and simulation, which uses the log's encoding and a fast, non-cryptographic hash.
 package struct EntryFactCodec: FactCodec {
-    /// The only one of its kind.
     package init() {}
 
-    /// The bytes of an entry that submits the fact.
+    /// Encodes the fact as a log entry that submits it.
     package func encode(_ fact: Fact, occurredAt time: LogTime) -> EncodedFact {
         let submitted = SubmittedFact(
             hash: .start,
@@ -36,7 +35,6 @@ package struct EntryFactCodec: FactCodec {
         )
     }
 
-    /// The fact in the entry.
     package func decode(_ encoded: EncodedFact, at location: LocationID) -> Fact? {
         guard encoded.version == 1,
             let entry = try? LedgerEntry.decode(encoded.bytes.span.bytes),
@@ -49,7 +47,7 @@ package struct EntryFactCodec: FactCodec {
         return fact
     }
 
-    /// Four hashes of everything before and in the fact.
+    /// Combines four 64-bit hashes of the previous hash and the fact.
     package func link(
         after previous: FactHash,
         epoch: UInt32,

@@ -2,19 +2,18 @@ package import RaftLog
 import Synchronization
 import Threads
 
-/// A file system in memory that crashes and fails on request: the disk of tests and simulations.
+/// An in-memory file system for tests and simulations, which crashes and fails on request.
 ///
-/// It keeps apart what a program sees (the page cache) and what a power cut would leave. A write
-/// becomes durable with the file's `sync`, a name with its directory's. A `sync` that fails leaves
-/// its writes readable yet never durable, even if a later `sync` succeeds, as Linux does.
-/// After ``crash(_:)`` every file opened before is dead.
+/// It tracks what a program sees (the page cache) separately from what would survive a power cut. A write becomes
+/// durable with the file's `sync`, and a file name with its directory's. As on Linux, a failed `sync` leaves its writes
+/// readable but never durable, even if a later `sync` succeeds. After ``crash(_:)``, every file opened earlier fails.
 package final class FaultyFileSystem: FileSystem {
     let disk: Mutex<SimulatedDisk>
-    /// The part of paths whose syncs don't return for now.
+    /// Syncs block on any path that contains this text.
     private let stalled = Monitor<String?>(nil)
     fileprivate let dueBeforeRead = Mutex<(@Sendable () -> Void)?>(nil)
 
-    /// A disk holding `image` durably, as ``image()`` gave it; empty by default.
+    /// Creates a disk that durably holds the files of `image` (see ``image()``), and is empty by default.
     package init(image: [String: [UInt8]] = [:]) {
         disk = Mutex(SimulatedDisk(image: image))
     }
@@ -41,7 +40,7 @@ package final class FaultyFileSystem: FileSystem {
             try disk.drawPower(.rename, old)
             disk.setName(old, nil)
             disk.setName(new, node)
-            // One journal transaction: a crash keeps both or neither.
+            // A rename is atomic, so a crash keeps both name changes or neither.
             disk.joinLastTwoNameChanges()
         }
     }
@@ -81,30 +80,30 @@ package final class FaultyFileSystem: FileSystem {
     }
 }
 
-// MARK: - What a test does to it
+// MARK: - Fault injection
 
 extension FaultyFileSystem {
-    /// What a crash takes of everything that was not synced.
+    /// How much of the unsynced data a crash loses.
     package enum Loss: Sendable {
-        /// The process died, the machine did not: nothing that was written is lost.
+        /// Only the process crashes, so nothing that was written is lost.
         case nothing
-        /// A power cut that loses all of it.
+        /// A power cut that loses all unsynced data.
         case everything
-        /// A power cut that keeps this many bytes of it, in the order they were written.
+        /// A power cut that keeps this many unsynced bytes, in the order in which they were written.
         case afterBytes(Int)
-        /// A power cut that keeps an arbitrary part, sector by sector, decided by a seed.
+        /// A power cut that keeps a random subset of the unsynced sectors, chosen by a seed.
         case arbitrary(seed: UInt64)
     }
 
-    /// Ends every open file and lock, as the end of the process would, and loses what was unsynced.
+    /// Closes every open file and lock, as a process exit would, and loses unsynced data according to `loss`.
     package func crash(_ loss: Loss) { disk.withLock { $0.crash(loss) } }
 
-    /// Makes one `sync`, the one after `successes` further ones, of a path containing `part` fail.
+    /// Makes one `sync` of a path containing `part` fail, after `successes` more have succeeded.
     package func failSync(after successes: Int = 0, of part: String = "") {
         disk.withLock { $0.syncFault = DiskFault(remaining: successes, part: part) }
     }
 
-    /// Makes one write fail, of a path containing `part`, having written `keptBytes` of it.
+    /// Makes one write to a path containing `part` fail after it has written `keptBytes` bytes.
     package func failWrite(
         after successes: Int = 0,
         of part: String = "",
@@ -132,17 +131,17 @@ extension FaultyFileSystem {
         disk.withLock { $0.syncFault = DiskFault(remaining: 0, part: part, reason: .noSpace) }
     }
 
-    /// Takes the power away in the middle of a call that changes the disk, after `calls` more of them.
+    /// Cuts the power in the middle of a call that changes the disk, after `calls` more such calls have succeeded.
     ///
     /// From then on every such call fails, until ``crash(_:)`` decides what has survived.
     package func failPower(after calls: Int) {
         disk.withLock { $0.powerFault = DiskFault(remaining: calls, part: "") }
     }
 
-    /// Whether the power is gone and the crash is still to come.
+    /// Whether the power has been cut, and ``crash(_:)`` hasn't been called yet.
     package var hasLostPower: Bool { disk.withLock { $0.hasLostPower } }
 
-    /// Takes back every fault that has not struck yet.
+    /// Cancels every scheduled fault that hasn't happened yet.
     package func cancelFaults() {
         disk.withLock { disk in
             disk.syncFault = nil
@@ -151,7 +150,7 @@ extension FaultyFileSystem {
         }
     }
 
-    /// Lets no `sync` of a path containing `part` return, until this is called with `nil`.
+    /// Blocks every `sync` of a path containing `part`, until this is called with `nil`.
     package func stallSyncs(of part: String?) { stalled.update { $0 = part } }
 
     fileprivate func waitWhileStalled(_ path: String) {
@@ -161,15 +160,15 @@ extension FaultyFileSystem {
         }
     }
 
-    /// Lets something happen once a reader knows what to read, and before it has it.
+    /// Runs `body` just before the next read, to simulate a change that races with a reader.
     package func beforeNextRead(_ body: @escaping @Sendable () -> Void) {
         dueBeforeRead.withLock { $0 = body }
     }
 
-    /// Limits what all files may hold together; `nil` for no limit.
+    /// Limits the total size of all files, or removes the limit if `bytes` is nil.
     package func setCapacity(_ bytes: Int?) { disk.withLock { $0.capacityBytes = bytes } }
 
-    /// From now on every rename finds the disk full.
+    /// Makes every later rename fail with "no space".
     package func refuseRenames() { disk.withLock { $0.hasSpaceForNames = false } }
 
     /// Flips bits of one byte of a file, on the disk and in the cache.
@@ -177,22 +176,22 @@ extension FaultyFileSystem {
         disk.withLock { $0.corrupt(path, at: offset, flipping: bits) }
     }
 
-    /// How many bytes were written since the syncs that would have made them durable.
+    /// The number of bytes that are written but not yet synced.
     package var unsyncedBytes: Int { disk.withLock { $0.unsyncedBytes } }
 
-    /// How many bytes all files hold together.
+    /// The total size of all files in bytes.
     package var usedBytes: Int { disk.withLock { $0.usedBytes } }
 
-    /// How many bytes more all files may hold.
+    /// The number of bytes that remain before the disk is full.
     package var freeBytes: Int {
         disk.withLock { disk in disk.capacityBytes.map { max(0, $0 - disk.usedBytes) } ?? .max }
     }
 
-    /// Every file as a program sees it now.
+    /// Returns the contents of every file, including unsynced writes.
     package func image() -> [String: [UInt8]] { disk.withLock { $0.image() } }
 }
 
-/// A file of the simulated disk; dead once the disk has crashed.
+/// An open file of the simulated disk, whose operations all fail after a crash.
 private final class SimulatedFile: LogFile {
     let path: String
     private let system: FaultyFileSystem
@@ -250,7 +249,7 @@ private final class SimulatedFile: LogFile {
     }
 }
 
-/// A lock of the simulated disk; a crash has released it.
+/// A file lock on the simulated disk, which a crash releases.
 private final class SimulatedLock: FileLock {
     private let system: FaultyFileSystem
     private let path: String
@@ -266,7 +265,7 @@ private final class SimulatedLock: FileLock {
 
     func release() {
         system.disk.withLock { disk in
-            // A crash has released it, and it may be somebody else's now.
+            // After a crash the lock is already released, and may have a new owner.
             if disk.life == life { disk.locks.remove(path) }
         }
     }

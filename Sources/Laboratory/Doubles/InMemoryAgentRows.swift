@@ -1,20 +1,20 @@
 package import AgentCore
 package import Ledger
 
-/// The rows of an agent in memory, for tests and simulation; a value, so that a copy is a clone.
+/// The agent's rows in memory, for tests and simulation.
 ///
-/// The order of its dictionaries reaches nothing: where rows are listed, it is by name.
+/// This is a value type, so copying it clones the database. Rows are listed in name order, so the order of the
+/// dictionaries has no effect.
 package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
-    /// Memory doesn't fail.
     package typealias Failure = Never
 
     private var records: [AgentKey.Kind: [String: AgentRecord]] = [:]
-    /// Without gaps.
+    /// The outbox, in sequence order and without gaps.
     private var facts: [OutboxRow] = []
     private var answered: [RequestID: UInt64] = [:]
     private var sold: [SaleID: UInt64] = [:]
 
-    /// Those of a new database.
+    /// Creates the rows of a new database.
     package init(location: LocationID, instance: Reference) {
         let head = AgentHead(location: location, instance: instance)
         records[.head] = [AgentKey.head.name: .head(head)]
@@ -22,7 +22,6 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
 
     package func record(_ key: AgentKey) -> AgentRecord? { records[key.kind]?[key.name] }
 
-    /// Those of a kind.
     package func records(
         _ kind: AgentKey.Kind,
         after name: String?,
@@ -39,7 +38,6 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         items(after: nil, limit: .max).first { $0.has(code) }
     }
 
-    /// Items by words of their titles, or the beginning of their SKU.
     package func items(
         matching text: String,
         after name: String?,
@@ -72,22 +70,18 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
 
     package func fact(_ sequence: UInt64) -> OutboxRow? { index(of: sequence).map { facts[$0] } }
 
-    /// Facts in their order.
     package func facts(after sequence: UInt64, limit: Int) -> [OutboxRow] {
         guard let first = facts.first?.sequence else { return [] }
         let skipped = sequence < first ? 0 : Int(clamping: sequence - first + 1)
         return Array(facts.dropFirst(skipped).prefix(limit))
     }
 
-    /// The fact that a request was answered with.
     package func fact(answering request: RequestID) -> OutboxRow? {
         answered[request].flatMap(fact)
     }
 
-    /// The fact that tells of a sale.
     package func fact(selling sale: SaleID) -> OutboxRow? { sold[sale].flatMap(fact) }
 
-    /// Changes the rows.
     package mutating func commit(_ writes: AgentWrites) {
         for kind in writes.cleared { records[kind] = nil }
         for (key, record) in writes.records { records[key.kind, default: [:]][key.name] = record }

@@ -1,9 +1,9 @@
 import Bytes
 import RaftLog
 
-/// The state behind ``FaultyFileSystem``: files by number, names, and what is not durable yet.
+/// The state of a ``FaultyFileSystem``: file contents by inode number, file names, and the changes not yet durable.
 struct SimulatedDisk: Sendable {
-    /// A file's bytes as seen, as durable, and the way from the latter to the former.
+    /// A file's visible bytes, its durable bytes, and the unsynced changes between the two.
     private struct Node: Sendable {
         var seen: [UInt8] = []
         var durable: [UInt8] = []
@@ -11,7 +11,7 @@ struct SimulatedDisk: Sendable {
         var openCount = 0
     }
 
-    /// A write that is not durable, or a change of length.
+    /// An unsynced write or change of file size.
     private struct Change: Sendable {
         var order: Int
         var offset: Int
@@ -19,7 +19,7 @@ struct SimulatedDisk: Sendable {
         var newSize: Int?
     }
 
-    /// A change of names that survives a crash whole or not at all.
+    /// A group of changes to file names that a crash keeps or loses atomically.
     private typealias NameChange = [(path: String, node: Int?)]
 
     private(set) var names: [String: Int] = [:]
@@ -29,12 +29,12 @@ struct SimulatedDisk: Sendable {
     private var nextNode = 1
     private var nextOrder = 1
 
-    /// Counts crashes, so that files opened before one are known.
+    /// The number of crashes so far, which identifies the files that were opened before a crash.
     private(set) var life = 0
     var locks: Set<String> = []
     var syncFault: DiskFault?
     var writeFault: DiskFault?
-    /// The call at which the power goes; after it nothing works until the crash is over.
+    /// The call at which the power is cut, after which every change fails until the crash.
     var powerFault: DiskFault?
     var hasLostPower = false
     var capacityBytes: Int?
@@ -113,7 +113,7 @@ struct SimulatedDisk: Sendable {
             failure = FileSystemError(.write, path, fault.reason)
             writeFault = nil
         }
-        // What the power cut interrupts may be there in part, like all that was not synced.
+        // A write that the power cut interrupts may survive in part, like any unsynced write.
         do { try drawPower(.write, path) } catch { failure = error }
         let growth = offset + taken.count - contents(of: node).count
         try checkFreeSpace(for: growth, .write, path)
@@ -139,7 +139,7 @@ struct SimulatedDisk: Sendable {
         try drawPower(.sync, path)
         let pending = nodes[node]?.pending ?? []
         nodes[node]?.pending = []
-        // On a fault the pages count as clean from now on: readable, and lost at a power cut.
+        // After a failed sync the pages count as clean: they stay readable, but a power cut loses them.
         try takeSyncFault(.sync, path)
         for change in pending { Self.apply(change, to: &nodes[node, default: Node()].durable) }
     }
@@ -153,7 +153,7 @@ struct SimulatedDisk: Sendable {
         throw FileSystemError(operation, path, fault.reason)
     }
 
-    /// Counts a call that changes the disk; fails from the one on at which the power goes.
+    /// Counts a call that changes the disk, and throws if the power is cut at this call or was cut earlier.
     mutating func drawPower(
         _ operation: FileSystemError.Operation,
         _ path: String
@@ -186,7 +186,7 @@ struct SimulatedDisk: Sendable {
         bytes.replaceSubrange(range, with: change.bytes)
     }
 
-    // MARK: What a test does
+    // MARK: Fault injection
 
     var usedBytes: Int { names.values.reduce(0) { $0 + contents(of: $1).count } }
 
@@ -217,8 +217,8 @@ struct SimulatedDisk: Sendable {
         forgetUnreachableNodes()
     }
 
-    /// Ends all that is pending: the last `count` changes of names, and of each unsynced write all
-    /// but what `surviving` gives.
+    /// Resolves all unsynced changes: drops the last `count` name changes, and keeps what `surviving` returns of each
+    /// write.
     private mutating func lose(names count: Int, surviving: (Change) -> [Change]) {
         for change in pendingNames.dropLast(count).joined() {
             durableNames[change.path] = change.node
@@ -251,7 +251,7 @@ struct SimulatedDisk: Sendable {
     private mutating func loseArbitrarily(_ seed: UInt64) {
         var random = SplitMix64(seed: seed)
         let lostNames = Int.random(in: 0...pendingNames.count, using: &random)
-        // All kept, all lost or a mixture: the extremes are likelier than chance would have them.
+        // Draw a survival rate first, so that keeping everything and losing everything are both common.
         let survivingOfFour = Int.random(in: 0...4, using: &random)
         lose(names: lostNames) { change in
             guard change.newSize == nil else {
@@ -263,7 +263,7 @@ struct SimulatedDisk: Sendable {
         }
     }
 
-    /// Cuts a write where the disk might: at multiples of a sector.
+    /// Splits a write at sector boundaries, where a real disk could tear it.
     private static func sectors(of change: Change) -> [Change] {
         let end = change.offset + change.bytes.count
         var parts: [Change] = []
@@ -278,14 +278,14 @@ struct SimulatedDisk: Sendable {
     }
 }
 
-/// A fault that strikes once, after some calls that succeed.
+/// A fault that happens once, after a number of successful calls.
 struct DiskFault: Sendable {
     var remaining: Int
     var part: String
     var keptBytes = 0
     var reason = FileSystemError.Reason.other("simulated fault")
 
-    /// Counts a call on `path`, and gives the fault if this is the call that fails.
+    /// Counts a call on `path`, and returns the fault if this is the call that fails.
     mutating func strike(_ path: String) -> Self? {
         guard part.isEmpty || path.contains(part) else { return nil }
         defer { remaining -= 1 }
@@ -293,7 +293,7 @@ struct DiskFault: Sendable {
     }
 }
 
-/// What a disk writes as a whole.
+/// The unit that a disk writes atomically.
 private let sectorBytes = 512
 
 extension FileSystemError.Reason {

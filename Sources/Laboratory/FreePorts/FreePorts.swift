@@ -16,7 +16,7 @@ public enum FreePorts {
 
     private static let blockSize = 100
     private static let lowest = 15_000
-    /// The rest of the block that this process claimed last.
+    /// The unused ports of the block that this process claimed last.
     private static let unused = Mutex<Range<Int>>(0..<0)
 
     /// Returns ports that no earlier call has returned, in this process or in another running one.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLI
 
-/// What shows, measures and tries the product; people type it as commands of `estoque`.
+/// The `estoque-lab` program, which holds the demo, the benchmark and the simulator that users run through `estoque`.
 @main
 struct Laboratory: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,23 +1,24 @@
 import Histories
 import Ledger
 
-/// Judges a small history by trying every order that real time allows, with the real rules of the
-/// ledger: slow, and as simple as can be.
+/// Checks a small history by trying every order that real time allows, with the ledger's real rules.
 ///
-/// Every call is an operation of its own here, replays included, and a state is a whole ledger.
+/// It is slow, but as simple as possible: every call is a separate operation, including retries, and each state is a
+/// whole ledger.
 struct BruteForce {
-    /// How log time restricts orders.
+    /// How log time restricts the possible orders.
     enum Time {
-        /// Not at all: each entry gets the log time that its answer tells, whatever came before, and
-        /// times in reservations are ignored. For histories in which nothing expires.
+        /// Each entry gets the log time of its answer whatever came before, and times in reservations are ignored.
+        ///
+        /// Use this for histories in which nothing expires.
         case ignored
-        /// Log time rises from entry to entry, and entries that nobody sees may lie between them.
+        /// Log time must rise from entry to entry, and unseen ticks may lie between entries.
         case rising
     }
 
     private let calls: [HistoryCall]
     private let time: Time
-    /// Whether a call has no place yet.
+    /// For each call, whether it is still to be placed in the order.
     private var isOpen: [Bool]
 
     private init(_ history: HistoryRecorder, _ time: Time) {
@@ -55,7 +56,7 @@ struct BruteForce {
 
     private func mustHappen(_ call: HistoryCall) -> Bool { call.outcome != .unknown }
 
-    /// From when on a call may take effect: a read may be as old as it claims.
+    /// Returns the earliest time at which a call may take effect, which for a read allows for its reported staleness.
     private func begin(_ call: HistoryCall) -> HistoryInstant {
         guard case .read(_, let promise) = call.operation, case .read(let report) = call.outcome
         else { return call.invokedAt }
@@ -65,7 +66,7 @@ struct BruteForce {
         return HistoryInstant(nanoseconds: begin < staleness ? 0 : begin - staleness)
     }
 
-    /// The ledger after a call that did what its client was told; none if it can't have.
+    /// Returns the ledger after a call if its result matches the observed one, and otherwise an empty array.
     private func states(
         after call: HistoryCall,
         from state: InMemoryLedgerState

@@ -1,7 +1,7 @@
 import Ledger
 
 extension Command {
-    /// Goods of the item that plays are about.
+    /// Returns a command that receives units of the test item.
     static func receive(_ quantity: Quantity, _ sku: SKU = Play.sku) -> Command {
         .receive(Receive(lines: [.line(quantity, sku)]))
     }
@@ -10,7 +10,7 @@ extension Command {
         .sell(Sell(lines: [.line(quantity, sku)]))
     }
 
-    /// An hour's hold.
+    /// Returns a command for a hold, which lasts an hour by default.
     static func reserve(
         _ id: String,
         _ lines: [StockLine],

@@ -2,11 +2,11 @@ import Histories
 import Ledger
 import TestSupport
 
-/// Spoils a history in one place.
+/// Makes one random change to a history.
 struct Mutation {
     private var random: SplitMix
 
-    /// The history with one thing changed; whether it is still good is for others to say.
+    /// Returns the history with one random change, after which it may or may not still be correct.
     static func spoil(_ history: HistoryRecorder, seed: UInt64) -> HistoryRecorder {
         var mutation = Mutation(random: SplitMix(seed: seed))
         return mutation.spoil(history)
@@ -59,7 +59,7 @@ struct Mutation {
         call.end = call.begin + length
     }
 
-    /// Two answers are told to each other's clients.
+    /// Swaps the outcomes of two calls.
     private mutating func swapOutcomes(_ calls: inout [Call], _ index: Int) {
         let others = calls.indices.filter { other in
             switch (calls[index].operation, calls[other].operation) {
@@ -69,7 +69,7 @@ struct Mutation {
             }
         }
         guard let other = others.randomElement(using: &random) else { return }
-        // Without their times: the checks on times are another matter.
+        // Keep each answer's position and log time, which other tests cover.
         guard case .answered(let first) = calls[index].outcome,
             case .answered(let second) = calls[other].outcome
         else {

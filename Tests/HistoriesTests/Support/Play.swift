@@ -1,8 +1,10 @@
 import Histories
 import Ledger
 
-/// Plays a history against a sequential ledger: calls take effect in the order in which they are
-/// played, and the intervals that clients see lie around that as the test wants.
+/// Builds a history against a sequential ledger.
+///
+/// Calls take effect in the order in which the test makes them, and the test chooses the interval that each client
+/// observes.
 struct Play {
     private(set) var history = HistoryRecorder()
     private(set) var ledger = SequentialLedger()
@@ -12,7 +14,7 @@ struct Play {
     static let other = SKU(unchecked: "sku-2")
     static let store = LocationID(unchecked: "store-1")
 
-    /// A ledger with two items and a store, created in the time before 100.
+    /// Creates a ledger with two items and a store, using calls that end before time 100.
     init(isPaced: Bool = false) {
         ledger.isPaced = isPaced
         let commands: [Command] = [
@@ -25,7 +27,7 @@ struct Play {
         }
     }
 
-    /// A request of its own identity.
+    /// Wraps a command in a request with a new id.
     mutating func request(_ command: Command) -> Request {
         requests += 1
         return Request(
@@ -35,7 +37,7 @@ struct Play {
         )
     }
 
-    /// Applies a command now and tells the client the answer, or what `lie` makes of it.
+    /// Applies a command and records its answer, which `lie` may falsify first.
     @discardableResult
     mutating func call(
         _ command: Command,
@@ -46,7 +48,7 @@ struct Play {
         call(request(command), interval, at: time, lie: lie)
     }
 
-    /// Applies a request now, again perhaps.
+    /// Applies a request, which may be a retry, and records its answer, which `lie` may falsify first.
     @discardableResult
     mutating func call(
         _ request: Request,
@@ -60,16 +62,16 @@ struct Play {
         return answer
     }
 
-    /// Applies a request now and tells nobody yet.
+    /// Applies a request without recording a call.
     mutating func apply(_ request: Request) -> Answer { ledger.apply(request) }
 
-    /// A request that takes effect now, and whose client never learns it.
+    /// Applies a request, and records a call whose client never got the answer.
     mutating func lose(_ request: Request, _ interval: ClosedRange<UInt64>) {
         _ = ledger.apply(request)
         respond(request, .unknown, interval)
     }
 
-    /// Only says what a client was told.
+    /// Records a call and its outcome without applying anything.
     mutating func respond(
         _ request: Request,
         _ outcome: CallOutcome,
@@ -78,7 +80,7 @@ struct Play {
         record(.command(request), outcome, interval)
     }
 
-    /// Reads the level of an item as it is now, or what `lie` makes of the report.
+    /// Records a read of an item's current level, which `lie` may falsify first.
     mutating func read(
         _ sku: SKU = Play.sku,
         _ promise: ReadPromise = .linearizable,
@@ -89,7 +91,7 @@ struct Play {
         read(.level(sku, Self.store), promise, interval, staleness: staleness, lie: lie)
     }
 
-    /// Reads anything as it is now, or what `lie` makes of the report.
+    /// Records a read of any subject's current value, which `lie` may falsify first.
     mutating func read(
         _ subject: ReadSubject,
         _ promise: ReadPromise = .linearizable,
@@ -106,7 +108,7 @@ struct Play {
         record(.read(subject, promise), .read(report), interval)
     }
 
-    /// Lets the ledger's time pass.
+    /// Advances the ledger's time with a tick that no client sees.
     mutating func tick(to time: LogTime) { ledger.tick(to: time) }
 
     private mutating func record(

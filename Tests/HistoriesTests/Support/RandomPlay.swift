@@ -2,29 +2,30 @@ import Histories
 import Ledger
 import TestSupport
 
-/// Makes random histories that are good by construction: a sequential ledger executes one operation
-/// after the other, and what clients see are intervals around those moments.
+/// Generates random histories that are correct by construction.
+///
+/// A sequential ledger executes one operation at a time, and each client observes a random interval around that moment.
 struct RandomPlay {
-    /// What histories are like.
+    /// The parameters of the generated histories.
     struct Shape {
         var operations = 8
         var skus = 2
         var locations = 1
-        /// How far an interval reaches to either side of its moment; moments are 100 apart.
+        /// How far an interval may extend on either side of its operation's moment, where moments are 100 apart.
         var reach: UInt64 = 250
-        /// The time that holds last.
+        /// The range of hold lifetimes, in milliseconds.
         var ttl: ClosedRange<UInt64> = 3_600_000...3_600_000
-        /// Per cent of moments at which time passes without an operation.
+        /// The percentage of steps that are preceded by an unseen tick.
         var ticks = 0
-        /// Per cent of commands whose client gives up.
+        /// The percentage of commands that get no answer.
         var lost = 15
-        /// Per cent of operations that read.
+        /// The percentage of operations that are reads.
         var reads = 40
-        /// Whether the catalogue changes in the midst of things.
+        /// Whether the catalogue changes during the history.
         var changesCatalogue = true
-        /// Whether ids are used for several commands.
+        /// Whether request ids are reused for different commands.
         var reusesIDs = true
-        /// So many holds come first and run out amid the operations, by small portions.
+        /// The number of initial holds, which expire in paced batches during the other operations.
         var burst = 0
     }
 
@@ -49,7 +50,7 @@ struct RandomPlay {
         random = SplitMix(seed: seed)
     }
 
-    /// A good history.
+    /// Generates a correct history from a seed.
     static func history(_ shape: Shape = Shape(), seed: UInt64) -> HistoryRecorder {
         var play = RandomPlay(shape, seed: seed)
         play.create()
@@ -58,7 +59,7 @@ struct RandomPlay {
         return play.history
     }
 
-    /// The calls in the order in which they begin, as a recorder would see them.
+    /// The calls in order of their start, as a recorder would see them.
     private var history: HistoryRecorder {
         var history = HistoryRecorder()
         for event in events.sorted(by: { $0.begin < $1.begin }) {
@@ -75,7 +76,7 @@ struct RandomPlay {
     // MARK: - Steps
 
     private mutating func create() {
-        // Now and then something is missing.
+        // Occasionally leave an item or a location out of the catalogue.
         for index in 0..<shape.skus where !chance(shape.changesCatalogue ? 10 : 0) {
             command(.upsertItem(UpsertItem(sku: sku(index), title: "Thing")), isCertain: true)
         }
@@ -98,7 +99,7 @@ struct RandomPlay {
                 reservation: ReservationID(unchecked: "h\(number)"),
                 owner: Owner(kind: .customer, reference: Reference(unchecked: "c\(number)")),
                 lines: lines(),
-                // Entries are a millisecond apart.
+                // Entries are a millisecond apart, so these lifetimes make all holds due at about the same time.
                 ttl: Milliseconds(UInt64(shape.burst - number) + .random(in: 2...3, using: &random))
             )
             command(.reserve(hold), isCertain: true)
@@ -156,7 +157,7 @@ struct RandomPlay {
         var staleness: UInt64?
         switch Int.random(in: 0..<4, using: &random) {
         case 0:
-            // Complete as of its moment, and asked for later.
+            // The read shows the current state but is issued later, with a staleness bound that covers the lag.
             promise = .stale
             let lag = UInt64.random(in: 0..<600, using: &random)
             staleness = lag + UInt64.random(in: 0..<50, using: &random)

@@ -1,14 +1,14 @@
 import Ledger
 
-/// A ledger without a cluster: applies one entry after the other by the real rules.
+/// A ledger without a cluster, which applies one entry at a time by the real rules.
 struct SequentialLedger {
     private(set) var state: InMemoryLedgerState
-    /// Whether its next entries end holds by small portions.
+    /// Whether the next entries use paced expiry.
     var isPaced = false
 
     init(_ state: InMemoryLedgerState = InMemoryLedgerState()) { self.state = state }
 
-    /// The time between two entries, unless an entry brings its own.
+    /// The log time between two entries in microseconds, unless an entry specifies its own time.
     static let stride: UInt64 = 1_000
 
     /// Applies a request as the next entry.
@@ -19,7 +19,7 @@ struct SequentialLedger {
         return answer
     }
 
-    /// Lets the time pass.
+    /// Advances the log time with a tick.
     mutating func tick(to time: LogTime) {
         _ = apply(LedgerEntry(stamp: time, content: .tick))
     }

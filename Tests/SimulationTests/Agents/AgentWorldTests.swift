@@ -4,19 +4,19 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Simulated stores keep every promise` {
-    /// Seeds in which stores are cut off, killed, cloned, restored, lost, and the ledger restored.
+    /// These seeds cover stores that are cut off, killed, cloned, restored and lost, and a restored ledger.
     @Test(arguments: [4, 13, 26, 46, 82, 95, 137, 189, 273, 314] as [UInt64])
-    func `known seeds of stores`(seed: UInt64) {
+    func `the store simulation violates no invariant with known seeds`(seed: UInt64) {
         check(seed)
     }
 
-    /// Other worlds each time: what they find is named with the seed that shows it again.
-    @Test func `fresh seeds of stores`() {
+    /// Uses different seeds in each run, and reports a failure with the seed that reproduces it.
+    @Test func `the store simulation violates no invariant with random seeds`() {
         let first = UInt64.random(in: 1...UInt64(UInt32.max))
         for seed in first..<first + 10 { check(seed) }
     }
 
-    @Test func `the same seed is the same run of stores`() {
+    @Test func `the same seed gives the same store simulation`() {
         let first = AgentRun.run(seed: 6)
         let second = AgentRun.run(seed: 6)
         #expect(first.fingerprint == second.fingerprint)
@@ -24,7 +24,8 @@ import Testing
         #expect(AgentRun.run(seed: 7).fingerprint != first.fingerprint)
     }
 
-    @Test func `what is simulated happens`() {
+    @Test func `every kind of fault and recall occurs within forty seeds of the store simulation`()
+    {
         var total = AgentStatistics()
         for seed in 1...40 as ClosedRange<UInt64> { total.add(AgentRun.run(seed: seed).statistics) }
         #expect(total.done > 500 && total.facts > 500 && total.refused > 0)
@@ -37,7 +38,7 @@ import Testing
 
     #if KNOWN_BUGS
     @Test(arguments: AgentBug.allCases)
-    func `each known mistake of an agent is found`(bug: AgentBug) {
+    func `the store simulation finds each known agent bug`(bug: AgentBug) {
         let seeds = (1...60 as ClosedRange<UInt64>).lazy
         let expected: Violation.Rule = bug == .keepsRecalledUnits ? .ledger : .shelf
         #expect(
@@ -46,7 +47,7 @@ import Testing
     }
     #endif
 
-    @Test func `a chain of two hundred stores keeps every promise`() {
+    @Test func `a simulation of two hundred stores violates no invariant`() {
         let run = AgentRun.run(seed: 3, stores: 200)
         #expect(run.failure.map { "\($0.violation)" } == nil)
         #expect(run.statistics.facts > 600)

@@ -1,10 +1,10 @@
 import Simulation
 import Testing
 
-/// What may be written in more than one way.
+/// Tests the parts of the script syntax that can be written in more than one way.
 @Suite struct `The form of scripts` {
     @Test
-    func `spaces, blank lines, comments, ends of lines`() {
+    func `scripts may contain extra spaces, blank lines, comments and CRLF line ends`() {
         let text = """
             \u{FEFF}# a comment, with "quotes
                nodes   n1 n2\tn3   # and another one …
@@ -18,7 +18,7 @@ import Testing
     }
 
     @Test
-    func `links, sets, positions and bounds may be spread out`() {
+    func `links, sets, positions and bounds may contain spaces between their tokens`() {
         let text = """
             nodes n1 n2 n3
             log n1 after 5 @ 2 3
@@ -40,7 +40,7 @@ import Testing
     }
 
     @Test
-    func `names may have capitals, digits and dashes`() {
+    func `node names may contain capitals, digits and dashes`() {
         let text = """
             nodes a a-1 bC- d2
             campaign a-1
@@ -54,7 +54,7 @@ import Testing
     }
 
     @Test
-    func `each scenario is a world of its own`() {
+    func `each scenario starts with a fresh cluster`() {
         let text = """
             nodes n1
             campaign n1
@@ -76,7 +76,7 @@ import Testing
     }
 
     @Test
-    func `a world may be looked at before its set-up ends`() {
+    func `a script may use expect and show before its set-up is complete`() {
         let text = """
             nodes n1
             expect term n1 0

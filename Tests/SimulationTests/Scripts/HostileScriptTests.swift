@@ -3,13 +3,13 @@ import Raft
 import Simulation
 import Testing
 
-/// Nothing that is handed in as a script stops or hangs the runner.
+/// Tests that no input can crash or hang the script runner.
 @Suite struct `Hostile scripts` {
     private static let sources = ScenarioFiles.names.compactMap {
         try? ScenarioFiles.content(of: $0)
     }
 
-    /// Reads, and runs what can be read.
+    /// Parses a script, and runs it if it is valid.
     private func attempt(_ bytes: [UInt8]) {
         guard case .success(let script) = Script.read(file: "x", bytes) else { return }
         let ended = runScript(script)
@@ -17,7 +17,7 @@ import Testing
     }
 
     @Test
-    func `random bytes`() {
+    func `the runner survives random bytes as a script`() {
         var random = SplitMix64(seed: 1)
         for _ in 0..<500 {
             let count = Int(random.next() % 400)
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test
-    func `random words`() {
+    func `the runner survives random sequences of keywords`() {
         let words =
             """
             nodes n1 n2 n3 learners spare log after term vote applied set election heartbeat tick all \
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test
-    func `scripts that end anywhere`() {
+    func `the runner survives scripts that are truncated at any point`() {
         var random = SplitMix64(seed: 3)
         for source in Self.sources {
             for _ in 0..<5 {
@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test
-    func `scripts whose lines are in another order, or gone`() {
+    func `the runner survives scripts with reordered or missing lines`() {
         var random = SplitMix64(seed: 4)
         for source in Self.sources {
             let lines = source.split(separator: UInt8(ascii: "\n"))
@@ -75,7 +75,7 @@ import Testing
     }
 
     @Test
-    func `random steps with numbers of every size`() {
+    func `the runner survives random steps with very small and very large numbers`() {
         let names = ["n1", "n2", "n3", "n4"]
         let numbers = ["0", "1", "2", "3", "7", "1000000000000000"]
         let steps = [
@@ -102,7 +102,7 @@ import Testing
                 let from = pick(names)
                 let to = pick(names.filter { $0 != from })
                 var line = pick(steps).replacing("N->M", with: "\(from)->\(to)")
-                // With the largest number of turns that would take very long.
+                // Limit the turns, because the largest number would take very long.
                 if line.hasPrefix("converge") { line = "converge 3" }
                 line = line.split(separator: " ").map { word in
                     word == "N"

@@ -3,11 +3,10 @@ import Raft
 import Simulation
 import Testing
 
-/// Scripts made up by chance, whose every step must keep what Raft promises, and which must converge in
-/// the end.
+/// Runs random scripts, in which every step must keep Raft's safety properties and the nodes must finally converge.
 @Suite struct `Random scripts` {
     private static let names = ["n1", "n2", "n3", "n4", "n5"]
-    /// How often each step comes; N stands for a node, W for a small number.
+    /// The steps with their weights, where N stands for a node and W for a small number.
     private static let steps: [(weight: Int, text: String)] = [
         (12, "deliver"), (6, "deliver *->N W"), (4, "deliver N->* W"), (6, "stabilize"),
         (6, "tick N W"), (3, "tick all W"), (4, "heartbeat all"), (3, "timeout N"),
@@ -44,16 +43,16 @@ import Testing
     }
 
     @Test(arguments: 0..<150 as Range<UInt64>)
-    func `nothing that was promised is broken`(_ seed: UInt64) throws {
+    func `a random script never violates Raft's safety properties`(_ seed: UInt64) throws {
         let text = Self.script(seed: seed, stepCount: 200) + "\nexpect safe\nexpect running n1"
         let ended = try #require(runText(text))
         let found = ended.printed.first { $0.hasPrefix("  found: ") }
-        // A node that the script crashed last is the one thing that may be found.
+        // The only acceptable failure is that the script left n1 crashed.
         #expect(found == nil || found == "  found: n1 down", "\(ended.printed)\n\(text)")
     }
 
     @Test(arguments: 0..<100 as Range<UInt64>)
-    func `trouble that ends is overcome`(_ seed: UInt64) throws {
+    func `the nodes converge once a random script's faults have ended`(_ seed: UInt64) throws {
         let end = "\nauto persist\nauto apply\nheal\nrestart all\nconverge 2000"
         let text = Self.script(seed: 1000 + seed, stepCount: 150) + end
         let ended = try #require(runText(text))

@@ -1,10 +1,10 @@
 import Simulation
 import Testing
 
-/// What a run prints, and when it fails.
+/// Tests what a script run prints, and when it fails.
 @Suite struct `A run` {
     @Test
-    func `a failure shows the command, what was found, and how everything stood`() {
+    func `a failure prints the failed command, the actual value, and the state of all nodes`() {
         let text = """
             nodes n1 n2
             spare n3
@@ -29,7 +29,7 @@ import Testing
     }
 
     @Test
-    func `messages that were queued are shown, too`() {
+    func `a failure also prints the queued messages`() {
         let text = "nodes n1 n2\ncampaign n1\nexpect term n1 2"
         #expect(runText(text)?.printed.last == "n1->n2 vote term=1 last=0@0 forced=yes")
     }
@@ -55,15 +55,18 @@ import Testing
         ("expect entry n1 1 \"x\"", "n1 has no entry 1"),
         ("inject leader->n1 vote", "nobody leads"),
     ])
-    func `each failure says what was found`(_ lines: String, _ found: String) {
+    func `each kind of failed command reports what it found instead`(
+        _ lines: String,
+        _ found: String
+    ) {
         let ended = runText("nodes n1 n2\n\(lines)")
         #expect(ended?.printed.dropFirst().first == "  found: \(found)")
         #expect(ended?.tally.failures == 1)
     }
 
     @Test
-    func `an invariant that breaks fails the command that broke it`() {
-        // Votes that nobody gave make two leaders in one term.
+    func `an invariant violation fails the command that caused it`() {
+        // Injected votes produce two leaders in one term.
         let text = """
             nodes n1 n2 n3
             campaign n1 n2
@@ -79,15 +82,14 @@ import Testing
     }
 
     @Test
-    func `messages without end are an error`() {
-        // Each leader's heartbeat is answered, and each answer lets the other one answer: never
-        // here; so the round limit is only met by what the runner repeats itself.
+    func `automatic delivery of ordinary heartbeats ends before the limit on rounds`() {
+        // A heartbeat's reply triggers no further message, so delivery ends by itself.
         let text = "nodes n1 n2 n3\ncampaign n1\nauto deliver\ntick all 5\nexpect leader n1"
         #expect(runText(text)?.tally.failures == 0)
     }
 
     @Test
-    func `show prints nodes in the order of the set-up, and each message`() {
+    func `show prints the nodes in set-up order, and show network prints each queued message`() {
         let text = """
             nodes n2 n1
             campaign n1
@@ -110,7 +112,7 @@ import Testing
     }
 
     @Test
-    func `a trace has every input and effect, and is not what was shown`() {
+    func `a trace prints every input and effect, separately from the output of show`() {
         let ended = runText("nodes n1\ncampaign n1\nshow n1", isTraced: true)
         #expect(ended?.shown.count == 1)
         #expect(ended?.printed.contains("x:2: campaign n1") == true)
@@ -119,7 +121,7 @@ import Testing
     }
 
     @Test
-    func `the same script prints the same each time`() {
+    func `a script prints the same output in every run`() {
         let text = """
             nodes n1 n2 n3
             campaign n1
@@ -139,7 +141,7 @@ import Testing
     }
 
     @Test
-    func `a golden file that differs is a failure`() {
+    func `output that differs from the golden file counts as a failure`() {
         var runner = ScriptRunner { _ in }
         guard case .success(let script) = Script.read(file: "x", Array("nodes n1\nshow n1".utf8))
         else {

@@ -3,10 +3,10 @@ import Simulation
 import Testing
 
 #if KNOWN_BUGS
-/// Proof that scripts can fail: each mistake that is switched back into the cores is found.
+/// Shows that the scenarios can fail, by switching each known bug on in the Raft cores.
 @Suite struct `Known mistakes` {
     private static let ofCores = KnownBug.allCases.filter {
-        // These are made outside the core.
+        // These bugs are outside the Raft core, which is all that scenarios run.
         ![
             .takesDamageForTornTail, .storesAheadOfLog, .answersBeforeCommit, .overtakesStream,
             .certifiesByContact,
@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(arguments: ofCores)
-    func `each is found by a scenario`(_ bug: KnownBug) throws {
+    func `each known bug of the Raft core makes some scenario fail`(_ bug: KnownBug) throws {
         var finders: [String] = []
         for name in ScenarioFiles.names {
             let script = try Script.read(file: name, ScenarioFiles.content(of: name)).get()

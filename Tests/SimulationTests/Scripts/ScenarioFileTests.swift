@@ -2,17 +2,18 @@ import Foundation
 import Simulation
 import Testing
 
-/// Every script in the folder runs without a failure, and shows what its golden file says.
+/// Runs every script in the Scenarios folder, and compares its output with its golden file.
 ///
-/// With `ESTOQUE_UPDATE_GOLDEN=1` golden files are written anew.
+/// Set `ESTOQUE_UPDATE_GOLDEN=1` to rewrite the golden files.
 @Suite struct `Scenario files` {
     @Test
-    func `there are some`() {
+    func `the Scenarios folder contains more than thirty scripts`() {
         #expect(ScenarioFiles.names.count > 30)
     }
 
     @Test(arguments: ScenarioFiles.names)
-    func `each passes`(_ file: String) throws {
+    func `each scenario file passes, and its output matches its golden file`(_ file: String) throws
+    {
         let url = ScenarioFiles.folder.appending(path: file)
         let script = try Script.read(file: file, ScenarioFiles.content(of: file)).get()
         let run = runScript(script)

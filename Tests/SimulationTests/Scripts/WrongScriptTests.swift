@@ -1,7 +1,7 @@
 import Simulation
 import Testing
 
-/// A script that is wrong is told line by line, and does not run at all.
+/// Tests that an invalid script is reported line by line, and does not run at all.
 @Suite struct `Wrong scripts` {
     @Test(arguments: [
         ("frob", "unknown command \"frob\""),
@@ -97,7 +97,7 @@ import Testing
         ("tick ~", "unexpected character \"~\""),
         ("tick \u{7}", "unexpected character (byte 7)"),
     ])
-    func `each mistake has its message`(_ line: String, _ message: String) {
+    func `each kind of syntax error has its own message`(_ line: String, _ message: String) {
         #expect(complaints(line) == ["x:1: \(message)"])
     }
 
@@ -127,18 +127,21 @@ import Testing
         ("spare n1", "there are two nodes \"n1\""),
         ("term leader 3", "nobody leads before the first step"),
     ])
-    func `names and set-up are checked before anything runs`(_ line: String, _ message: String) {
+    func `unknown names and contradictory set-up lines are reported before a script runs`(
+        _ line: String,
+        _ message: String
+    ) {
         #expect(complaints("nodes n1 n2 n3\n\(line)").first == "x:2: \(message)")
     }
 
     @Test
-    func `a term below that of the last entry`() {
+    func `a node's term below the term of its last entry is a set-up error`() {
         let text = "nodes n1\nlog n1 1 3\nterm n1 2"
         #expect(complaints(text) == ["x:3: the term of n1 is below that of its last entry"])
     }
 
     @Test
-    func `a label must be given before it is asked for`() {
+    func `a label must be defined in its scenario before an expectation uses it`() {
         let text = """
             nodes n1
             read n1 as p1
@@ -152,19 +155,19 @@ import Testing
     }
 
     @Test
-    func `the set-up comes first`() {
+    func `a set-up line after the first step is an error`() {
         let text = "nodes n1\nexpect term n1 0\nterm n1 2\ntick n1\nterm n1 3"
         #expect(complaints(text) == ["x:5: the set-up comes before the first step"])
     }
 
     @Test
-    func `a world needs nodes, a table does not`() {
+    func `steps require a nodes line, but table lines do not`() {
         #expect(complaints("stabilize") == ["x:1: no nodes are named in this scenario"])
         #expect(complaints("quorum commit voters=(1) match=(1) -> 1") == [])
     }
 
     @Test
-    func `all mistakes are told, by line, up to a limit`() {
+    func `all errors of a script are reported by line, up to a limit`() {
         let text = "nodes n1\nfrob\ntick n1\nfrub"
         #expect(
             complaints(text) == ["x:2: unknown command \"frob\"", "x:4: unknown command \"frub\""]
@@ -174,7 +177,7 @@ import Testing
     }
 
     @Test
-    func `too much of anything`() {
+    func `a script that exceeds the limit on file size, line length or nodes is refused`() {
         var limits = ScriptLimits()
         limits.fileBytesMax = 10
         limits.lineBytesMax = 4
@@ -193,7 +196,7 @@ import Testing
     }
 
     @Test
-    func `what is not UTF-8`() {
+    func `a script that is not UTF-8 is refused`() {
         guard case .failure(let errors) = Script.read(file: "x", [0x23, 0xFF, 0x0A]) else {
             Issue.record("it was taken")
             return

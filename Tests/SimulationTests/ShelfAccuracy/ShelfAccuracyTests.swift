@@ -4,9 +4,9 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Shelf accuracy` {
-    /// One store with 40 shelves of four units.
+    /// A study of one store with 40 shelves of four units.
     ///
-    /// Each item is wanted for 20 minutes, at the till and online in turn.
+    /// Each item is in demand for 20 minutes, alternately at the till and online.
     private let study: ShelfAccuracyStudy
 
     init() {
@@ -26,7 +26,9 @@ import Testing
         study = ShelfAccuracyStudy(demands)
     }
 
-    @Test func `a connected store shows its shelves and sells from them online`() {
+    @Test
+    func `with recalls, a connected store's online stock matches its shelves and no order is lost`()
+    {
         let result = study.play(.recalls, withOutages: false)
         #expect(result.lookups == 8_400)
         #expect(result.wrongLookups <= 8)
@@ -35,7 +37,7 @@ import Testing
         #expect(result.unfilledOrders == 0)
     }
 
-    @Test func `hidden allotments lose every order for a thin shelf`() {
+    @Test func `hiding allotted units loses every online order for an item with little stock`() {
         let result = study.play(.hiddenAllotments, withOutages: false)
         #expect(result.thereNotShown > 1_000)
         #expect(result.lostOrders > 100)
@@ -48,7 +50,10 @@ import Testing
         #expect(result.unfilledOrders > 0)
     }
 
-    @Test func `an outage loses orders but breaks no promise, the same in every run`() {
+    @Test
+    func
+        `with recalls, an outage loses orders but leaves none unfilled, with the same result in every run`()
+    {
         let result = study.play(.recalls, withOutages: true)
         #expect(result.wrongMarkedOffline > 0)
         #expect(result.lostOrders > 0)

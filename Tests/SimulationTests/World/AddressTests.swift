@@ -4,7 +4,11 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Simulated operators mistype addresses` {
-    @Test func `corrections and freed names keep every promise`() throws {
+    @Test
+    func
+        `correcting a mistyped node address, or reusing a removed learner's name, violates no invariant`()
+        throws
+    {
         var hasCorrected = false
         var hasReusedName = false
         for seed in 1...1_000 as ClosedRange<UInt64> where !(hasCorrected && hasReusedName) {

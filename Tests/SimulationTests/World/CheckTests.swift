@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulation
 
-/// Each check sees what it is there for.
+/// Tests that each of the simulator's checks detects the violation that it exists for.
 @Suite struct `Checks of a world` {
     private func entry(_ index: UInt64, _ term: UInt64, _ text: String = "") -> Entry {
         Entry(term: Term(term), index: LogIndex(index), kind: .command, payload: Array(text.utf8))
@@ -12,7 +12,8 @@ import Testing
 
     private let members = Configuration(voters: ["n1", "n2", "n3"]) ?? .empty
 
-    @Test func `an entry with two pasts is noticed`() throws {
+    @Test func `two logs with the same index and term but different contents are detected`() throws
+    {
         var registry = LogRegistry()
         let one = try registry.note(entry(1, 1, "a"), after: LogTrail.origin)
         let other = try registry.note(entry(1, 2, "b"), after: LogTrail.origin)
@@ -24,7 +25,9 @@ import Testing
         }
     }
 
-    @Test func `a disk may lose what was not durable, from its end`() throws {
+    @Test func `a recovered disk may lack only a suffix of the writes that were not durable`()
+        throws
+    {
         var registry = LogRegistry()
         var record = NodeRecord()
         let committed = CommittedLog(bootstrapConfiguration: members)
@@ -42,7 +45,7 @@ import Testing
             let lost = try recover(&found, last: last, term: last)
             #expect(lost == Int(3 - last))
         }
-        // Less than was durable, a term without its entry, a log that was never written.
+        // These must fail: less than was durable, a term without its entry, and logs that were never written.
         for (last, term) in [(0, 0), (1, 2), (2, 1), (2, 3)] as [(UInt64, UInt64)] {
             var found = record
             #expect(throws: Violation.self) { try recover(&found, last: last, term: term) }
@@ -58,7 +61,10 @@ import Testing
         )
     }
 
-    @Test func `a request is written once at most for each attempt that was not refused`() throws {
+    @Test
+    func `a request may appear in the log at most once for each attempt that was not refused`()
+        throws
+    {
         let request = Request(
             id: RequestID(unchecked: "q"),
             actor: Actor(unchecked: "client"),
@@ -79,7 +85,7 @@ import Testing
         #expect(throws: Violation.self) { try book.check(log) }
     }
 
-    @Test func `two votes in one term are noticed`() throws {
+    @Test func `two different votes of one node in one term are detected`() throws {
         var record = NodeRecord()
         try record.voted(for: "n1", in: 3)
         try record.voted(for: "n1", in: 3)
@@ -87,7 +93,9 @@ import Testing
         #expect(throws: Violation.self) { try record.voted(for: "n2", in: 3) }
     }
 
-    @Test func `what is committed stays, and new leaders must have it`() throws {
+    @Test func `conflicting commits, and a new leader without a committed entry, are detected`()
+        throws
+    {
         var registry = LogRegistry()
         var log = LogTrail()
         for index in 1...3 as ClosedRange<UInt64> {
@@ -106,12 +114,12 @@ import Testing
             _ = try committed.extend(through: 3, of: other, in: 3, registry)
         }
         try committed.check(leader: log, of: 4)
-        // It leads in a term in which the third was not committed yet.
+        // This leader is valid, because the third entry wasn't committed before its term.
         try committed.check(leader: other, of: 3)
         #expect(throws: Violation.self) { try committed.check(leader: other, of: 4) }
     }
 
-    @Test func `members change by steps whose majorities meet`() throws {
+    @Test func `a membership change whose majorities need not overlap is detected`() throws {
         let joint = try #require(Configuration(voters: ["n1", "n4"], outgoing: members.voters))
         let left = try #require(Configuration(voters: ["n1", "n4"], retired: ["n2", "n3"]))
         let learner = try #require(Configuration(voters: members.voters, learners: ["n4"]))
@@ -120,7 +128,10 @@ import Testing
         #expect(throws: Violation.self) { try follow([joint, members]) }
     }
 
-    @Test func `no entry is paced below its level, which never falls`() throws {
+    @Test
+    func `a falling feature version, or a paced entry below its feature version, is detected`()
+        throws
+    {
         let level = FeatureVersion.pacedExpiry.rawValue
         let raised = try #require(Configuration(voters: members.voters, level: level))
         #expect(throws: Violation.self) { try follow([raised, members]) }
@@ -131,7 +142,7 @@ import Testing
         #expect(throws: Violation.self) { try follow([members], then: tick) }
     }
 
-    /// Commits one configuration after the other, and a command behind them.
+    /// Commits the configurations in order followed by a command, and returns the last configuration.
     private func follow(
         _ configurations: [Configuration],
         then command: [UInt8] = []

@@ -4,11 +4,11 @@ import Testing
 @testable import Simulation
 
 #if KNOWN_BUGS
-/// The proof that the simulator's checks can fail: known mistakes are switched on, and found.
+/// Shows that the simulator's checks can fail, by switching each known bug on.
 @Suite struct `The simulator finds known mistakes` {
-    /// A world in which each was found.
+    /// A seed that finds each bug, at which the test starts because debug builds are slow.
     ///
-    /// Tests begin there, since debug builds are slow; what is missing here was found in the first.
+    /// A bug that isn't listed is found by seed 1.
     private static let firstSeeds: [KnownBug: UInt64] = [
         .activatesConfigurationOnApply: 7,
         .certifiesByContact: 6,
@@ -30,17 +30,17 @@ import Testing
         .votesForShorterLog: 4,
     ]
 
-    /// All but two, which scripts find.
+    /// All known bugs except two, which only scenario scripts find.
     ///
-    /// The truncation below commit is the answer to a log that contradicts what was committed, and no
-    /// world whose other parts are right has one. For a conflicting suffix to be kept, a node whose log
-    /// reaches beyond a snapshot, in another term, has to be brought it: fifteen hundred worlds had none.
+    /// Truncating below the commit index needs a log that contradicts committed entries, which never occurs while
+    /// everything else is correct. Keeping a conflicting suffix needs a node to receive a snapshot while its log
+    /// extends beyond the snapshot in another term, which 1,500 seeds never produced.
     static let findable = KnownBug.allCases.filter {
         $0 != .truncatesBelowCommit && $0 != .keepsConflictingSuffix
     }
 
     @Test(arguments: findable)
-    func `within three hundred worlds`(bug: KnownBug) throws {
+    func `the simulator finds each known bug within three hundred seeds`(bug: KnownBug) throws {
         let first = Self.firstSeeds[bug] ?? 1
         for seed in first..<first + 300 {
             let options = SimulationOptions(seed: seed, operations: 300, knownBug: bug)

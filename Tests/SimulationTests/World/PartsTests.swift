@@ -5,7 +5,10 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Parts of a world` {
-    @Test func `events come by time, and in the order of scheduling at the same time`() {
+    @Test
+    func
+        `the event queue returns events by time, and simultaneous ones in the order of scheduling`()
+    {
         var chance = Chance(seed: 9)
         var queue = EventQueue()
         var expected: [(time: UInt64, slot: Int)] = []
@@ -25,7 +28,7 @@ import Testing
         #expect(queue.next() == nil)
     }
 
-    @Test func `chance stays in its range and reaches all of it`() {
+    @Test func `random numbers stay within their range and cover all of it`() {
         var chance = Chance(seed: 1)
         var seen: Set<Int> = []
         for _ in 0..<1_000 {
@@ -40,7 +43,7 @@ import Testing
     }
 
     @Test(arguments: [900_000, 1_000_000, 1_100_000] as [UInt64])
-    func `a reading of a clock has a true time`(rate: UInt64) {
+    func `a drifting clock's reading converts back to the true time`(rate: UInt64) {
         let clock = SimulatedClock(ratePPM: rate, offset: 7_000, wallErrorMicroseconds: 0)
         var last = clock.reading(at: .zero)
         for step in 1...2_000 as ClosedRange<UInt64> {
@@ -53,7 +56,7 @@ import Testing
         }
     }
 
-    @Test func `the digest kept row by row is that of the whole`() throws {
+    @Test func `the incrementally updated digest equals the digest of the whole ledger`() throws {
         var chance = Chance(seed: 4)
         let plan = SwarmPlan(nodes: 1, &chance).clients
         let source = CommandSource(plan)
@@ -85,7 +88,8 @@ import Testing
         #expect(state.takeMarks().map(\.position.rawValue) == Array(1...UInt64(commands.count)))
     }
 
-    @Test func `a simulated state's file is read back whole, and never with a flipped bit`() {
+    @Test func `a simulated database file survives a round trip, and any flipped bit is detected`()
+    {
         let file = StateFile(
             point: PersistedPoint(position: Position(9), term: 2, membership: [1, 2, 3]),
             digest: 42
@@ -99,7 +103,7 @@ import Testing
         }
     }
 
-    @Test func `what was acknowledged before a moment`() {
+    @Test func `the timeline returns the highest position acknowledged before a given time`() {
         var line = AckTimeline()
         for step in 1...5 as ClosedRange<UInt64> {
             line.acknowledge(Position(step * 10), at: WorldTime(nanoseconds: step * 100))

@@ -3,46 +3,54 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Simulated worlds keep every promise` {
-    /// Seeds that once broke a promise, or show something worth keeping.
+    /// These seeds once found a violation, or cover a case worth keeping.
     @Test(arguments: Array(1...12) as [UInt64])
-    func `known seeds`(seed: UInt64) {
+    func `the cluster simulation violates no invariant with known seeds`(seed: UInt64) {
         check(SimulationOptions(seed: seed, operations: 120))
     }
 
-    /// A seed meets its bug only until nodes or worlds change; what keeps a bug away is a test of its own.
-    @Test func `all clocks are set back before a ledger's first entry, and one voter is left`() {
+    /// A seed reproduces its bug only until the node or the simulator changes, so the bug also needs a test of its own.
+    @Test
+    func
+        `no invariant is violated when all clocks are set back before the first entry and one voter is left`()
+    {
         check(SimulationOptions(seed: 50_707, nodes: 3, operations: 300, steps: 10_000))
     }
 
     @Test(arguments: [3, 5])
-    func `a cluster of so many`(nodes: Int) {
+    func `simulated clusters of three and five nodes violate no invariant`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))
     }
 
-    @Test func `crowds of holds end by small portions`() {
+    @Test func `a simulated burst of due holds is expired in small batches over several turns`() {
         #expect(checkSome { $0.burst?.holds == 250 }.turnsDuringBursts > 0)
     }
 
-    @Test func `followers under load look their answers up`() {
+    @Test
+    func `simulations under load exercise bulk writes and followers that look up answers locally`()
+    {
         let statistics = checkSome { $0.isLoaded }
         #expect(statistics.answersLookedUp > 0 && statistics.bulkWrites > 0)
     }
 
-    @Test func `a stocked ledger does most of what it is asked`() {
+    @Test func `a simulated ledger that is stocked before the faults accepts most commands`() {
         let all = checkSome { $0.opensWithoutFaults }
         #expect(2 * all.commandsRefusedByRule < all.commandsAnswered)
     }
 
-    /// Other worlds each time: what they find is named with the seed that shows it again.
+    /// Uses different seeds in each run, and reports a failure with the seed that reproduces it.
     @Test(arguments: [3, 5])
-    func `fresh seeds`(nodes: Int) {
+    func `the cluster simulation violates no invariant with random seeds`(nodes: Int) {
         let first = UInt64.random(in: 1...UInt64(UInt32.max))
         for seed in first..<first + 6 {
             check(SimulationOptions(seed: seed, nodes: nodes, operations: 120))
         }
     }
 
-    @Test func `rule 27: a disk that goes back in time breaks a promise unless it is reminded`() {
+    @Test
+    func
+        `rule 27: a rolled-back disk violates an invariant unless the node heeds its peers' watermarks`()
+    {
         let broken = (1...300 as ClosedRange<UInt64>).lazy
             .map { SimulationOptions(seed: $0, nodes: 3, operations: 300, steps: 30_000) }
             .first { options in
@@ -55,7 +63,7 @@ import Testing
         #expect(reminded?.failure == nil)
     }
 
-    /// The first four worlds of a kind, together.
+    /// Runs the first four seeds whose plan matches, and returns their combined statistics.
     private func checkSome(where isWanted: (SwarmPlan) -> Bool) -> RunStatistics {
         var all = RunStatistics()
         for seed in 100...1_000 as ClosedRange<UInt64> where all.runs < 4 {

@@ -1,8 +1,7 @@
-/// What was acknowledged once is found again, unchanged, and was applied once.
+/// Checks that every retry of a request got the same answer, and that the request was applied only once.
 struct AnswerCheck {
     let indexed: IndexedHistory
 
-    /// Everything that is wrong.
     func faults() -> [HistoryFault] {
         indexed.requests.compactMap { request in
             if !request.differing.isEmpty {

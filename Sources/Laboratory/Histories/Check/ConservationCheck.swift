@@ -1,10 +1,10 @@
 import Ledger
 
-/// Units neither appear nor vanish: once everything has settled, what is on hand is what came less what
-/// went, and what is reserved is what is still promised.
+/// Checks that units neither appear nor vanish.
 ///
-/// Looks at reads that begin after the last command on their level has returned, at levels of which
-/// every command was answered. Says less than the search, but needs no model to say it.
+/// Once a level has settled, its units on hand must equal what came in less what went out, and its reserved units must
+/// equal the open reservations. The check uses only reads that begin after the level's last command has returned, and
+/// only levels whose commands were all answered. It proves less than the search, but needs no model.
 struct ConservationCheck {
     private struct LevelID: Hashable {
         let sku: SKU
@@ -14,7 +14,7 @@ struct ConservationCheck {
     /// The quantities that the history implies for one stock level.
     fileprivate struct Balance {
         var onHand: Quantity = 0
-        /// Promised for certain, and promised until holds expire.
+        /// The units of confirmed reservations, which unlike `held` can't expire.
         var confirmed: Quantity = 0
         var held: Quantity = 0
         var lastEnd = HistoryInstant(nanoseconds: 0)
@@ -23,9 +23,8 @@ struct ConservationCheck {
 
     let indexed: IndexedHistory
 
-    /// Everything that is wrong.
     func faults() -> [HistoryFault] {
-        // What other commands move is not added up here.
+        // This check can't add up the effect of commands that aren't modelled.
         guard indexed.requests.allSatisfy(\.command.isModelled) else { return [] }
         let balances = settle()
         return indexed.reads.compactMap { read in
@@ -71,7 +70,7 @@ struct ConservationCheck {
                     latest[observed.id] = observed
                 }
                 if case .reserve(let reserve) = request.command, let id = reserve.replaces {
-                    // What it left of the other one, no answer tells.
+                    // No answer shows what became of the replaced reservation, so its levels can't be checked.
                     for line in lines[id] ?? [] {
                         let place = LevelID(sku: line.sku, location: line.location)
                         balances[place, default: Balance()].isUnclear = true
@@ -110,7 +109,7 @@ extension ConservationCheck.Balance {
 }
 
 extension Command {
-    /// What it moves if it succeeds, and in which direction.
+    /// The lines whose units on hand this command changes if it succeeds, each with the direction of the change.
     fileprivate var moves: [(line: StockLine, sign: Quantity)] {
         switch self {
         case .receive(let command): command.lines.map { ($0, 1) }
@@ -120,7 +119,7 @@ extension Command {
         }
     }
 
-    /// Lines that it may have to do with, given those of each reservation.
+    /// Returns the lines that this command may affect, given the lines of each reservation.
     fileprivate func touchedLines(_ reserved: [ReservationID: [StockLine]]) -> [StockLine] {
         switch self {
         case .receive, .adjust, .sell: moves.map(\.line)

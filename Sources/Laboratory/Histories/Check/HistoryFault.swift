@@ -1,32 +1,31 @@
-/// Something in a history that no correct ledger could have done, in words for people.
+/// A violation in a history that no correct ledger could have produced, with a readable description.
 package struct HistoryFault: Hashable, Sendable, CustomStringConvertible {
-    /// Which promise is broken.
+    /// The guarantee that was violated.
     package enum Kind: String, Sendable {
-        /// No order of the operations explains what clients were told.
+        /// No order of the operations explains the answers that clients received.
         case notLinearizable
-        /// The search ran out of steps, or the history is beyond what it can judge.
+        /// The search ran out of steps, or the history contains something that it can't check.
         case undecided
-        /// Positions, or log times, contradict the order in which things happened.
+        /// Positions or log times contradict the real-time order of the calls.
         case positionOrder
-        /// Two requests were answered as applied by one and the same entry of the log.
+        /// The answers to two different requests name the same log position.
         case positionShared
-        /// The same request was answered differently, or as applied for the first time twice.
+        /// One request got different answers, or more than one answer that wasn't marked as a replay.
         case answerChanged
-        /// Replaying the commands in the order of their positions gives another answer.
+        /// Replaying the commands in position order gives a different answer.
         case witnessDiffers
-        /// A read is older than it claimed or was asked to be.
+        /// A read is staler than the bound that it reported or was asked for.
         case staleness
-        /// A read lacks what its session had seen.
+        /// A session read doesn't include the position that it was asked to include.
         case sessionBehind
         /// Stock appeared or vanished.
         case stockNotConserved
     }
 
-    /// Which promise is broken.
     package let kind: Kind
-    /// What was seen and what should have been.
+    /// A description of what was observed and what was expected.
     package let description: String
-    /// The calls to look at, in the order of their ids.
+    /// The calls involved, in id order.
     package let calls: [CallID]
 
     init(_ kind: Kind, _ description: String, calls: [CallID]) {

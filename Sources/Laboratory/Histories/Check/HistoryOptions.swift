@@ -1,23 +1,22 @@
 package import Ledger
 
-/// How thoroughly a history is judged, and what is known of the world that it comes from.
+/// The limits of a history check, and what is known about the cluster that produced the history.
 package struct HistoryOptions: Sendable {
-    /// How many times the search may try an operation, over all parts of the history; beyond, its
-    /// verdict is ``HistoryFault/Kind/undecided``.
+    /// The maximum number of search steps for the whole history, after which the verdict is
+    /// ``HistoryFault/Kind/undecided``.
     package var searchStepsMax = 2_000_000
-    /// The greatest log time that the ledger can have reached by the end of the history.
+    /// The greatest log time that the ledger can have reached by the end of the history, or nil if unknown.
     ///
-    /// A hold that ends later cannot have expired. Nil when nothing is known.
+    /// A hold that ends later cannot have expired.
     package var latestLogTime: LogTime?
-    /// By how many millionths the nodes' clocks may run slower than the history's.
+    /// How much slower than the history's clock the nodes' clocks may run, in parts per million.
     ///
-    /// Claimed ages are stretched by it.
+    /// The reported staleness bounds are widened by this rate.
     package var clockRateErrorPPM: UInt64 = 0
-    /// Whether the ledger has reached `FeatureVersion.pacedExpiry`, at any time in the history.
+    /// Whether the ledger reached `FeatureVersion.pacedExpiry` at any time in the history.
     package var pacesExpiry = false
-    /// The faults that are listed at most.
+    /// The maximum number of faults to report.
     package var faultsMax = 20
 
-    /// The defaults.
     package init() {}
 }

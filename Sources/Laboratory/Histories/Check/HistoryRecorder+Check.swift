@@ -1,5 +1,5 @@
 extension HistoryRecorder {
-    /// Judges the history; empty when a correct ledger could have done all of it.
+    /// Runs all checks, and returns no faults if a correct ledger could have produced this history.
     package func check(_ options: HistoryOptions = HistoryOptions()) -> [HistoryFault] {
         let indexed = IndexedHistory(self, clockRateErrorPPM: options.clockRateErrorPPM)
         let problem = SearchProblem(indexed, options)

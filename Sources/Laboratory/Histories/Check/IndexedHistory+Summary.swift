@@ -1,14 +1,14 @@
 import Ledger
 
 extension IndexedHistory {
-    /// Some calls and what they were told, for people.
+    /// Returns a readable description of the calls and their outcomes.
     func summary(for calls: [CallID]) -> String {
         calls.map { self.calls[$0.rawValue].summary }.joined(separator: "; ")
     }
 }
 
 extension HistoryCall {
-    /// The call and what it was told, on one line.
+    /// A one-line description of the call and its outcome.
     var summary: String {
         let returned = returnedAt.map { "\($0.nanoseconds)" } ?? "…"
         return "#\(id.rawValue) client \(client) [\(invokedAt.nanoseconds), \(returned)] "

@@ -4,13 +4,13 @@ import Ledger
 ///
 /// Calls that never reached the log are left out, so an effect of such a call is reported as unexplained.
 struct IndexedHistory: Sendable {
-    /// The calls themselves, by id.
+    /// All calls, indexed by id.
     let calls: [HistoryCall]
-    /// In the order of their first calls.
+    /// The requests, in the order of their first calls.
     private(set) var requests: [ObservedRequest] = []
-    /// Calls that were told that their id belongs to another command.
+    /// The calls that were refused because their request id belongs to another command.
     private(set) var reuses: [ObservedReuse] = []
-    /// In the order of their calls.
+    /// The answered reads, in the order of their calls.
     private(set) var reads: [ObservedRead] = []
 
     init(_ history: HistoryRecorder, clockRateErrorPPM: UInt64) {
@@ -48,24 +48,24 @@ struct IndexedHistory: Sendable {
     }
 }
 
-/// One request: one identity, one command, and all calls that carried it.
+/// One request, with its id, its command and all calls that sent it.
 ///
-/// The ledger applies it at most once, so all its calls together are one operation. It takes effect
-/// after the first of them was invoked, and before the first of them returned with an answer.
+/// The ledger applies a request at most once, so all its calls together are one operation. It takes effect after the
+/// first call was invoked, and before the first answer arrived.
 struct ObservedRequest: Sendable {
-    /// As its first call carried it, but from anyone.
+    /// The request as its first call sent it, with the actor replaced by a placeholder.
     let requested: Request
     /// All calls that may have reached the log.
     private(set) var calls: [CallID]
-    /// When the first call was invoked.
+    /// The time at which the first call was invoked.
     private(set) var begin: HistoryInstant
-    /// When the first answer came; nil when none did.
+    /// The time at which the first answer arrived, or nil if none did.
     private(set) var end: HistoryInstant?
-    /// The first answer to come, as if it were no replay.
+    /// The first answer received, with its replay flag cleared.
     private(set) var answer: Answer?
-    /// Calls whose answer was said to be the first one.
+    /// The calls whose answer wasn't marked as a replay.
     private(set) var firsts: [CallID] = []
-    /// Calls with another answer than the first to come.
+    /// The calls whose answer differs from the first answer.
     private(set) var differing: [CallID] = []
 
     var id: RequestID { requested.id }
@@ -80,7 +80,7 @@ struct ObservedRequest: Sendable {
         add(call)
     }
 
-    /// Takes in another call.
+    /// Adds another call that sent this request.
     fileprivate mutating func add(_ call: HistoryCall) {
         calls.append(call.id)
         begin = min(begin, call.invokedAt)
@@ -125,8 +125,7 @@ struct ObservedRead: Sendable {
     let report: ReadReport
     let begin: HistoryInstant
     let end: HistoryInstant
-    /// Everything acknowledged before this instant must be in the answer; nil when nothing was
-    /// promised.
+    /// The answer must include everything acknowledged before this instant, or is unconstrained if this is nil.
     let completeAsOf: HistoryInstant?
 
     fileprivate init(
@@ -143,8 +142,8 @@ struct ObservedRead: Sendable {
         self.report = report
         begin = call.invokedAt
         self.end = end
-        // The node computed the age during the call, so its state is complete at least as of the
-        // call's beginning less the age.
+        // The node computed the staleness bound during the call, so its state is complete at least as of the call's
+        // start minus that bound.
         var staleness = report.claimedStaleness
         switch promise {
         case .linearizable: staleness = 0
@@ -165,8 +164,9 @@ extension Answer {
 }
 
 extension UInt64 {
-    /// The time that passes while a clock that runs so many millionths slow shows this; rounded up,
-    /// saturating.
+    /// Returns the true time that passes while a clock that runs `ppm` parts per million slow shows this duration.
+    ///
+    /// The result is rounded up, and saturates.
     fileprivate func stretched(byPPM ppm: UInt64) -> UInt64 {
         guard ppm < 1_000_000 else { return .max }
         let (high, low) = multipliedFullWidth(by: 1_000_000)
@@ -178,6 +178,6 @@ extension UInt64 {
 }
 
 extension Ledger.Actor {
-    /// Who asks makes no difference to an answer.
+    /// A placeholder actor, since the actor makes no difference to an answer.
     static let anyone = Self(unchecked: "anyone")
 }

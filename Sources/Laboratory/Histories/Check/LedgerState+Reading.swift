@@ -1,7 +1,7 @@
 package import Ledger
 
 extension InMemoryLedgerState {
-    /// What a read would find.
+    /// Returns the value that a read of `subject` would find in this state.
     package func value(of subject: ReadSubject) -> ReadValue {
         switch subject {
         case .level(let sku, let location):
@@ -24,7 +24,7 @@ extension InMemoryLedgerState {
         return LevelKey(location: location, item: item)
     }
 
-    /// Where the item has ever had stock, by location id.
+    /// Returns the item's levels that have ever changed, ordered by location id.
     private func levels(of sku: SKU) -> [(location: Location, view: LevelView)] {
         (1...max(header.lastLocationKey, 1))
             .compactMap { location(LocationKey($0)) }

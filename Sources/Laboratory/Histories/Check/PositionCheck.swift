@@ -1,11 +1,9 @@
 import Ledger
 
-/// Positions and log times are consistent with each other, with the order in which things happened,
-/// and with what reads promised.
+/// Checks that positions and log times agree with each other, with real-time order, and with the reads' guarantees.
 ///
-/// The place of an entry in the log is its place in the one order of everything, so whatever returned
-/// before something else began comes before it. Positions are in every answer, which makes this check
-/// cheap, and it sees across all keys at once.
+/// The log orders all operations, so a call that returned before another began must have the earlier position. Every
+/// answer has a position, so this check is cheap and covers all keys at once.
 struct PositionCheck {
     /// A log position that a client observed during an interval of time.
     private struct Observation {
@@ -15,26 +13,25 @@ struct PositionCheck {
         let end: HistoryInstant
     }
 
-    /// Something that must lie beyond everything seen before an instant.
+    /// A call whose position must not precede any position that was observed before a given instant.
     private struct Demand {
         let kind: HistoryFault.Kind
         let call: CallID
         let position: Position
         let begin: HistoryInstant
-        /// What returned before this must be included.
+        /// The call must include everything that returned before this instant.
         let since: HistoryInstant
-        /// Whether it has to come after, or may show the same position.
+        /// Whether the call is a write, whose position must be greater, while a read's may be equal.
         let isWrite: Bool
     }
 
     let indexed: IndexedHistory
 
-    /// Everything that is wrong.
     func faults() -> [HistoryFault] {
         orderFaults() + sharedFaults() + logTimeFaults() + promiseFaults()
     }
 
-    /// Writes in the order of their positions: requests and refused ids.
+    /// All answered writes, including refusals of a reused id, in position order.
     private var writes: [(call: CallID, answer: Answer)] {
         let requests = indexed.requests.compactMap { request in
             request.answer.map { (call: request.calls[0], answer: $0) }

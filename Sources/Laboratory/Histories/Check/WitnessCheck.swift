@@ -1,16 +1,13 @@
 import Ledger
 
-/// Replays all commands in the order of their positions through the ledger's own rules: every answer,
-/// and every read at its position, must come out as it was told.
+/// Replays all commands in position order through the ledger's own rules, and compares every answer and read.
 ///
-/// Positions name one order, the witness; if the cluster is right, it is a linearization. The check is
-/// cheap and exact, and it sees what the search can't, such as stale reads of any age; but it believes
-/// the positions, which the search does not.
-///
-/// Some things happen that no client sees. Where a command may have been applied without an answer, the
-/// part of the history that shares variables with it is not judged here. Ticks let holds expire between
-/// two known entries; where an answer asks for it, and log times and positions leave room for it, that is
-/// taken to have happened.
+/// The positions define one order, the witness, which is a linearization if the cluster is correct. The check is cheap
+/// and exact, and covers what the search can't, such as reads of any staleness. Unlike the search, it trusts the
+/// positions.
+/// Clients don't see everything. If a command may have been applied without an answer, the part of the history that
+/// shares variables with it is skipped. Ticks can expire holds between two known entries. The check assumes such a tick
+/// where an answer requires one, and the log times and positions allow it.
 struct WitnessCheck {
     /// An entry or a read that a client observed at a log position.
     private struct Observation {
@@ -22,7 +19,7 @@ struct WitnessCheck {
         let position: Position
         let call: CallID
         let content: Content
-        /// The log time of the next known entry after it.
+        /// The log time of the next known entry after this observation.
         var nextLogTime: LogTime?
 
         var isRead: Bool {
@@ -33,7 +30,7 @@ struct WitnessCheck {
     let indexed: IndexedHistory
     let problem: SearchProblem
 
-    /// Everything that is wrong, once for every part of the history.
+    /// Returns the first fault of each independent part of the history.
     func faults() -> [HistoryFault] {
         guard canBeSplit || indexed.requests.allSatisfy({ $0.answer != nil }) else { return [] }
         var faults: [HistoryFault] = []
@@ -50,7 +47,7 @@ struct WitnessCheck {
                 guard observation.position > state.header.position,
                     observed.logTime > state.header.logTime
                 else {
-                    // Positions or log times contradict each other, which is for another check to tell.
+                    // Positions or log times contradict each other, which `PositionCheck` reports.
                     return faults
                 }
                 if !replay(request, observed, on: &state), trust.has(observation.call) {
@@ -73,8 +70,9 @@ struct WitnessCheck {
         return faults
     }
 
-    /// Whether it is known which commands have to do with each other: of those without a model it is
-    /// not, so that one that was not answered could explain anything.
+    /// Whether the history can be split into independent parts, which requires a model of every command.
+    ///
+    /// An unanswered command without a model could have affected anything.
     private var canBeSplit: Bool { indexed.requests.allSatisfy(\.command.isModelled) }
 
     private func observations() -> [Observation] {
@@ -106,7 +104,7 @@ struct WitnessCheck {
                 )
             }
         }
-        // A read shows what the entry at its position did.
+        // Sort a read after the entry at the same position, because it sees that entry's effect.
         observations.sort { first, second in
             (first.position, first.isRead ? 1 : 0, first.call)
                 < (second.position, second.isRead ? 1 : 0, second.call)
@@ -135,8 +133,10 @@ struct WitnessCheck {
 
     // MARK: - Replaying
 
-    /// Applies a command; where more holds may be due than one entry lets expire, with as many unseen
-    /// ticks before it as its answer asks for.
+    /// Applies a command, and returns whether it gets the observed answer.
+    ///
+    /// If more holds are due than one entry expires, as many unseen ticks are inserted before it as its answer
+    /// requires.
     private func replay(
         _ request: Request,
         _ observed: Answer,
@@ -155,7 +155,7 @@ struct WitnessCheck {
             ticked.header.position.rawValue + 1 < observed.position.rawValue
         {
             ticked.tick(at: eve)
-            // The next tick comes just after, as far as expiry is concerned at the same time.
+            // Reset the log time, because the next tick follows so closely that the same holds are due.
             ticked.header.logTime = before.header.logTime
             state = ticked
             if state.apply(request, observed) == observed { return true }
@@ -164,13 +164,13 @@ struct WitnessCheck {
         return false
     }
 
-    /// Small portions leave a crowd of holds at any count: the fewest have ended that explain the answer.
+    /// Replays a command while paced expiry works through a backlog, expiring the fewest holds that explain its answer.
     private func replayDuringBurst(
         _ request: Request,
         _ observed: Answer,
         on state: inout InMemoryLedgerState
     ) -> Bool {
-        // As if an entry had come just before and left them, so that this one ends the fewest.
+        // Pretend that an entry just before this one left a backlog, so that this entry expires the fewest holds.
         state.header.logTime = LogTime(microseconds: observed.logTime.microseconds - 1)
         let fitting = state.endingHolds(dueBy: observed.logTime) { state in
             var state = state
@@ -180,9 +180,9 @@ struct WitnessCheck {
         return state.apply(request, observed, isPaced: true) == observed
     }
 
-    /// Reads at one position, which saw one state; gives those that come out otherwise than told.
+    /// Checks the reads at one position, which all saw the same state, and returns those that disagree with it.
     ///
-    /// Where holds may have expired unseen by then, as many have as all the answers together ask for.
+    /// If holds may have expired unseen, as many are expired as all the answers together require.
     private func replay(
         _ reads: ArraySlice<Observation>,
         on state: inout InMemoryLedgerState,
@@ -201,7 +201,7 @@ struct WitnessCheck {
         }
     }
 
-    /// The state after the fewest unseen expiries that make all reads come out as told; nil if none do.
+    /// Returns the state after the fewest unseen expiries that explain all reads, or nil if none does.
     private func ticked(
         _ state: InMemoryLedgerState,
         until reads: [Observation]
@@ -221,7 +221,7 @@ struct WitnessCheck {
             let time = max(due, LogTime(microseconds: state.header.logTime.microseconds + 1))
             if let next = read.nextLogTime, time >= next { return nil }
             if let latest = problem.logTimes.latest, time > latest { return nil }
-            // One entry may let several expire: this one, instead of the one tried before.
+            // One tick may expire several holds, so this tick replaces the one tried before.
             ticked.header = state.header
             ticked.header.journalSequence = UInt64(ticked.journal.count)
             ticked.tick(at: time)
@@ -241,8 +241,7 @@ struct WitnessCheck {
     }
 }
 
-/// The parts of a history that can still be judged: every command of theirs was answered, and nothing
-/// was wrong yet.
+/// Tracks the parts of a history that can still be checked: those with every command answered and no fault so far.
 private struct Trust {
     private var partOfCall: [CallID: Int] = [:]
     private var isLost: [Bool]
@@ -262,7 +261,7 @@ private struct Trust {
 }
 
 extension InMemoryLedgerState {
-    /// Applies a request where, and when, its answer says.
+    /// Applies a request at the position and log time of its observed answer.
     fileprivate mutating func apply(
         _ request: Request,
         _ observed: Answer,
@@ -274,7 +273,7 @@ extension InMemoryLedgerState {
         return LedgerRules.apply(entry, at: observed.position, to: &self, changes: &changes).answer
     }
 
-    /// The first state that fits, as one hold ends after the other; nil if none does.
+    /// Expires due holds one at a time, and returns the first state that satisfies `fits`, or nil if none does.
     fileprivate func endingHolds(dueBy time: LogTime, until fits: (Self) -> Bool) -> Self? {
         var state = self
         var changes = LedgerChanges()
@@ -285,7 +284,7 @@ extension InMemoryLedgerState {
         return state
     }
 
-    /// An entry that only lets holds expire.
+    /// Applies a tick, an entry that only expires holds.
     fileprivate mutating func tick(at time: LogTime) {
         var changes = LedgerChanges()
         _ = LedgerRules.apply(

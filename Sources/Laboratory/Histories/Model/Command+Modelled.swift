@@ -1,10 +1,10 @@
 import Ledger
 
 extension Command {
-    /// Whether the model knows what the command does.
+    /// Whether the search's model knows what this command does.
     ///
-    /// What it does not know is judged by the other checks alone, and the search says that it is
-    /// undecided: it never takes a history for right without having looked at all of it.
+    /// A history with any other command is verified by the other checks only. The search reports it as undecided, so
+    /// that it never passes a history that it hasn't fully examined.
     var isModelled: Bool {
         switch self {
         case .upsertItem(let command): command.fields.isEmpty

@@ -1,19 +1,18 @@
-/// 128 bits that stand for a set of facts, kept up to date as facts come and go.
+/// An incremental 128-bit hash of a set of elements, each of which is a `Fingerprint.Fact`.
 ///
-/// Each fact contributes bits of its own, and all contributions are combined by exclusive or. Two
-/// different sets have the same bits with a chance of 2⁻¹²⁸, so that a search of a billion
-/// configurations mistakes one for another with a chance below 2⁻⁶⁸.
+/// The elements' hashes are combined by exclusive or. Two different sets collide with a probability of 2⁻¹²⁸, so a
+/// search of a billion configurations confuses two of them with a probability below 2⁻⁶⁸.
 struct Fingerprint: Hashable, Sendable {
     private var first: UInt64 = 0
     private var second: UInt64 = 0
 
-    /// Adds a fact, or takes it away again.
+    /// Adds an element to the set, or removes it if it is present.
     mutating func toggle(_ fact: Fact) {
         first ^= fact.first
         second ^= fact.second
     }
 
-    /// The facts of both, which must have none in common.
+    /// Returns the fingerprint of the union of two sets, which must be disjoint.
     func union(_ other: Fingerprint) -> Fingerprint {
         var union = self
         union.first ^= other.first
@@ -21,19 +20,19 @@ struct Fingerprint: Hashable, Sendable {
         return union
     }
 
-    /// The contribution of one fact, made of its parts.
+    /// The hash of one element of the set, built from the element's parts.
     struct Fact {
         fileprivate private(set) var first: UInt64
         fileprivate private(set) var second: UInt64
 
-        /// A fact about something; facts of different kinds never share a kind's number.
+        /// Starts the hash of an element with its kind and its index.
         init(_ kind: Kind, _ index: Int) {
             first = 0x9E37_79B9_7F4A_7C15 &* (UInt64(bitPattern: Int64(index)) &+ 1)
             second = 0xC2B2_AE3D_27D4_EB4F &* (UInt64(bitPattern: Int64(index)) &+ 1)
             add(kind.rawValue)
         }
 
-        /// Adds the next part; the order of parts matters.
+        /// Mixes the next part into the hash, which depends on the order of the parts.
         mutating func add(_ part: UInt64) {
             first = Self.mixed((first ^ part) &+ 0x9E37_79B9_7F4A_7C15)
             second = Self.mixed((second &+ part) ^ 0x1656_67B1_9E37_79F9)
@@ -41,7 +40,7 @@ struct Fingerprint: Hashable, Sendable {
 
         mutating func add(_ part: Int64) { add(UInt64(bitPattern: part)) }
 
-        /// The finalizer of SplitMix64: every bit of the input changes half of the output's.
+        /// Applies the SplitMix64 finalizer, in which each input bit changes about half of the output bits.
         private static func mixed(_ word: UInt64) -> UInt64 {
             var word = word
             word = (word ^ word >> 30) &* 0xBF58_476D_1CE4_E5B9
@@ -50,7 +49,7 @@ struct Fingerprint: Hashable, Sendable {
         }
     }
 
-    /// What facts are about.
+    /// The kinds of element in a fingerprint.
     enum Kind: UInt64 {
         case done = 1
         case level

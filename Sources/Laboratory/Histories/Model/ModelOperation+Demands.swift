@@ -1,14 +1,16 @@
 import Ledger
 
-/// What an operation needs of a variable, as far as versions tell.
+/// An upper bound that an operation's observed answer puts on a variable's version.
 struct VersionDemand: Equatable {
     let slot: Slot
-    /// The operation can't come after the variable has had a greater version.
+    /// The operation can't take effect once the variable's version exceeds this.
     let versionMax: UInt64
 }
 
-/// Versions only rise, and answers show them. So once a variable's version is beyond what an operation was
-/// told, that operation can never come, and a search that has got there need not go on.
+/// Derives version bounds from answers, to prune the search.
+///
+/// Versions only rise. Once a variable's version exceeds the one in an operation's answer, that operation can never be
+/// placed, and the search can backtrack.
 extension ModelOperation {
     var demands: [VersionDemand] {
         switch action {
@@ -28,7 +30,7 @@ extension ModelCommand {
         case (.receive(let lines), .levels(let views)), (.adjust(let lines, _), .levels(let views)),
             (.sell(let lines), .levels(let views)):
             zip(lines, views).map { line, view in
-                // Nothing moved, nothing changed.
+                // A line of zero units leaves the version unchanged.
                 line.quantity == 0
                     ? VersionDemand(slot: line.place.level, versionMax: view.level.version)
                     : VersionDemand(line.place.level, before: view.level.version)
@@ -60,7 +62,7 @@ extension ModelRead {
         }
     }
 
-    /// A level that is not shown has never changed.
+    /// Returns the version bounds of an item's levels, where a level missing from the answer must be at version 0.
     private static func demands(_ named: [NamedLevel], _ observed: [LevelView]) -> [VersionDemand] {
         named.map { level in
             let view = observed.first { $0.location == level.location }
@@ -70,7 +72,7 @@ extension ModelRead {
 }
 
 extension VersionDemand {
-    /// The operation itself makes the version.
+    /// Creates the bound for an operation that itself raises the variable to `version`.
     fileprivate init(_ slot: Slot, before version: UInt64) {
         self.init(slot: slot, versionMax: version == 0 ? 0 : version - 1)
     }

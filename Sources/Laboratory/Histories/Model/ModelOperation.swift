@@ -3,36 +3,36 @@ import Ledger
 /// One operation of a history, prepared for the model: names are replaced by slots.
 struct ModelOperation: Sendable {
     enum Action: Sendable {
-        /// A command and what its client was told; nil when nobody knows whether it was applied.
+        /// A command and the outcome that its client received, or nil if the client got no answer.
         case command(ModelCommand, observed: Outcome?)
-        /// An id was refused because it belongs to another command.
+        /// A call that was refused because its request id belongs to another command.
         case reuse
-        /// A read and what it found.
+        /// A read and its result.
         case read(ModelRead)
     }
 
-    /// A request id under which several commands came.
+    /// A request id that was used for several different commands.
     struct SharedIdentity: Sendable {
         let slot: Slot
-        /// The number of this operation's command among them.
+        /// The index of this operation's command among the commands that share the id.
         let command: Int
     }
 
-    /// The call to look at.
+    /// The call that a fault report names for this operation.
     let call: CallID
     let begin: HistoryInstant
-    /// Nil: it may take effect at any time from its beginning on, or never.
+    /// The time of the operation's return, or nil if it may take effect at any time after `begin`, or never.
     let end: HistoryInstant?
-    /// The time of its entry in the log, where an answer told it.
+    /// The log time of the operation's entry, if an answer reported it.
     let logTime: LogTime?
-    /// Where to try it first, by position; says nothing about what is right.
+    /// A sort key from the log position, which orders the search's attempts but never affects its verdict.
     let hint: UInt64
     let action: Action
     let identity: SharedIdentity?
-    /// Everything that it may read or change, in order.
+    /// The slots that the operation may read or change, sorted.
     let footprint: [Slot]
 
-    /// Whether it leaves everything as it is, as reads and refusals do.
+    /// Whether the operation leaves the state unchanged, as reads and refusals do.
     var isPassive: Bool {
         switch action {
         case .read, .reuse: true
@@ -42,7 +42,7 @@ struct ModelOperation: Sendable {
     }
 }
 
-/// A command with slots in the place of names.
+/// A command whose names are replaced by slots.
 enum ModelCommand: Sendable {
     case upsertItem(Slot, UpsertItem, levels: [Slot])
     case upsertLocation(Slot, UpsertLocation, levels: [Slot])
@@ -54,9 +54,9 @@ enum ModelCommand: Sendable {
     case confirm(Slot, Confirm, places: [ModelLevel])
     case fulfill(Slot, Fulfill)
     case release(Slot, Release)
-    /// The model does not know what it does; a history with one is not searched.
+    /// A command that the model doesn't know, which prevents the history from being searched.
     case unmodelled
-    /// It breaks a limit, whatever the ledger holds.
+    /// A command that fails validation, whatever the ledger's state.
     case malformed(FieldViolation)
 }
 
@@ -69,7 +69,7 @@ struct ModelLevel: Sendable {
     let locationStatus: CatalogueLookup<LocationStatus>
 }
 
-/// All units that a command names of one level.
+/// The total quantity that a command names for one level.
 struct ModelLine: Sendable {
     let place: ModelLevel
     let quantity: Quantity
@@ -97,7 +97,7 @@ enum LocationStatus: Sendable {
     case closed
 }
 
-/// A read with slots in the place of names, and what it found.
+/// A read whose names are replaced by slots, with its observed result.
 enum ModelRead: Sendable {
     case level(ModelLevel, StockLevel?)
     case item(Slot, [NamedLevel], Item?, [LevelView])
@@ -106,21 +106,21 @@ enum ModelRead: Sendable {
     case availability([ModelAvailability])
 }
 
-/// A level and its names.
+/// A level's slot, with its SKU and location.
 struct NamedLevel: Sendable {
     let sku: SKU
     let location: LocationID
     let slot: Slot
 }
 
-/// One item of a read of availability.
+/// One item of an availability read.
 struct ModelAvailability: Sendable {
     let item: Slot
     /// All levels of the item that are named in the history.
     let levels: [NamedLevel]
     /// The locations of the levels.
     let locations: [CatalogueLookup<Location?>]
-    /// The location asked for.
+    /// The location to which the read was restricted, if any.
     let only: LocationID?
     let observed: AvailabilityReport
 }

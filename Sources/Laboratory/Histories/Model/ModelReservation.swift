@@ -2,26 +2,26 @@ import Ledger
 
 /// A reservation in the model.
 ///
-/// Its times are known when the answer that made them is; when a client never got it, they lie in
-/// the dark until another answer shows them.
+/// Its expiry times are known if the client received the answer that set them. Otherwise they are unknown until another
+/// answer shows them.
 struct ModelReservation: Sendable {
-    /// As an answer would show it; times that are not known are 0.
+    /// The reservation as an answer would show it, with 0 for unknown times.
     var reservation: Reservation
-    /// The levels of its lines, in their order.
+    /// The level of each line, in line order.
     let levels: [Slot]
-    /// The operation that created it, and the one that confirmed it; they settle everything in it that
-    /// the fingerprint does not name.
+    /// The operation that created the reservation, which with `confirmer` determines all fields that aren't
+    /// fingerprinted.
     let creator: Int
     var confirmer = -1
     var knowsExpireTime: Bool
     var knowsMaxExpireTime: Bool
-    /// When it is held: it does not expire before this; its expiry itself, when that is known.
+    /// The earliest time at which the hold can expire, which is the exact time if that is known.
     var earliestExpiry: LogTime
 
-    /// Whether it is held, and so expires one day.
+    /// Whether the reservation is an unconfirmed hold, which can expire.
     var isHeld: Bool { reservation.state == .held }
 
-    /// Whether an answer shows this reservation; takes over what the answer knows better.
+    /// Returns whether an observed reservation matches this one, and if so learns any unknown times from it.
     mutating func accept(_ observed: Reservation) -> Bool {
         var expected = reservation
         if !knowsExpireTime {
@@ -40,7 +40,7 @@ struct ModelReservation: Sendable {
         return true
     }
 
-    /// What distinguishes it from other states of the same reservation.
+    /// Returns the fingerprint element that distinguishes this state of the reservation from its other states.
     func fact(_ slot: Slot) -> Fingerprint.Fact {
         var fact = Fingerprint.Fact(.reservation, slot.index)
         fact.add(Int64(creator))

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Items and locations.
+/// The model's rules for creating and updating items and locations.
 extension ModelState {
     func upsert(
         _ command: UpsertItem,
@@ -64,7 +64,7 @@ extension ModelState {
 }
 
 extension Location {
-    /// What an upsert leaves behind.
+    /// Creates the location that an upsert produces.
     init(_ command: UpsertLocation, version: UInt64) {
         self.init(
             id: command.id,

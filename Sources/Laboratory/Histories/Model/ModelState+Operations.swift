@@ -1,18 +1,18 @@
 import Ledger
 
-/// When an operation's entry was applied, by the ledger's own time.
+/// The log time at which an operation's entry was applied, as far as it is known.
 struct ModelMoment {
-    /// Where an answer told it.
+    /// The exact log time, if an answer reported it.
     let logTime: LogTime?
-    /// It was not earlier than this.
+    /// A lower bound on the log time.
     let earliest: LogTime
 }
 
 extension ModelState {
-    /// Executes an operation if it would do now what its client was told; else leaves the changes that
-    /// it began to make, for its caller to take back.
+    /// Executes an operation, and returns whether its result matches what the client observed.
     ///
-    /// One whose client was told nothing must succeed: had it been refused, it would have done nothing.
+    /// On a mismatch, the caller must undo any partial changes. An unanswered operation matches only if it succeeds,
+    /// because a refused one would have had no effect.
     func execute(
         _ operation: ModelOperation,
         number: Int,
@@ -31,7 +31,7 @@ extension ModelState {
             guard identities[identity.slot.index] == nil else { return false }
             set(identity: identity.command, at: identity.slot)
             if execute(command, observed, number, moment) { return true }
-            // Refused and never told: the id is taken all the same.
+            // An unanswered command that was refused still uses up its request id.
             return observed == nil
         }
     }
@@ -88,7 +88,7 @@ extension ModelState {
         return outcome == observed
     }
 
-    /// Stores what became of a reservation, if that is what was told.
+    /// Stores the changed reservation, and returns true, if the result matches the observed outcome.
     private func keep(
         _ result: Result<ModelReservation, ModelRefusal>,
         at slot: Slot,

@@ -1,8 +1,8 @@
 import Ledger
 
-/// What reads find.
+/// Compares the results of reads with the model.
 extension ModelState {
-    /// Whether a read would find now what it found; takes over what the answer knows better.
+    /// Returns whether a read's observed result matches the model, and learns any unknown expiry times from it.
     func accepts(_ read: ModelRead) -> Bool {
         switch read {
         case .level(let place, let observed):
@@ -32,7 +32,7 @@ extension ModelState {
         return true
     }
 
-    /// The levels that ever had any stock, by location.
+    /// Returns the levels that have ever changed, ordered by location.
     private func views(of named: [NamedLevel]) -> [LevelView] {
         named.filter { levels[$0.slot.index].version > 0 }
             .sorted { $0.location < $1.location }

@@ -1,8 +1,8 @@
 import Ledger
 
-/// Holds and what becomes of them.
+/// The model's rules for reservations.
 extension ModelState {
-    /// Lets a hold expire: everything open is given back.
+    /// Expires a hold, which releases all its open units.
     func expire(_ slot: Slot) {
         guard var held = reservations[slot.index], held.isHeld else {
             preconditionFailure("only what is held expires")
@@ -19,7 +19,7 @@ extension ModelState {
         apply(deltas)
     }
 
-    /// Takes a hold on all lines or none; what it replaces is given back before the check.
+    /// Reserves all lines or none, after releasing the units of the hold that it replaces.
     func reserve(
         _ command: Reserve,
         at slot: Slot,
@@ -69,7 +69,7 @@ extension ModelState {
         return .reservation(held.reservation)
     }
 
-    /// Why a hold cannot be extended; nil when it can.
+    /// Returns the reason why a hold cannot be extended, or nil if it can.
     func refusalToExtend(_ id: ReservationID, at slot: Slot) -> Refusal? {
         guard let held = reservations[slot.index] else { return .reservationNotFound(id) }
         switch held.reservation.state {
@@ -80,7 +80,7 @@ extension ModelState {
         }
     }
 
-    /// Confirms what is held, or takes what has expired once more.
+    /// Confirms a hold, and first reserves its units again if it has expired.
     func confirm(
         _ command: Confirm,
         at slot: Slot,
@@ -130,7 +130,7 @@ extension ModelState {
         return true
     }
 
-    /// Hands over or gives back what is open; no lines mean all of it.
+    /// Fulfils or releases open units of a reservation, or all of them if `lines` is empty.
     func settle(
         _ id: ReservationID,
         at slot: Slot,
@@ -169,7 +169,7 @@ extension ModelState {
     }
 }
 
-/// A refusal, where Swift asks for an error.
+/// Wraps a `Refusal` as an `Error`, for use in `Result`.
 struct ModelRefusal: Error {
     let refusal: Refusal
 
@@ -177,7 +177,7 @@ struct ModelRefusal: Error {
 }
 
 extension ModelDeltas {
-    /// Takes everything open out of the bucket that counts it.
+    /// Subtracts a reservation's open units from the reserved or allotted units of its levels.
     fileprivate mutating func giveBack(_ reservation: ModelReservation) {
         for (line, level) in zip(reservation.reservation.lines, reservation.levels) {
             addPromised(-line.open, to: reservation.reservation.owner, at: level)
@@ -222,20 +222,20 @@ extension ModelReservation {
 }
 
 extension Reservation {
-    /// Gives back everything that is open, in one change.
+    /// Releases all open units, as one new version.
     fileprivate mutating func settleAllOpen() {
         for index in lines.indices { lines[index].released += lines[index].open }
         version += 1
         closeIfDone()
     }
 
-    /// FULFILLED or RELEASED once nothing is open.
+    /// Marks the reservation as fulfilled or released once no units are open.
     fileprivate mutating func closeIfDone() {
         guard lines.allSatisfy({ $0.open == 0 }) else { return }
         state = lines.contains { $0.fulfilled > 0 } ? .fulfilled : .released
     }
 
-    /// What lines ask of each line here; a line that isn't here is open by 0.
+    /// Returns the requested quantity for each line of the reservation, or a refusal if it exceeds the open units.
     fileprivate func quantities(of requested: [StockLine]) -> Result<[Quantity], ModelRefusal> {
         guard !requested.isEmpty else { return .success(lines.map(\.open)) }
         var sums = lines.map { Shortage($0, open: $0.open) }

@@ -1,6 +1,6 @@
 import Ledger
 
-/// What a command does to the levels that it touches, before it is known whether it may.
+/// The changes that a command would make to levels, collected before the command is validated.
 struct ModelDeltas {
     struct Delta {
         let slot: Slot
@@ -10,14 +10,14 @@ struct ModelDeltas {
     }
 
     private(set) var deltas: [Delta] = []
-    /// Whether a level gets a version more even where its deltas cancel out.
+    /// Whether a level's version rises even if its deltas cancel out.
     var countsAsMoved = false
 
     mutating func addOnHand(_ quantity: Quantity, at slot: Slot) {
         change(slot) { $0.onHand += quantity }
     }
 
-    /// Counts units in the bucket of the owner: a store's are allotted, all others' reserved.
+    /// Adds promised units to a level: as allotted if the owner is a store, and otherwise as reserved.
     mutating func addPromised(_ quantity: Quantity, to owner: Owner, at slot: Slot) {
         change(slot) { delta in
             switch owner.kind {
@@ -27,7 +27,7 @@ struct ModelDeltas {
         }
     }
 
-    /// The level as the deltas would leave it; one version more if anything moved.
+    /// Returns the level with the deltas applied, and its version raised if anything changed.
     func applied(to level: StockLevel, at slot: Slot) -> StockLevel {
         guard let delta = deltas.first(where: { $0.slot == slot }) else { return level }
         var level = level
@@ -51,7 +51,7 @@ struct ModelDeltas {
     }
 }
 
-/// What stock is to be moved for; the catalogue does not allow everything everywhere.
+/// The purpose of a stock movement, which decides whether a draining location allows it.
 enum ModelPurpose {
     case promise
     case take
@@ -59,7 +59,7 @@ enum ModelPurpose {
     case correct
 }
 
-/// Stock that comes, goes, or is corrected.
+/// The model's rules for receiving, selling and adjusting stock.
 extension ModelState {
     func apply(_ deltas: ModelDeltas) {
         for delta in deltas.deltas {
@@ -68,7 +68,7 @@ extension ModelState {
         }
     }
 
-    /// Moves what is on hand, all lines or none.
+    /// Changes the units on hand for all lines, or for none.
     func move(
         _ lines: [ModelLine],
         sign: Quantity,
@@ -93,7 +93,7 @@ extension ModelState {
         return .levels(views)
     }
 
-    /// Lines that can't be had in full, on top of what is done already.
+    /// Returns a refusal that lists the lines with too little stock once `deltas` are applied, or nil.
     func shortage(of lines: [ModelLine], _ deltas: ModelDeltas) -> Refusal? {
         let shortages = lines.compactMap { line -> Shortage? in
             let place = line.place
@@ -110,7 +110,7 @@ extension ModelState {
         return shortages.isEmpty ? nil : .insufficientStock(shortages)
     }
 
-    /// Why the catalogue does not allow it, by the first place that is wrong.
+    /// Returns the refusal for the first level whose item or location doesn't allow the movement, or nil.
     func refusal(of places: [ModelLevel], for purpose: ModelPurpose) -> Refusal? {
         for place in places {
             let location = standing(place.locationStatus)

@@ -1,13 +1,12 @@
 import Ledger
 
-/// The ledger as its clients see it, written down a second time and independently of the rules that
-/// the nodes run: levels, reservations, the catalogue.
+/// A model of the ledger's levels, reservations and catalogue, written independently of the rules that the nodes run.
 ///
-/// Every change is noted, so that a search can take it back, and its fingerprint is kept up to date.
+/// Every change is logged, so that the search can undo it, and updates the state's fingerprint.
 final class ModelState {
     struct ModelItem: Sendable {
         var item: Item
-        /// The operation that wrote it.
+        /// The index of the operation that wrote the item.
         var writer: Int
     }
 
@@ -16,7 +15,7 @@ final class ModelState {
         var writer: Int
     }
 
-    /// What a change replaced.
+    /// An undo record: the value that a change replaced.
     private enum Replaced: Sendable {
         case level(Slot, StockLevel)
         case reservation(Slot, ModelReservation?)
@@ -37,17 +36,17 @@ final class ModelState {
     private(set) var reservations: [ModelReservation?]
     private(set) var items: [ModelItem?]
     private(set) var locations: [ModelLocation?]
-    /// The number of the command that a shared request id belongs to.
+    /// For each shared request id, the index of the command that used it first.
     private(set) var identities: [Int?]
-    /// By level: the slots of HELD reservations with a line there, in no particular order.
+    /// For each level, the slots of the holds that have a line there, in no particular order.
     private(set) var holds: [[Slot]]
     private(set) var fingerprint = Fingerprint()
-    /// By variable: when it was last changed, forth or back, by a clock that only goes forth.
+    /// For each variable, the value of `clock` at its last change or undo.
     private(set) var touchedAt: [Int]
     private(set) var clock = 0
     private var replaced: [Replaced] = []
 
-    /// An empty ledger with room for so many variables.
+    /// Creates an empty ledger with `count` variables.
     init(variables count: Int) {
         levels = Array(repeating: StockLevel(), count: count)
         reservations = Array(repeating: nil, count: count)
@@ -85,22 +84,22 @@ final class ModelState {
         put(identity: identity, at: slot)
     }
 
-    /// How many changes were made and not taken back.
+    /// The number of changes that have been made and not undone.
     var changeCount: Int { replaced.count }
 
-    /// What has changed since there were so many changes.
+    /// Returns the slots that have changed since `changeCount` was `count`.
     func changed(since count: Int) -> [Slot] { replaced[count...].map(\.slot) }
 
-    /// The version of what is at a slot; 0 before there is anything.
+    /// Returns the version of the variable at a slot, or 0 if it doesn't exist yet.
     func version(of slot: Slot) -> UInt64 {
-        // A slot is of one kind.
+        // A slot holds only one kind of variable, so the other terms are 0.
         levels[slot.index].version
             + (reservations[slot.index]?.reservation.version ?? 0)
             + (items[slot.index]?.item.version ?? 0)
             + (locations[slot.index]?.location.version ?? 0)
     }
 
-    /// Takes changes back, the latest first, until so many are left.
+    /// Undoes changes, the latest first, until `count` remain.
     func rewind(to count: Int) {
         while replaced.count > count, let change = replaced.popLast() {
             switch change {
@@ -186,7 +185,7 @@ final class ModelState {
         return fact
     }
 
-    /// What an operation wrote is settled by the operation and the version.
+    /// Returns the fingerprint element of an item or a location, whose content follows from its writer and version.
     private static func fact(
         _ kind: Fingerprint.Kind,
         _ slot: Slot,

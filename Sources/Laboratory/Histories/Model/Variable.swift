@@ -1,17 +1,17 @@
 import Ledger
 
-/// Something that operations read and change, as clients see it.
+/// A piece of ledger state that operations read and change.
 enum Variable: Hashable, Sendable {
-    /// On hand and reserved, of an item at a location.
+    /// The stock of an item at a location.
     case level(SKU, LocationID)
     case reservation(ReservationID)
     case item(SKU)
     case location(LocationID)
-    /// Which command a request id belongs to, where more than one came under it.
+    /// The command that owns a request id, for ids that were used with several commands.
     case identity(RequestID)
 }
 
-/// The place of a variable in the model's arrays.
+/// The index of a variable in the model's arrays.
 struct Slot: Hashable, Comparable, Sendable {
     let index: Int
 
@@ -23,7 +23,7 @@ struct VariableTable: Sendable {
     private(set) var variables: [Variable] = []
     private var slots: [Variable: Slot] = [:]
 
-    /// The place of a variable, given at its first use.
+    /// Returns a variable's slot, which is assigned at its first use.
     mutating func slot(_ variable: Variable) -> Slot {
         if let slot = slots[variable] { return slot }
         let slot = Slot(index: variables.count)
@@ -32,7 +32,7 @@ struct VariableTable: Sendable {
         return slot
     }
 
-    /// The levels that are named anywhere in the history and of which this is true, in order.
+    /// Returns the slots of all levels in the history that match the predicate, in slot order.
     func levels(where isMeant: (SKU, LocationID) -> Bool) -> [Slot] {
         variables.indices.compactMap { index in
             guard case .level(let sku, let location) = variables[index], isMeant(sku, location)

@@ -1,8 +1,8 @@
 package import Ledger
 
-/// Names a call within its history.
+/// Identifies a call within its history.
 package struct CallID: Hashable, Comparable, Sendable {
-    /// 0, 1, 2, … in the order in which calls were recorded.
+    /// The call's index, counted from 0 in recording order.
     package let rawValue: Int
 
     init(_ rawValue: Int) { self.rawValue = rawValue }
@@ -10,30 +10,28 @@ package struct CallID: Hashable, Comparable, Sendable {
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// What became of a call, as far as its client knows.
+/// The outcome of a call, as far as its client knows.
 package enum CallOutcome: Equatable, Sendable {
-    /// The ledger's answer: done, or refused by a rule of the business.
+    /// The ledger's answer, which is a success or a refusal by a business rule.
     case answered(Answer)
     /// The answer to a read.
     case read(ReadReport)
-    /// It certainly never reaches the log, or it was a read that found nobody to answer.
+    /// The command certainly never reached the log, or no node answered the read.
     case notApplied
-    /// It may take effect at any later time, or never.
+    /// The command may take effect at any later time, or never.
     case unknown
 }
 
 /// One call of a client, from its invocation to its return.
 package struct HistoryCall: Equatable, Sendable {
-    /// Its name.
     package let id: CallID
-    /// Who called.
+    /// The number of the client that made the call.
     package let client: Int
-    /// What was asked for.
     package let operation: HistoryOperation
-    /// Just before it was sent.
+    /// The time just before the call was sent.
     package let invokedAt: HistoryInstant
-    /// When the client knew; nil while it doesn't.
+    /// The time at which the client learned the outcome, or nil while the call is in flight.
     package internal(set) var returnedAt: HistoryInstant?
-    /// What the client knew then.
+    /// The outcome as the client knows it, which is `unknown` while the call is in flight.
     package internal(set) var outcome: CallOutcome
 }

@@ -1,8 +1,9 @@
-/// A reading of the one monotonic clock that a whole history is written by.
+/// A reading of the single monotonic clock that timestamps a whole history.
 ///
-/// Simulated or real, it runs at the rate of true time: ages that nodes claim are compared with it.
+/// Whether simulated or real, the clock must run at the true rate, because the nodes' staleness bounds are compared
+/// with it.
 package struct HistoryInstant: Hashable, Comparable, Sendable {
-    /// Nanoseconds since any moment, the same one for the whole history.
+    /// Nanoseconds since an arbitrary origin, which is the same for the whole history.
     package let nanoseconds: UInt64
 
     package init(nanoseconds: UInt64) { self.nanoseconds = nanoseconds }
@@ -11,7 +12,7 @@ package struct HistoryInstant: Hashable, Comparable, Sendable {
         left.nanoseconds < right.nanoseconds
     }
 
-    /// So much earlier, but not before the clock's first reading.
+    /// Returns the instant `duration` nanoseconds earlier, clamped at zero.
     func earlier(by duration: UInt64) -> HistoryInstant {
         HistoryInstant(nanoseconds: nanoseconds < duration ? 0 : nanoseconds - duration)
     }

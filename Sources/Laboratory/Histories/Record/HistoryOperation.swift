@@ -1,14 +1,14 @@
 package import Ledger
 
-/// What a client asks for.
+/// A client's request: a write or a read.
 package enum HistoryOperation: Equatable, Sendable {
-    /// A change, with the identity under which it is done at most once.
+    /// A write, with the request id under which it is applied at most once.
     case command(Request)
-    /// A question, and what the answer is to promise about its age.
+    /// A read, with its consistency level.
     case read(ReadSubject, ReadPromise)
 }
 
-/// What a read asks about.
+/// The data that a read asks for.
 package enum ReadSubject: Equatable, Sendable {
     /// The exact stock of an item at a location.
     case level(SKU, LocationID)
@@ -16,18 +16,18 @@ package enum ReadSubject: Equatable, Sendable {
     case item(SKU)
     case location(LocationID)
     case reservation(ReservationID)
-    /// What may be sold of some items, at a location or everywhere, as of one position.
+    /// The availability of some items, at one location or at all, as of one position.
     case availability([SKU], at: LocationID?)
 }
 
-/// What the answer to a read must promise about its age.
+/// The consistency level that a read asks for.
 package enum ReadPromise: Equatable, Sendable {
-    /// A prefix of the log, however old.
+    /// The answer reflects some prefix of the log, however old.
     case stale
-    /// No older than so many nanoseconds.
+    /// The answer is out of date by at most this many nanoseconds.
     case bounded(maxStaleness: UInt64)
-    /// Includes everything up to a position.
+    /// The answer includes everything up to a position.
     case session(minPosition: Position)
-    /// Includes everything acknowledged before the read began.
+    /// The answer includes everything acknowledged before the read began.
     case linearizable
 }

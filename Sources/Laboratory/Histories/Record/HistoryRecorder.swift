@@ -1,15 +1,14 @@
-/// Writes down what clients ask a cluster and what they are told, to be judged afterwards.
+/// Records clients' calls to a cluster and their outcomes, to be checked afterwards.
 ///
-/// The history begins with an empty ledger: the commands that create the catalogue belong to it.
-/// A value, so that a copy is a history as of a moment.
+/// The history starts from an empty ledger, so it must include the commands that create the catalogue. This is a value
+/// type, so a copy is a snapshot of the history.
 package struct HistoryRecorder: Sendable {
     /// Every call, in the order of their ids.
     package private(set) var calls: [HistoryCall] = []
 
-    /// Nothing has happened yet.
     package init() {}
 
-    /// Begins a call; until it is completed its outcome is unknown.
+    /// Records the start of a call, whose outcome is unknown until it is completed.
     package mutating func invoke(
         client: Int,
         _ operation: HistoryOperation,
@@ -29,9 +28,8 @@ package struct HistoryRecorder: Sendable {
         return id
     }
 
-    /// Ends a call, once.
-    ///
-    /// - Precondition: The outcome is of the operation's kind, and no earlier than the invocation.
+    /// Records the outcome of a call, which may be done only once.
+    /// - Precondition: The outcome suits the operation's kind, and `instant` is no earlier than the invocation.
     package mutating func complete(
         _ id: CallID,
         _ outcome: CallOutcome,

@@ -2,11 +2,10 @@ package import Ledger
 
 /// The answer to a read.
 package struct ReadReport: Equatable, Sendable {
-    /// What was found.
     package var value: ReadValue
-    /// Everything up to here is in it, and nothing after; nil when it was not told, as in an error.
+    /// The log position that the answer reflects exactly, or nil if none was reported, as in an error.
     package var position: Position?
-    /// The upper bound on its age that was claimed, in nanoseconds; nil when it was said to be unknown.
+    /// The staleness bound that the node reported, in nanoseconds, or nil if the bound was unknown.
     package var claimedStaleness: UInt64?
 
     package init(value: ReadValue, position: Position?, claimedStaleness: UInt64?) {
@@ -16,22 +15,22 @@ package struct ReadReport: Equatable, Sendable {
     }
 }
 
-/// What a read found, by what it asked about.
+/// The result of a read, with one case for each kind of `ReadSubject`.
 package enum ReadValue: Equatable, Sendable {
-    /// Nil when the item or the location is unknown; all zeros where there never was any stock.
+    /// A level, which is nil for an unknown item or location, and all zeros if it never had stock.
     case level(StockLevel?)
-    /// Levels by location id; where there never was any stock is left out.
+    /// An item with its levels in location order, omitting locations that never had stock.
     case item(Item?, levels: [LevelView])
-    /// Nil when unknown.
+    /// A location, or nil if it doesn't exist.
     case location(Location?)
-    /// Nil when unknown.
+    /// A reservation, or nil if it doesn't exist.
     case reservation(Reservation?)
-    /// One for each SKU, in the order asked for.
+    /// One report for each SKU, in the requested order.
     case availability([AvailabilityReport])
 }
 
 extension ReadValue {
-    /// Whether it is what was told, as far as everything was told.
+    /// Returns whether this value matches an observed one, ignoring fields that the observed answer omitted.
     func agrees(with observed: ReadValue) -> Bool {
         guard case .availability(let found) = self, case .availability(let observed) = observed
         else {
@@ -42,9 +41,9 @@ extension ReadValue {
     }
 }
 
-/// What the digital channel was told of one item.
+/// The availability of one item, as reported to the digital channel.
 package struct AvailabilityReport: Equatable, Sendable {
-    /// In a word.
+    /// The coarse stock status that customers see.
     package enum Status: Equatable, Sendable {
         case inStock
         case lowStock
@@ -54,13 +53,12 @@ package struct AvailabilityReport: Equatable, Sendable {
     }
 
     package var sku: SKU
-    /// In a word.
     package var status: Status
-    /// Units, capped for the public.
+    /// The available units, capped at the number that the public may see.
     package var available: Quantity
-    /// Minor units; nil when it was not told.
+    /// The price in minor currency units, or nil if the answer omitted it.
     package var price: Int64?
-    /// The sum of the versions of all that was looked at; nil when it was not told.
+    /// The sum of the versions of the item, its levels and their locations, or nil if the answer omitted it.
     package var version: UInt64?
 
     package init(
@@ -79,7 +77,7 @@ package struct AvailabilityReport: Equatable, Sendable {
 }
 
 extension AvailabilityReport {
-    /// Whether it is what was told; of what there isn't, price and version say nothing.
+    /// Returns whether this report matches an observed one, ignoring price and version for an unknown item.
     func agrees(with observed: AvailabilityReport) -> Bool {
         guard sku == observed.sku, status == observed.status, available == observed.available else {
             return false
@@ -89,14 +87,14 @@ extension AvailabilityReport {
             && (observed.version == nil || observed.version == version)
     }
 
-    /// More than this is told to nobody outside.
+    /// The cap on the available units that the public API shows.
     static let shownMax: Quantity = 100
     /// Up to this many units are LOW_STOCK.
     static let lowMax: Quantity = 5
 }
 
 extension AvailabilityReport.Status {
-    /// What so many units are called; nothing takes backorders yet.
+    /// Returns the status for a number of available units, without modelling backorders.
     init(units: Quantity) {
         self =
             units > AvailabilityReport.lowMax ? .inStock : units > 0 ? .lowStock : .outOfStock

@@ -1,44 +1,42 @@
 import Ledger
 
-/// The standing that an item or a location can have during an interval, by what its upserts were told.
+/// Determines whether an item's or a location's status is certain during an interval, from the answers to its upserts.
 ///
-/// Most histories create a catalogue once and then move stock. Were the catalogue an ordinary variable,
-/// it would tie all operations at a location to each other. Where every order that respects real time
-/// gives the same standing throughout an operation's interval, it is a constant for that operation, and
-/// the operation need not be looked at together with the upserts.
+/// Most histories create a catalogue once and then move stock. As an ordinary variable, the catalogue would link all
+/// operations at a location. If every order that respects real time gives the same status throughout an operation's
+/// interval, the status is a constant for that operation, which can then be searched separately from the upserts.
 struct CatalogueCertainty<Value: Equatable & Sendable>: Sendable {
     fileprivate struct Upsert {
         let begin: HistoryInstant
-        /// Nil when nobody knows whether it took effect.
+        /// The time of the upsert's return, or nil if it may or may not have taken effect.
         let end: HistoryInstant?
         let value: Value
     }
 
     private var upserts: [Upsert] = []
-    /// When the first of those that are known to have taken effect had returned.
+    /// The earliest return of an upsert that is known to have succeeded.
     private var firstEnd: HistoryInstant?
     private var isUniform = true
     private let absent: Value
 
-    /// Nothing there yet.
+    /// Starts without upserts, where `absent` is the value of something that doesn't exist.
     init(absent: Value) { self.absent = absent }
 
-    /// Takes in an upsert that succeeded, or may have.
+    /// Adds an upsert that succeeded, or may have.
     mutating func add(_ value: Value, begin: HistoryInstant, end: HistoryInstant?) {
         if let first = upserts.first, first.value != value { isUniform = false }
         upserts.append(Upsert(begin: begin, end: end, value: value))
         if let end { firstEnd = min(firstEnd ?? end, end) }
     }
 
-    /// The one value that it has from `begin` to `end` in every order of events; nil when there are
-    /// several.
+    /// Returns the value that holds from `begin` to `end` in every order of events, or nil if several are possible.
     func value(from begin: HistoryInstant, to end: HistoryInstant?) -> Value? {
         let exists = firstEnd.map { $0 < begin } ?? false
         if isUniform {
             if exists { return upserts.first?.value }
             return upserts.contains { $0.begins(by: end) } ? nil : absent
         }
-        // The latest beginning of those that are over: whatever returned before that was replaced.
+        // Find the latest start among the completed upserts. Any upsert that returned before that has been overwritten.
         let latest = upserts.filter { $0.end.map { $0 < begin } ?? false }.map(\.begin).max()
         var only = exists ? nil : absent
         for upsert in upserts where upsert.begins(by: end) {
@@ -51,6 +49,6 @@ struct CatalogueCertainty<Value: Equatable & Sendable>: Sendable {
 }
 
 extension CatalogueCertainty.Upsert {
-    /// Whether it may take effect before an interval ends.
+    /// Returns whether this upsert may take effect before an interval ends.
     fileprivate func begins(by end: HistoryInstant?) -> Bool { end.map { begin <= $0 } ?? true }
 }

@@ -1,9 +1,9 @@
 import Ledger
 
-/// Before what a step is taken: the return of the operation that returns next.
+/// The time by which a search step must take effect: the return of the next operation to return.
 struct Deadline {
     let instant: HistoryInstant
-    /// The greatest log time that an entry can have that takes effect by then; nil without a bound.
+    /// The greatest log time of any entry that takes effect by the deadline, or nil if there is no bound.
     let greatestLogTime: LogTime?
 
     init(_ instant: HistoryInstant, _ problem: SearchProblem) {
@@ -11,13 +11,13 @@ struct Deadline {
         greatestLogTime = problem.logTimes.greatest(by: instant)
     }
 
-    /// Whether the time of a hold can have come by then.
+    /// Returns whether a hold can have expired by the deadline.
     func allows(_ held: ModelReservation) -> Bool {
         greatestLogTime.map { held.earliestExpiry <= $0 } ?? true
     }
 }
 
-/// What has a place in the order so far, and the ledger as that left it: a point of the search.
+/// A point in the search: the operations linearized so far, and the ledger state that they produce.
 final class Configuration {
     let problem: SearchProblem
     let open: OpenOperations
@@ -26,7 +26,7 @@ final class Configuration {
     private(set) var order: [Placed] = []
     private var doneFingerprint = Fingerprint()
 
-    /// Nothing has a place.
+    /// Creates the initial configuration, in which no operation is linearized.
     init(_ problem: SearchProblem) {
         let count = problem.variables.variables.count
         self.problem = problem
@@ -34,33 +34,32 @@ final class Configuration {
         state = ModelState(variables: count)
     }
 
-    /// Something that has its place in the order.
+    /// One step of the linearization order.
     enum Placed: Equatable {
         case operation(Int)
-        /// A hold expired with an entry that no client saw.
+        /// A hold expired through a log entry that no client saw.
         case expiry(Slot)
     }
 
-    /// A point that can be returned to.
+    /// A point to which the search can backtrack.
     struct Mark {
         fileprivate let placedCount: Int
         fileprivate let changeCount: Int
     }
 
-    /// Where the search stands.
+    /// The current point of the search, for a later `rewind(to:)`.
     var mark: Mark { Mark(placedCount: order.count, changeCount: state.changeCount) }
 
-    /// Stands for what has a place and for the state of the ledger, for recognising a configuration
-    /// that was seen before.
+    /// A hash of the linearized operations and the ledger state, which identifies a configuration that was seen before.
     var fingerprint: Fingerprint { doneFingerprint.union(state.fingerprint) }
 
-    /// Whether the ledger has changed since.
+    /// Returns whether the ledger state has changed since `mark`.
     func hasChanged(since mark: Mark) -> Bool { state.changeCount != mark.changeCount }
 
-    /// Whether anything got a place since.
+    /// Returns whether any step has been added to the order since `mark`.
     func hasPlaced(since mark: Mark) -> Bool { order.count != mark.placedCount }
 
-    /// Takes back everything since.
+    /// Undoes every step since `mark`.
     func rewind(to mark: Mark) {
         while order.count > mark.placedCount, let placed = order.popLast() {
             guard case .operation(let operation) = placed else { continue }
@@ -70,13 +69,14 @@ final class Configuration {
         state.rewind(to: mark.changeCount)
     }
 
-    /// Begins with another part of the history; whatever was done stays done.
+    /// Starts on the next independent part of the history, keeping the steps of earlier parts.
     func begin(_ part: [Int]) { open.begin(part, problem.ends) }
 
     // MARK: - Steps
 
-    /// Gives an operation the next place in the order, before the deadline, if it would do
-    /// there what its client was told; otherwise nothing has happened.
+    /// Linearizes an operation next, before the deadline, if its result there matches the observed one.
+    ///
+    /// Otherwise this changes nothing, and returns false.
     func execute(_ index: Int, by deadline: Deadline) -> Bool {
         let operation = problem.operations[index]
         let start = mark
@@ -96,8 +96,7 @@ final class Configuration {
         return leavesLogSpace(since: start)
     }
 
-    /// Lets a hold expire, by an entry that no client sees, before the deadline; false, and nothing has
-    /// happened, when that can't be.
+    /// Expires a hold through an unseen entry before the deadline, or changes nothing and returns false if it can't.
     func expire(_ slot: Slot, by deadline: Deadline) -> Bool {
         guard let held = state.reservations[slot.index], held.isHeld,
             deadline.allows(held), isFree(held, slot)
@@ -108,8 +107,7 @@ final class Configuration {
         return leavesLogSpace(since: start)
     }
 
-    /// Whether everything that is open can still come, as far as versions tell; if not, takes back what
-    /// was done since.
+    /// Returns whether the new versions still allow every open operation, and undoes the steps since `start` if not.
     private func leavesLogSpace(since start: Mark) -> Bool {
         for slot in state.changed(since: start.changeCount) {
             guard let max = open.versionMax(of: slot), state.version(of: slot) > max else {
@@ -121,7 +119,7 @@ final class Configuration {
         return true
     }
 
-    /// Whether everything that touches what it holds, and must come before its expiry, has a place.
+    /// Returns whether every operation that touches the hold or its levels, and precedes its expiry, is linearized.
     private func isFree(_ held: ModelReservation, _ slot: Slot) -> Bool {
         for touched in held.levels + [slot] {
             if let least = open.leastLogTime(touching: touched), least < held.earliestExpiry {
@@ -136,8 +134,7 @@ final class Configuration {
         open.leastLogTime(touching: slot).map { $0 < held.earliestExpiry } ?? false
     }
 
-    /// Lets everything expire that the operation must find expired; false when something else must come
-    /// before that.
+    /// Expires the holds that the operation must see as expired, or returns false if another operation must come first.
     private func expireDue(
         before operation: ModelOperation,
         by deadline: Deadline
@@ -178,7 +175,7 @@ final class Configuration {
 }
 
 extension ModelOperation {
-    /// Whether it is about this reservation, and finds it expired however many others are due.
+    /// Returns whether the command names this reservation, and so sees it expire however many other holds are due.
     fileprivate func names(_ slot: Slot) -> Bool {
         guard case .command(let command, _) = action else { return false }
         return switch command {

@@ -1,13 +1,12 @@
 import Ledger
 
-/// Whether some order of all operations, in which each takes effect between its call and its return,
-/// gives every client the answers that it got.
+/// Checks that some order of all operations, each taking effect between its call and its return, explains every answer.
 struct LinearizabilityCheck {
     let indexed: IndexedHistory
     let problem: SearchProblem
     let options: HistoryOptions
 
-    /// The faults, by parts of the history; ends with the first part that can't be decided.
+    /// Returns at most one fault for each part of the history, and stops at the first part that can't be decided.
     func faults() -> [HistoryFault] {
         if let fault = limitFault() ?? modelFault() { return [fault] }
         let search = LinearizabilitySearch(problem, stepsMax: options.searchStepsMax)
@@ -24,7 +23,7 @@ struct LinearizabilityCheck {
         return faults
     }
 
-    /// The model does not count the open holds of an owner; more than that quota can't be judged.
+    /// Reports the history as undecided if an owner may reach its quota of open holds, which the model doesn't count.
     private func limitFault() -> HistoryFault? {
         var holds: [Owner: Int] = [:]
         for request in indexed.requests {
@@ -40,7 +39,7 @@ struct LinearizabilityCheck {
         return nil
     }
 
-    /// Without a model of every command nothing can be said of any order.
+    /// Reports the history as undecided if it contains a command that the model doesn't know.
     private func modelFault() -> HistoryFault? {
         guard let request = indexed.requests.first(where: { !$0.command.isModelled }) else {
             return nil
@@ -78,7 +77,7 @@ struct LinearizabilityCheck {
         )
     }
 
-    /// The ledger after an order that was found.
+    /// Returns the model's state after an order that the search found.
     private func replay(_ order: [Configuration.Placed]) -> ModelState {
         let configuration = Configuration(problem)
         let ever = Deadline(HistoryInstant(nanoseconds: .max), problem)
@@ -95,7 +94,7 @@ struct LinearizabilityCheck {
 }
 
 extension ModelState {
-    /// What these variables hold, for people.
+    /// Returns a readable description of the variables at `slots`.
     fileprivate func summary(for slots: [Slot], _ table: VariableTable) -> String {
         slots.map { summary(for: $0, table.variables[$0.index]) }.joined(separator: "; ")
     }

@@ -1,29 +1,26 @@
 import Ledger
 
-/// Looks for an order of the operations that explains everything clients were told: the search of
-/// Wing and Gong with Lowe's memory of configurations that were seen before.
+/// Searches for an order of the operations that explains every answer, by Wing and Gong's algorithm with Lowe's cache.
 ///
-/// Depth first over configurations. A configuration is left when it was reached before with the same
-/// operations done and the same state: what could not be completed then can't be now. Operations that
-/// leave the state as it is (reads, refusals) are done as soon as they fit, without an alternative:
-/// whatever order has them later is as good with them now.
-///
-/// The order of the log is tried first. That is only a hint: a wrong one costs time, and every other
-/// order that real time allows is tried too.
+/// The search is depth first. It skips a configuration that it has reached before with the same operations linearized
+/// and the same state, because that one could not be completed. Operations that leave the state unchanged (reads and
+/// refusals) are linearized as soon as they match, without branching, since placing them later gains nothing.
+/// The log's order is tried first. That is only a hint: a wrong hint costs time, and every other order that real time
+/// allows is tried too.
 final class LinearizabilitySearch {
-    /// A part of the history, judged.
+    /// The result of searching one part of the history.
     enum Verdict: Equatable {
         case linearizable
         case notLinearizable(DeadEnd)
         case undecided(DeadEnd)
     }
 
-    /// The longest order that was found, and what could not follow it.
+    /// The longest order that was found, and the operation that could not follow it.
     struct DeadEnd: Equatable {
         let order: [Configuration.Placed]
         /// The operation that returns next and does not fit.
         let returning: Int
-        /// The part's operations in all.
+        /// The total number of operations in the part.
         let total: Int
     }
 
@@ -33,10 +30,10 @@ final class LinearizabilitySearch {
         case expire(Slot)
     }
 
-    /// A configuration and what is still to be tried from it.
+    /// A configuration on the search stack, with the steps that remain to be tried from it.
     private struct Frame {
         let mark: Configuration.Mark
-        /// The operation that returns next, and when it does.
+        /// The operation that returns next, which sets `deadline`.
         let returning: Int
         let deadline: Deadline
         let steps: [Step]
@@ -51,7 +48,7 @@ final class LinearizabilitySearch {
     private var frames: [Frame] = []
     private var seen: Set<Fingerprint> = []
     private var deadEnd: DeadEnd?
-    /// By operation: when it was last found not to fit, by the clock of the state.
+    /// For each read, the model's `clock` when the read last failed to match.
     private var misfits: [Int]
 
     init(_ problem: SearchProblem, stepsMax: Int, usesHints: Bool = true) {
@@ -66,10 +63,10 @@ final class LinearizabilitySearch {
         misfits = Array(repeating: -1, count: problem.operations.count)
     }
 
-    /// The ledger as the last order that was tried left it.
+    /// The model's state after the last order that was tried.
     var state: ModelState { configuration.state }
 
-    /// Judges a part; it must share no variable with those that were judged before.
+    /// Searches one part of the history, which must share no variable with the parts searched before.
     func judge(_ part: [Int]) -> Verdict {
         configuration.begin(part)
         frames = []
@@ -107,7 +104,8 @@ final class LinearizabilitySearch {
 
     // MARK: - Frames
 
-    /// Does everything that needs no choice, and lists the choices then; false when nothing is left.
+    /// Takes all steps that need no choice and pushes a frame with the choices, or returns false if the part is
+    /// complete.
     private func advance() -> Bool {
         while let returning = configuration.open.firstToEnd {
             guard let instant = problem.ends[returning] else { return false }
@@ -119,7 +117,7 @@ final class LinearizabilitySearch {
             )
             let mark = configuration.mark
             let rest = doPassive(neighbourhood)
-            // Whatever got a place may have been what held others back.
+            // A newly placed operation may have unblocked others, so compute the neighbourhood again.
             guard !configuration.hasPlaced(since: mark) else { continue }
             frames.append(
                 Frame(
@@ -134,10 +132,10 @@ final class LinearizabilitySearch {
         return false
     }
 
-    /// Gives a place to everything that fits and changes nothing; returns what may still come next.
+    /// Linearizes every matching operation that changes nothing, and returns the remaining candidates.
     ///
-    /// A read that did not fit before, and whose variables are as they were then, does not fit now.
-    /// (Of refusals that is not so: they have log times, and what must come before expiries changes.)
+    /// A read that didn't match before is skipped if its variables are unchanged. Refusals can't be skipped that way,
+    /// because they have log times, which interact with the order of expiries.
     private func doPassive(_ neighbourhood: Neighbourhood) -> [Int] {
         neighbourhood.operations.filter { index in
             guard problem.arePassive[index] else { return true }
@@ -161,11 +159,11 @@ final class LinearizabilitySearch {
         }
     }
 
-    /// What may come next, the most promising first.
+    /// Returns the possible next steps, the most promising first.
     ///
-    /// If the hints are right, the operation with the least one is next. If that does not fit, something
-    /// has happened that no client saw: a hold has expired, or one of the operations whose outcome nobody
-    /// knows has taken effect; most likely one that it shares a variable with, and whose time has come.
+    /// If the hints are right, the operation with the smallest hint is next. If it doesn't match, something happened
+    /// that no client saw: a hold expired, or an unanswered operation took effect. The likeliest ones are due by then
+    /// and share a variable with that operation.
     private func steps(_ operations: [Int], _ neighbourhood: Neighbourhood) -> [Step] {
         let ordered = usesHints ? operations.sorted { rank($0) < rank($1) } : operations.sorted()
         let known = ordered.filter { problem.ends[$0] != nil }
@@ -192,7 +190,8 @@ final class LinearizabilitySearch {
 
     private func rank(_ operation: Int) -> Int { problem.ranks[operation] }
 
-    /// Whether a hold's end changes what an operation touches, and comes before it by the hints.
+    /// Returns whether a hold's expiry affects an operation's variables, and precedes the operation according to the
+    /// hints.
     private func isDue(_ hold: Slot, before operation: Int, _ touched: Set<Slot>) -> Bool {
         guard let held = configuration.state.reservations[hold.index],
             touched.contains(hold) || held.levels.contains(where: touched.contains)
@@ -200,7 +199,7 @@ final class LinearizabilitySearch {
         return problem.hintedLogTimes[operation].map { held.earliestExpiry <= $0 } ?? true
     }
 
-    /// The order in which the ledger ends holds: by their times, then as they were made.
+    /// Returns the sort key for the order in which the ledger expires holds: by expiry time, then by creation.
     private func turn(of slot: Slot) -> (LogTime, Int) {
         guard let held = configuration.state.reservations[slot.index] else {
             return (LogTime(microseconds: 0), 0)

@@ -1,24 +1,22 @@
 import Ledger
 
-/// What the log times in answers say about when holds expire.
+/// Infers from the log times in answers when holds must, or may, have expired.
 ///
-/// A hold with expiry E ends with the first entry whose log time is E or later. Log time rises from
-/// entry to entry, and entries that no client sees (ticks) have log times of their own, so:
-/// an operation with log time L sees the hold if L < E; it sees the hold gone if L ≥ E; and reads,
-/// which have no log time, may see it gone as soon as nothing speaks against it.
-///
-/// One entry expires a bounded number of holds. Where more may have been due at once, operations may
-/// still see some that are due; `isCertain` is false for them until the rest must be through.
+/// A hold with expiry E ends with the first entry whose log time is E or later. Log time rises from entry to entry,
+/// including ticks, which no client sees. So an operation with log time L sees the hold if L < E, and sees it expired
+/// if L ≥ E. A read has no log time, and may see the hold expired whenever nothing contradicts that.
+/// One entry expires a bounded number of holds. If more were due at once, an operation may still see some of them.
+/// `isCertain` is false for those holds until the backlog must have been cleared.
 struct LogTimeFacts: Sendable {
-    /// Known log times after whose entry nothing that was due is left, in order.
+    /// The known log times after whose entry no due hold remains, sorted.
     private var clear: [LogTime] = []
-    /// By when a request or refusal began, in order: the least log time of all that began then or later.
+    /// For each write in order of its start, the smallest log time of all writes that began then or later.
     private var begins: [(begin: HistoryInstant, least: LogTime)] = []
-    /// By when it ended, in order: the greatest log time of all that had ended by then.
+    /// For each write in order of its return, the greatest log time of all writes that had returned by then.
     private var ends: [(end: HistoryInstant, greatest: LogTime)] = []
-    /// No entry has a greater one; nil when nothing is known.
+    /// An upper bound on the log time of all entries, or nil if none is known.
     let latest: LogTime?
-    /// Whether entries may end holds by small portions.
+    /// Whether entries may expire holds in small batches.
     let isPaced: Bool
 
     init(_ indexed: IndexedHistory, _ options: HistoryOptions) {
@@ -70,7 +68,7 @@ struct LogTimeFacts: Sendable {
             let before = next
             while next < due.count, due[next] <= logTime { next += 1 }
             let waiting = backlog + next - before
-            // Unseen entries before it only add to them.
+            // This is a lower bound, because unseen entries before this one can only expire more holds.
             let ended = ExpiryBatchSize(isPaced: isPaced, isTick: false, isBehind: isBehind)
                 .certainHolds(linesMax: linesMax)
             isBehind = waiting + unknown > ended
@@ -89,14 +87,14 @@ struct LogTimeFacts: Sendable {
         return index < clear.count && clear[index] <= logTime
     }
 
-    /// The greatest log time that an entry can have that took effect by `instant`; nil without a bound.
+    /// Returns the greatest log time of any entry that took effect by `instant`, or nil if there is no bound.
     func greatest(by instant: HistoryInstant) -> LogTime? {
         let index = begins.partitionPoint { $0.begin > instant }
         guard index < begins.count else { return latest }
         return latest.map { min($0, begins[index].least) } ?? begins[index].least
     }
 
-    /// A log time that an entry has passed that takes effect at `instant` or later.
+    /// Returns a lower bound on the log time of any entry that takes effect at `instant` or later.
     func least(from instant: HistoryInstant) -> LogTime {
         let index = ends.partitionPoint { $0.end >= instant }
         return index == 0 ? LogTime(microseconds: 0) : ends[index - 1].greatest
@@ -104,7 +102,7 @@ struct LogTimeFacts: Sendable {
 }
 
 extension Array {
-    /// The index of the first element for which it is true, in an array where it stays true after that.
+    /// Returns the index of the first element that satisfies the predicate, which must hold for all later elements too.
     func partitionPoint(where isBeyond: (Element) -> Bool) -> Int {
         var low = 0
         var high = count

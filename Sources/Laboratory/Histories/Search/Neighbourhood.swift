@@ -1,23 +1,22 @@
 import Ledger
 
-/// What must be considered before the operation that returns next: a persistent set.
+/// The operations and holds that the search must consider before the next operation to return: a persistent set.
 ///
-/// Of all open operations, one returns first; it needs its place before anything that begins after
-/// that. Only what shares a variable with it, directly or through others, can matter to it. The rest is
-/// independent of all of these, so whatever it does can as well be done later, and the search need not
-/// try it here (Godefroid's persistent sets). That is what makes parts of a history cheap whose
-/// operations are linked only by a few that touch several keys.
+/// The open operation that returns first must be linearized before anything that begins after its return. Only
+/// operations that share a variable with it, directly or through others, can affect it. The rest are independent and
+/// can be placed later, so the search need not try them here (Godefroid's persistent sets). This makes a history cheap
+/// to search even if a few operations on several keys link its parts.
 struct Neighbourhood {
     /// The operation that returns first.
     let returning: Int
-    /// By when it returns.
+    /// The time at which `returning` returns.
     let deadline: Deadline
-    /// All of its neighbours, itself among them, in no particular order.
+    /// `returning` and all open operations linked to it by shared variables, in no particular order.
     private(set) var operations: [Int] = []
-    /// Reservations that may expire before it.
+    /// The holds that may expire before the deadline.
     private(set) var holds: [Slot] = []
 
-    /// Marks that need not be cleared between uses.
+    /// Visited marks that use a generation counter, so that they need not be cleared between uses.
     struct Marks {
         fileprivate var operations: [Int]
         fileprivate var slots: [Int]
@@ -84,7 +83,7 @@ struct Neighbourhood {
         for operation in found { add(operation, problem, &marks, &slots) }
     }
 
-    /// A hold's expiry changes all levels of its lines.
+    /// Adds the holds at a slot that may expire, and the levels of all their lines, which an expiry would change.
     private mutating func addHolds(
         touching slot: Slot,
         _ configuration: Configuration,

@@ -1,5 +1,4 @@
-/// A number that each operation may have at a variable, and for every variable the least one among the
-/// operations that are open.
+/// Tracks, for each variable, the smallest key among the operations that are not linearized yet.
 struct OpenMinima<Key: Comparable> {
     private struct Column {
         var entries: [(key: Key, operation: Int)] = []
@@ -8,21 +7,20 @@ struct OpenMinima<Key: Comparable> {
     }
 
     private var columns: [Column]
-    /// By operation: where its entries are.
+    /// For each operation, the column and index of each of its entries.
     private var cells: [[(slot: Slot, rank: Int)]]
 
-    /// No operation has a number yet.
     init(variables: Int, operations: Int) {
         columns = Array(repeating: Column(), count: variables)
         cells = Array(repeating: [], count: operations)
     }
 
-    /// Gives an operation a number; all are given before they are sorted.
+    /// Gives an operation a key at a variable, which must happen before `sort()`.
     mutating func add(_ key: Key, _ operation: Int, at slot: Slot) {
         columns[slot.index].entries.append((key, operation))
     }
 
-    /// Makes it ready for questions.
+    /// Sorts the keys, which must happen once before any query.
     mutating func sort() {
         for index in columns.indices {
             columns[index].entries.sort { ($0.key, $0.operation) < ($1.key, $1.operation) }
@@ -32,7 +30,7 @@ struct OpenMinima<Key: Comparable> {
         }
     }
 
-    /// The least number at a variable among the operations that are open.
+    /// Returns the smallest key at a variable among the open operations.
     mutating func least(at slot: Slot, _ isOpen: (Int) -> Bool) -> Key? {
         var cursor = columns[slot.index].cursor
         let count = columns[slot.index].entries.count
@@ -41,7 +39,7 @@ struct OpenMinima<Key: Comparable> {
         return cursor < count ? columns[slot.index].entries[cursor].key : nil
     }
 
-    /// An operation is open again.
+    /// Makes an operation's keys count again after the search has backtracked over it.
     mutating func reopen(_ operation: Int) {
         for cell in cells[operation] {
             columns[cell.slot.index].cursor = min(columns[cell.slot.index].cursor, cell.rank)

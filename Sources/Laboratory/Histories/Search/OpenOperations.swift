@@ -1,25 +1,25 @@
 import Ledger
 
-/// The operations that have no place in the order yet: by variable, and by when they end.
+/// The operations that are not linearized yet, indexed by variable and by return time.
 ///
-/// Doubly linked lists ("dancing links"): whatever is taken out can be put back in constant time, as
-/// long as it is put back in the opposite order.
+/// The lists are doubly linked ("dancing links"), so a removed operation can be put back in constant time, provided
+/// that operations are put back in reverse order.
 final class OpenOperations {
-    /// The open operations that touch one variable, by when they begin.
+    /// A node in the list of the open operations that touch one variable, which is ordered by start time.
     private struct Node {
         let operation: Int
         var previous: Int
         var next: Int
     }
 
-    /// One node an operation and variable; the first nodes are the heads of the lists.
+    /// The list head of each variable, followed by one node for each pair of operation and variable.
     private var nodes: [Node]
-    /// By operation: its first node; the others follow.
+    /// For each operation, the index of the first of its consecutive nodes.
     private var firstNodes: [Int] = []
     private var logTimes: OpenMinima<LogTime>
     private var versions: OpenMinima<UInt64>
     private(set) var isOpen: [Bool]
-    /// The open operations that must find a place, by when they end; the last one is the head.
+    /// The forward links of the list of open, answered operations in return order, whose head is the last element.
     private var nextToEnd: [Int]
     private var previousToEnd: [Int]
     private let footprints: [[Slot]]
@@ -58,9 +58,9 @@ final class OpenOperations {
         nodes[slot.index].previous = node
     }
 
-    // MARK: - Those that must find a place
+    // MARK: - By return time
 
-    /// Begins a part of the history: its operations, which must all be open, in the list by end.
+    /// Starts a part of the history by listing its answered operations, which must all be open, in return order.
     func begin(_ part: [Int], _ ends: [HistoryInstant?]) {
         let head = ends.count
         nextToEnd[head] = head
@@ -77,7 +77,7 @@ final class OpenOperations {
         }
     }
 
-    /// The open operation that ends first, of those that must find a place.
+    /// The open, answered operation that returns first.
     var firstToEnd: Int? {
         let head = isOpen.count
         return nextToEnd[head] == head ? nil : nextToEnd[head]
@@ -85,7 +85,7 @@ final class OpenOperations {
 
     // MARK: - Taking out and putting back
 
-    /// Takes out an operation that has found its place.
+    /// Removes an operation that has been linearized.
     func close(_ operation: Int, ends: Bool) {
         isOpen[operation] = false
         let first = firstNodes[operation]
@@ -98,7 +98,7 @@ final class OpenOperations {
         previousToEnd[nextToEnd[operation]] = previousToEnd[operation]
     }
 
-    /// Puts back the operation that was taken out last.
+    /// Puts back the operation that was removed last.
     func reopen(_ operation: Int, ends: Bool) {
         isOpen[operation] = true
         if ends {
@@ -116,8 +116,7 @@ final class OpenOperations {
 
     // MARK: - By variable
 
-    /// Calls `body` with every open operation that touches a variable, by when they begin, until it
-    /// says that this is enough.
+    /// Calls `body` with each open operation that touches a variable, in start order, until `body` returns false.
     func forEach(touching slot: Slot, _ body: (Int) -> Bool) {
         var node = nodes[slot.index].next
         while node != slot.index {
@@ -131,8 +130,7 @@ final class OpenOperations {
         logTimes.least(at: slot) { isOpen[$0] }
     }
 
-    /// The greatest version that a variable may have if all open operations are still to fit; nil if
-    /// any will do.
+    /// Returns the greatest version of a variable that all open operations allow, or nil if there is no bound.
     func versionMax(of slot: Slot) -> UInt64? {
         versions.least(at: slot) { isOpen[$0] }
     }

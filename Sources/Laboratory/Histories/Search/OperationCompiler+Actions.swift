@@ -1,6 +1,6 @@
 import Ledger
 
-/// What each kind of operation touches.
+/// Compiles each kind of operation, and collects the variables that it touches.
 extension OperationCompiler {
     mutating func command(
         _ request: ObservedRequest,
@@ -11,7 +11,7 @@ extension OperationCompiler {
         guard request.command.isModelled else { return .unmodelled }
         switch request.command {
         case .upsertItem(let command):
-            // Only what puts an item away looks at its stock.
+            // Only an upsert that archives an item depends on the item's stock.
             let levels =
                 command.state == .archived
                 ? variables.levels { sku, _ in sku == command.sku } : []
@@ -65,7 +65,7 @@ extension OperationCompiler {
         )
     }
 
-    /// A reservation, and all the stock that it may hold.
+    /// Returns a reservation's slot, and adds it and every level that it may hold to the footprint.
     private mutating func reservation(
         _ id: ReservationID,
         _ footprint: inout Footprint

@@ -1,14 +1,15 @@
 import Ledger
 
-/// Prepares the operations of a history: names become slots, lines of the same level are merged, and
-/// what the catalogue certainly says is looked up once and for all.
+/// Compiles a history's operations for the search.
+///
+/// Names become slots, lines of the same level are merged, and catalogue statuses that are certain become constants.
 struct OperationCompiler {
     let indexed: IndexedHistory
     var variables = VariableTable()
     private var items: [SKU: CatalogueCertainty<ItemStatus>] = [:]
     private var locations: [LocationID: CatalogueCertainty<LocationStatus>] = [:]
     private var wholeLocations: [LocationID: CatalogueCertainty<Location?>] = [:]
-    /// By reservation: every level that a command to take it names, in order.
+    /// For each reservation, every level that a `Reserve` command for it names, in order.
     private var levelsOfReservation: [ReservationID: [LevelID]] = [:]
     private var sharedIDs: [RequestID: [Command]] = [:]
 
@@ -17,7 +18,7 @@ struct OperationCompiler {
         let location: LocationID
     }
 
-    /// From when to when an operation may take effect.
+    /// The interval within which an operation may take effect.
     struct Interval {
         let begin: HistoryInstant
         let end: HistoryInstant?
@@ -38,7 +39,7 @@ struct OperationCompiler {
         }
     }
 
-    /// All operations, by the moment when they begin.
+    /// Returns all operations, ordered by start time.
     mutating func operations() -> [ModelOperation] {
         var operations: [ModelOperation] = []
         for request in indexed.requests { operations.append(operation(request)) }
@@ -47,7 +48,7 @@ struct OperationCompiler {
         return operations.sorted { ($0.begin, $0.call) < ($1.begin, $1.call) }
     }
 
-    // MARK: - What the history knows
+    // MARK: - Collecting names and catalogue statuses
 
     private mutating func learnCatalogue(_ request: ObservedRequest) {
         if case .refused? = request.answer?.outcome { return }
@@ -69,7 +70,7 @@ struct OperationCompiler {
         }
     }
 
-    /// The location as it is from an upsert on, if its version was told.
+    /// Records the location that an upsert produces, with version 0 if no answer reported the version.
     private mutating func learnLocation(_ request: ObservedRequest) {
         guard case .upsertLocation(let command) = request.command else { return }
         var version: UInt64 = 0
@@ -81,7 +82,7 @@ struct OperationCompiler {
         )
     }
 
-    /// Levels are numbered before the operations that touch all levels of an item.
+    /// Assigns slots to a request's levels in advance, because some operations touch all levels of an item.
     private mutating func learnNames(_ request: ObservedRequest) {
         for line in request.command.lines {
             _ = variables.slot(.level(line.sku, line.location))
@@ -140,8 +141,8 @@ struct OperationCompiler {
     }
 
     private mutating func operation(_ read: ObservedRead) -> ModelOperation {
-        // A state that is complete as of an instant is one that the ledger had at that instant or
-        // later, so the read takes effect between that and its return.
+        // A state that is complete as of an instant existed at that instant or later, so the read takes effect between
+        // that instant and its return.
         let begin = read.completeAsOf ?? HistoryInstant(nanoseconds: 0)
         var footprint = Footprint()
         let action = self.read(read, Interval(begin: begin, end: read.end), &footprint)
@@ -175,7 +176,7 @@ struct OperationCompiler {
         return slot
     }
 
-    /// The levels that a reservation may have lines at.
+    /// Returns the levels at which a reservation may have lines.
     func places(of reservation: ReservationID) -> [LevelID] {
         levelsOfReservation[reservation] ?? []
     }
@@ -200,7 +201,7 @@ struct OperationCompiler {
         )
     }
 
-    /// A location with everything in it.
+    /// Returns a lookup of a location's whole record, rather than only its status.
     mutating func whole(
         _ id: LocationID,
         _ interval: Interval,
@@ -211,7 +212,7 @@ struct OperationCompiler {
             ?? .lookedUp(slot(.location(id), &footprint))
     }
 
-    /// The levels of lines, each once, in the order in which they are first named.
+    /// Merges lines by level, in the order in which the levels are first named.
     mutating func lines(
         _ lines: [StockLine],
         _ interval: Interval,
@@ -247,12 +248,12 @@ struct Footprint {
 
     mutating func insert(_ slot: Slot) { members.insert(slot) }
 
-    /// All of them, in order.
+    /// The collected slots, sorted.
     var slots: [Slot] { members.sorted() }
 }
 
 extension Command {
-    /// The lines that name stock.
+    /// The stock lines of a command that receives, adjusts, sells or reserves.
     fileprivate var lines: [StockLine] {
         switch self {
         case .receive(let command): command.lines

@@ -1,30 +1,30 @@
 import Ledger
 
-/// A history prepared for the search: operations over numbered variables, in the order in which they
-/// begin.
+/// A history prepared for the search: operations over numbered variables, ordered by start time.
 ///
-/// What the search asks again and again is kept apart from the operations, by their index. (A class
-/// because it is shared and never changes.)
+/// The fields that the search reads most are copied into arrays indexed by operation. This is a class because it is
+/// shared and immutable.
 final class SearchProblem: Sendable {
     let operations: [ModelOperation]
     let variables: VariableTable
     let logTimes: LogTimeFacts
-    /// The log time that an operation's entry has passed.
+    /// For each operation, a lower bound on its entry's log time.
     let earliestLogTimes: [LogTime]
     let begins: [HistoryInstant]
     let ends: [HistoryInstant?]
     let footprints: [[Slot]]
     let arePassive: [Bool]
     let areReads: [Bool]
-    /// An operation's place in the order of hints.
+    /// For each operation, its rank in the order of hints.
     let ranks: [Int]
-    /// The log time that an operation has by the hints, at the latest; nil without any after it.
+    /// For each operation, the log time of the first entry at or after it in the order of hints, or nil if there is
+    /// none.
     let hintedLogTimes: [LogTime?]
-    /// The operations that have nothing to do with each other, apart; each part in order.
+    /// The operations grouped into independent parts, each in start order.
     ///
-    /// Linearizability is local: a history is linearizable if and only if each object's part of it is
-    /// (Herlihy and Wing). Operations here may touch several variables; whatever is touched together is
-    /// one object, so the parts are the connected components of the variables.
+    /// Linearizability is local: a history is linearizable if and only if each object's part of it is (Herlihy and
+    /// Wing). An operation here may touch several variables, which then count as one object, so the parts are the
+    /// connected components of the variables.
     let parts: [[Int]]
 
     init(_ indexed: IndexedHistory, _ options: HistoryOptions) {
@@ -64,7 +64,7 @@ final class SearchProblem: Sendable {
         var parts: [[Int]] = []
         var partOfRoot: [Int: Int] = [:]
         for (index, footprint) in footprints.enumerated() {
-            // Without a footprint it depends on nothing, and is a part of its own.
+            // An operation without a footprint depends on nothing, and forms a part of its own.
             let root = footprint.first.map { sets.root(of: $0.index) }
             if let root, let part = partOfRoot[root] {
                 parts[part].append(index)
@@ -77,7 +77,7 @@ final class SearchProblem: Sendable {
     }
 }
 
-/// Which numbers belong together (union-find with path halving).
+/// Disjoint sets of integers (union-find with path halving).
 struct DisjointSets {
     private var parents: [Int]
 
@@ -92,7 +92,7 @@ struct DisjointSets {
         return element
     }
 
-    /// The lower root becomes that of both.
+    /// Merges the sets of two elements under the smaller root.
     mutating func join(_ first: Int, _ second: Int) {
         let roots = (root(of: first), root(of: second))
         parents[max(roots.0, roots.1)] = min(roots.0, roots.1)

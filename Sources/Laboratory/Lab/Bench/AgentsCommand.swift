@@ -6,7 +6,7 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// The agents of a chain, for a script that measures the nodes meanwhile.
+/// Runs the agents of many stores, for a script that measures the nodes meanwhile.
 struct AgentsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "agents",
@@ -61,7 +61,7 @@ struct AgentsCommand: AsyncParsableCommand {
         if let failure { throw failure }
     }
 
-    /// Read on a thread of their own: the agents need the pool's.
+    /// The lines of standard input, read on a separate thread so that the agents keep the cooperative pool.
     private static var lines: AsyncStream<String> {
         AsyncStream { lines in
             Thread.detachNewThread {

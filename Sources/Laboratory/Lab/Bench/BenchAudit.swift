@@ -9,15 +9,15 @@ struct BenchAudit: Sendable {
     let probe: ClusterProbe
 
     struct Result: Sendable {
-        /// Asked again and again, and no answer.
+        /// The number of reservations that got no answer even after a retry.
         var unknown = 0
-        /// Why the books don't balance; empty when they do.
+        /// The discrepancies that were found, which is empty if the audit passed.
         var problems: [String] = []
     }
 
     private static let readsInFlightMax = 32
 
-    /// Compares what the tally says with what the ledger says.
+    /// Retries the unanswered reservations, and then compares the load's tally with the ledger.
     func check(_ tally: LoadTally) async -> Result {
         var result = Result()
         var acknowledged = tally.acknowledged
@@ -70,7 +70,7 @@ struct BenchAudit: Sendable {
         }
     }
 
-    /// Linearizable: everything acknowledged before is in it.
+    /// Reads the levels linearizably, so that they include every acknowledged reservation.
     private func levels(of skus: [SKU]) async throws -> [LevelView] {
         try await withThrowingTaskGroup(of: [LevelView].self) { group in
             for sku in skus {

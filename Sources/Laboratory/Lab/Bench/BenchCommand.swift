@@ -100,7 +100,7 @@ struct BenchCommand: AsyncParsableCommand {
     @Option(name: .long, help: "table or json.")
     var output = BenchOutput.table
 
-    /// The plan, or what is wrong with the flags.
+    /// Builds the benchmark's plan from the flags, and throws if they are invalid.
     func plan() throws -> BenchPlan {
         var plan = BenchPlan()
         plan.mode = mode
@@ -119,7 +119,7 @@ struct BenchCommand: AsyncParsableCommand {
         plan.stores = stores
         plan.duration = duration.duration
         plan.rate = rate
-        // One costs the nodes least, as long as it has room for every caller's stream.
+        // A single connection costs the nodes least, as long as it allows a stream for every client.
         let callsPerConnection = 1_000
         plan.connections =
             connections ?? (max(1, plan.clients) + callsPerConnection - 1) / callsPerConnection
@@ -174,7 +174,7 @@ struct BenchCommand: AsyncParsableCommand {
     }
 }
 
-/// How results are printed.
+/// The output format of the benchmark's report.
 enum BenchOutput: String, CaseIterable, ExpressibleByArgument, Sendable {
     case table
     case json

@@ -3,18 +3,18 @@ import LedgerClient
 import NIOCore
 import NIOPosix
 
-/// What the load brought to light.
+/// The raw results of one benchmark run.
 struct BenchMeasurement: Sendable {
     var tally: LoadTally
     var elapsed: Duration
     var clientTime: Duration
-    /// Of all nodes; nil when they are not ours.
+    /// The CPU time of all nodes together, or nil if the benchmark didn't start them.
     var serverTime: Duration?
 
-    /// How long answers may take once the callers are told to stop.
+    /// How long to wait for outstanding answers after the clients stop.
     private static let stopTimeout = Duration.seconds(10)
 
-    /// Puts load on a cluster: warm-up, measured part, end.
+    /// Puts load on a cluster through the warm-up and the measured period, and returns the results.
     static func take(
         _ plan: BenchPlan,
         stock: BenchStock,
@@ -60,7 +60,7 @@ struct BenchMeasurement: Sendable {
                 return try await measure(plan, generator, local)
             }
         } catch {
-            // Interrupted.
+            // The run was interrupted, so shut the generator down before rethrowing.
             _ = try? await eventLoop.submit { generator.value.finish() }.get()
             throw error
         }
@@ -92,7 +92,7 @@ struct BenchMeasurement: Sendable {
         )
     }
 
-    /// Waits for the last answers, but not for ever.
+    /// Stops the clients, and waits up to `stopTimeout` for their last answers.
     private static func stop(_ generator: NIOLoopBound<LoadGenerator>) async {
         await withTaskGroup { group in
             group.addTask {
@@ -101,7 +101,8 @@ struct BenchMeasurement: Sendable {
             }
             group.addTask {
                 try? await Task.sleep(for: stopTimeout)
-                // Settles what the other one waits for; a second time does nothing.
+                // Giving up completes the future that the other task awaits, and does nothing if it is already
+                // complete.
                 _ = try? await generator.eventLoop.submit { generator.value.giveUp() }.get()
             }
             await group.next()

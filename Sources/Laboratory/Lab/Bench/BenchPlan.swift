@@ -1,64 +1,64 @@
 import ArgumentParser
 import LedgerClient
 
-/// How reservations travel.
+/// How the benchmark sends reservations to the cluster.
 enum BenchMode: String, CaseIterable, Codable, ExpressibleByArgument, Sendable {
-    /// A call for each.
+    /// One call for each reservation.
     case unary
-    /// Streams on which what gathers goes together.
+    /// Shared streams, which send concurrent reservations in one message.
     case session
-    /// Calls for many.
+    /// Calls that each carry many reservations.
     case batch
 }
 
-/// What the load generator does, checked.
+/// The parameters of a benchmark's load.
 struct BenchPlan: Equatable, Sendable {
     var mode = BenchMode.unary
-    /// Callers, each with one call under way.
+    /// The number of clients, each of which has one call in flight.
     var clients = 64
-    /// Reservations in a call; 1 but in mode `batch`.
+    /// The number of reservations in a call, which is 1 except in mode `batch`.
     var batch = 1
     var isHot = false
     var skus = 1_000
     var locations = 10
-    /// Stores whose agents are connected meanwhile, with nothing to tell.
+    /// The number of idle store agents that stay connected during the run.
     var stores = 0
     var duration = Duration.seconds(5)
-    /// Reservations a second that all callers together ask for at most; nil: as many as are answered.
+    /// The maximum reservations per second for all clients together, or nil for no limit.
     var rate: Int?
-    /// Not counted.
+    /// The time before the measurement starts.
     var warmUp = Duration.seconds(1)
-    /// HTTP/2 connections to each node that gets load.
+    /// The number of HTTP/2 connections to each node that gets load.
     var connections = 1
-    /// Whether all nodes get load, or the leader alone.
+    /// Whether all nodes get load, rather than only the leader.
     var isSpread = false
 
-    /// Reservations that are under way at once.
+    /// The number of reservations in flight at once.
     var width: Int { clients * batch }
 
-    /// How long a caller's turn takes at least, from one call to the next.
+    /// The minimum time between two calls of one client, which enforces `rate`.
     var sendInterval: Duration { rate.map { .seconds(width) / $0 } ?? .zero }
 
-    /// The bounds of every number.
+    /// The allowed range of each parameter.
     enum Bounds {
         static let nodes = 1...5
         static let clients = 1...10_000
         static let batch = 1...8_192
-        /// So that the commands that wait fit a node's queue.
+        /// The limit keeps the commands in flight within the capacity of a node's queue.
         static let width = 1...262_144
         static let skus = 1...100_000
         static let locations = 1...1_000
         static let levels = 1...200_000
-        /// A node takes 4,096 unless it is told otherwise.
+        /// A node accepts 4,096 connections by default.
         static let connections = 1...4_000
         static let rate = 1...1_000_000
-        /// Each agent is a thread, some files and a connection of this process.
+        /// Each agent costs this process a thread, some files and a connection.
         static let stores = 0...2_000
-        /// Holds last ten minutes, and must outlast the check of the books.
+        /// Holds expire after ten minutes, and must last until the audit is over.
         static let seconds = 1...300
     }
 
-    /// Says what is out of its bounds, by the flags' names.
+    /// Throws an error that names the flag if a parameter is out of range.
     func validate() throws {
         try Self.check(clients, "--clients", Bounds.clients)
         try Self.check(batch, "--batch", Bounds.batch)

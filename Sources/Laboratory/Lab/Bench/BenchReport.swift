@@ -2,43 +2,42 @@ import Foundation
 import Histogram
 import NIOCore
 
-/// What `estoque bench` found; the names are those of its JSON.
+/// The results of `estoque bench`, whose property names are also its JSON keys.
 struct BenchReport: Codable, Equatable, Sendable {
     var mode: BenchMode
     var clients: Int
     var batch: Int
     var hot: Bool
-    /// Store agents that were connected meanwhile.
+    /// The number of store agents that were connected during the run.
     var stores: Int
-    /// The measured part.
+    /// The length of the measured period.
     var seconds: Double
-    /// Reservations acknowledged in the measured part.
+    /// The number of reservations acknowledged in the measured period.
     var operations: Int
     var opsPerSecond: Double
     var p50Milliseconds: Double
     var p99Milliseconds: Double
     var p999Milliseconds: Double
-    /// The longest time without any acknowledgement, in the measured part.
+    /// The longest time without any acknowledgement in the measured period.
     var longestPauseMilliseconds: Double
-    /// Of all nodes together; null for a cluster that runs elsewhere.
+    /// The CPU time of all nodes together per reservation, or nil if the benchmark didn't start the nodes.
     var serverCPUMicrosecondsPerOp: Double?
     var clientCPUMicrosecondsPerOp: Double
-    /// Over the whole run.
+    /// The number of refused reservations in the whole run, including the warm-up.
     var refused: Int
-    /// Over the whole run: no answer, however often they were asked.
+    /// The number of reservations in the whole run that got no answer despite retries.
     var unknown: Int
-    /// Over the whole run: how often something was asked again.
+    /// The number of retries in the whole run.
     var retried: Int
     var booksBalance: Bool
 
-    /// One JSON object.
     func json() throws -> String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys]
         return String(decoding: try encoder.encode(self), as: UTF8.self)
     }
 
-    /// For people.
+    /// The report as a human-readable table.
     var table: String {
         let load =
             "\(mode.rawValue), \(clients) clients"
@@ -69,7 +68,7 @@ struct BenchReport: Codable, Equatable, Sendable {
 }
 
 extension BenchReport {
-    /// From what was counted.
+    /// Computes the report from a run's raw measurements.
     init(_ plan: BenchPlan, _ measured: BenchMeasurement, unknown: Int, booksBalance: Bool) {
         let tally = measured.tally
         let operations = max(1, tally.operations)
@@ -109,7 +108,7 @@ extension BenchReport {
         case refused, unknown, retried, booksBalance
     }
 
-    /// Every field, null where there is nothing to say.
+    /// Encodes every field, and writes null for a missing value instead of omitting the key.
     func encode(to encoder: any Encoder) throws {
         var fields = encoder.container(keyedBy: CodingKeys.self)
         try fields.encode(mode, forKey: .mode)

@@ -4,16 +4,16 @@ import CLIOutput
 import LedgerClient
 import ProcessSupport
 
-/// A whole run: a cluster, its stock, the load, the books.
+/// A complete benchmark run, which starts a cluster if needed, stocks it, applies the load and audits the ledger.
 struct BenchRun: Sendable {
     let plan: BenchPlan
-    /// A cluster that runs; nil to start one.
+    /// The addresses of a running cluster, or nil to start a local one.
     let addresses: [NodeAddress]?
     let localNodes: Int
     let directory: String?
-    /// Of the cluster that runs.
+    /// The client certificates for the running cluster.
     let certificates: ClientCertificates?
-    /// Whether nodes that are started here speak TLS.
+    /// Whether the local nodes use TLS.
     let isSecure: Bool
 
     func run() async throws -> BenchReport {
@@ -113,7 +113,7 @@ struct BenchRun: Sendable {
         )
     }
 
-    /// A line about the work, for people who watch.
+    /// Prints a progress message, if standard error is a terminal.
     private func log(_ text: String) {
         if Terminal.errIsTerminal { Terminal.err("bench: \(text)") }
     }

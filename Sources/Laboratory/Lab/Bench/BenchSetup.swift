@@ -1,17 +1,17 @@
 import Ledger
 import LedgerClient
 
-/// Brings catalogue and stock into the ledger before the load.
+/// Loads the catalogue and the stock into the ledger before the load starts.
 struct BenchSetup: Sendable {
     let stock: BenchStock
     let client: EstoqueClient
 
-    /// Units at each place: more than any run takes.
+    /// The initial units of each level, which is more than any run reserves.
     static let unitsPerLevel: Quantity = LedgerLimits.quantityMax
     private static let commandsPerCall = 500
     private static let linesPerCommand = 500
 
-    /// Items and locations, then what arrives of each item everywhere.
+    /// Creates the items and locations, and then receives stock of every item at every location.
     func run() async throws {
         let items = stock.skus.map { sku in
             Command.upsertItem(
@@ -39,7 +39,7 @@ struct BenchSetup: Sendable {
         for chunk in commands.chunks(of: count) {
             let requests = chunk.map { Request(id: .mint(), actor: client.actor, command: $0) }
             for result in try await client.batch(requests, timeout: .seconds(60)) {
-                // Each has an identity of its own, so what has no answer yet may be asked again.
+                // Each request has its own id, so a failed one can safely be retried.
                 if case .failure(let error) = result {
                     guard let request = requests.first(where: { $0.id == error.requestID }) else {
                         throw error

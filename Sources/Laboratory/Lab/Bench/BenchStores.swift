@@ -7,8 +7,7 @@ import ProcessSupport
 import Server
 import StoreAgent
 
-/// Stores with an agent each, beside the load: each with its own database, thread and connection, all of them in
-/// this process.
+/// The store agents that run in this process during a benchmark, each with its own database, thread and connection.
 final class BenchStores: Sendable {
     private typealias Service = AgentService<ProtobufFactCodec>
 
@@ -22,7 +21,7 @@ final class BenchStores: Sendable {
     private let stores: [Store]
     private let files: URL
 
-    /// Those that begin at once: each copies the catalogue first.
+    /// The number of agents that start at once, which is limited because each downloads the catalogue first.
     private static let startedTogether = 20
     private static let startTimeout = Duration.seconds(300)
 
@@ -31,7 +30,7 @@ final class BenchStores: Sendable {
         self.files = files
     }
 
-    /// Starts so many, and waits until all are connected.
+    /// Starts `count` agents, and waits until all are connected.
     static func start(
         _ count: Int,
         run: String,
@@ -112,7 +111,7 @@ final class BenchStores: Sendable {
         }
     }
 
-    /// Each store takes in a unit of an item, which is a fact; returns when the ledger has all of them.
+    /// Makes each store receive one unit of an item, and returns when the ledger has all those facts.
     func receiveOneUnit(of sku: SKU) async throws {
         for store in stores {
             let line = StockLine(sku: sku, location: store.agent.location, quantity: 1)
@@ -125,7 +124,7 @@ final class BenchStores: Sendable {
         for store in stores { try await Self.wait(for: store, until: deadline) }
     }
 
-    /// Ends them, and deletes what they kept.
+    /// Stops the agents, and deletes their files.
     func stop() async {
         for store in stores { store.agent.stop() }
         for store in stores {

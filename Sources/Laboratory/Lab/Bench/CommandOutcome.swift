@@ -7,19 +7,19 @@ import NIOCore
 enum CommandOutcome: Equatable {
     /// The reservation is in the ledger.
     case acknowledged
-    /// It is not, and never will be: why.
+    /// The reservation was refused for good, for the given reason.
     case refused(String)
-    /// Nobody knows, or it isn't yet: ask again. Why.
+    /// The outcome is unknown or the failure is temporary, for the given reason, so the request must be retried.
     case open(String)
 }
 
 extension CommandOutcome {
-    /// How a call ended.
+    /// Classifies the status of a failed call.
     init(_ status: GRPCStatus) {
         self = Self.isFinal(status.code.rawValue) ? .refused("\(status)") : .open("\(status)")
     }
 
-    /// Whether asking again would bring no other answer.
+    /// Returns whether a status code is final, so that a retry would get the same result.
     private static func isFinal(_ code: Int) -> Bool {
         switch StatusCode(rawValue: code) {
         case .invalidArgument, .notFound, .alreadyExists, .permissionDenied, .failedPrecondition,
@@ -29,7 +29,7 @@ extension CommandOutcome {
         }
     }
 
-    /// What became of a command, in full.
+    /// Classifies a fully decoded command result.
     fileprivate init(_ result: CommandResult) {
         switch result {
         case .answered(let answer):
@@ -45,9 +45,9 @@ extension CommandOutcome {
     }
 }
 
-/// Reads just so much of the answers to a Session or a Batch as the generator needs.
+/// Decodes only as much of a Session or Batch response as the load generator needs.
 enum AnswerScan {
-    /// Calls `body` with each entry's tag and what it says; false if the message is broken.
+    /// Calls `body` with each entry's tag and outcome, and returns false if the message is malformed.
     static func entries(
         _ bytes: RawSpan,
         _ body: (UInt64, CommandOutcome) -> Void
@@ -65,7 +65,7 @@ enum AnswerScan {
             if let tag = tagOfAnswer(bytes, offset..<entryEnd) {
                 body(tag, .acknowledged)
             } else {
-                // A refusal or a problem: seldom, and worth reading in full.
+                // Refusals and errors are rare, so they are decoded in full.
                 let message = bytes.extracting(start..<entryEnd)
                 guard let results = SessionCodec.results(from: message) else { return false }
                 for result in results { body(result.tag, CommandOutcome(result.result)) }
@@ -75,7 +75,8 @@ enum AnswerScan {
         return true
     }
 
-    /// The tag of an entry that has one, then field 2, an answer, and no more: the common case.
+    /// Returns the tag of a successful entry (an optional tag followed only by field 2, the answer), or nil for any
+    /// other.
     private static func tagOfAnswer(_ bytes: RawSpan, _ range: Range<Int>) -> UInt64? {
         var offset = range.lowerBound
         var tag: UInt64 = 0
@@ -107,7 +108,7 @@ enum AnswerScan {
 }
 
 extension RawSpan {
-    /// One byte; checked.
+    /// Reads one byte, with a bounds check.
     fileprivate subscript(offset: Int) -> UInt8 {
         unsafeLoad(fromByteOffset: offset, as: UInt8.self)
     }

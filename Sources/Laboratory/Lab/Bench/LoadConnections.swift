@@ -5,10 +5,10 @@ import NIOCore
 import NIOPosix
 import ProcessSupport
 
-/// The generator's connections: made, and made again when they break.
+/// Opens the load generator's connections, and reopens them when they break.
 ///
-/// One that breaks is made anew to whichever node leads then; while none does, or if all nodes are asked,
-/// to any that answers.
+/// A broken connection is reopened to the current leader. If there is no leader, or with `--spread`, it goes to any
+/// node that answers.
 struct LoadConnections: Sendable {
     let group: any EventLoopGroup
     let probe: ClusterProbe
@@ -21,7 +21,7 @@ struct LoadConnections: Sendable {
         self.group = group
     }
 
-    /// Connects, to the leader or to all nodes in turn.
+    /// Connects to the leader, or with `--spread` to all nodes in turn.
     func open() async throws -> [GRPCClientConnection] {
         var nodes = Array(probe.addresses.indices)
         if !plan.isSpread {
@@ -44,7 +44,7 @@ struct LoadConnections: Sendable {
         return connections
     }
 
-    /// Mends broken connections until it is cancelled.
+    /// Reopens broken connections until the task is cancelled.
     func reconnect(_ generator: NIOLoopBound<LoadGenerator>) async {
         let eventLoop = generator.eventLoop
         for await index in broken.stream {
@@ -86,7 +86,7 @@ struct LoadConnections: Sendable {
                 switch state {
                 case .ready: isReady.raise()
                 case .closed, .draining:
-                    // One that never came about is its maker's to try again; one that breaks is reported once.
+                    // Report a connection once, and only if it was ready. The caller retries one that never connected.
                     if isReady.lower() { continuation.yield(index) }
                 case .connecting: break
                 }

@@ -1,11 +1,10 @@
 import GRPCWire
 import NIOCore
 
-/// Callers in a closed loop: each asks, waits for its answers, asks again; all on one event loop, by
-/// callbacks.
+/// Runs clients in a closed loop: each sends a request, waits for the answer, and sends the next.
 ///
-/// Confined to its loop. A caller asks for `plan.batch` reservations at once; those that nobody
-/// answered are asked again with the same ids after a pause, before it asks for others.
+/// The generator uses callbacks, and is confined to one event loop. A client sends `plan.batch` reservations at once.
+/// It retries the unanswered ones with the same ids after a pause, before it sends new ones.
 final class LoadGenerator {
     let eventLoop: any EventLoop
     private let plan: BenchPlan
@@ -13,20 +12,20 @@ final class LoadGenerator {
     private let template: ReserveTemplate
     private var random = Xoshiro256()
     private var paths: [any LoadPath] = []
-    /// Each caller's in a row of `plan.batch`.
+    /// The current requests, with `plan.batch` consecutive elements for each client.
     private var requests: [LoadRequest] = []
-    /// By caller: how many of its row are not settled; they are the first ones.
+    /// For each client, the number of unanswered requests, which are at the front of its range in `requests`.
     private var openCounts: [Int]
     private(set) var tally = LoadTally()
-    /// By caller: when its next turn begins at the earliest.
+    /// For each client, the earliest time of its next call.
     private var nextSendTimes: [NIODeadline] = []
     private var callersRunning = 0
     private var isStopping = false
-    /// Nothing counts any more, whatever is still under way.
+    /// Whether the tally is final, so that late answers are ignored.
     private var isFinished = false
     private let stopped: EventLoopPromise<Void>
 
-    /// The pause before asking again.
+    /// The pause before a retry.
     private static let retryPause = TimeAmount.milliseconds(25)
 
     init(_ plan: BenchPlan, stock: BenchStock, on eventLoop: any EventLoop) {
@@ -38,7 +37,7 @@ final class LoadGenerator {
         stopped = eventLoop.makePromise()
     }
 
-    /// Makes the paths, one for each of the connections, and lets the callers begin.
+    /// Creates one `LoadPath` for each connection, and starts the clients.
     func start(_ connections: [GRPCClientConnection]) {
         paths = connections.map { connection in
             let path: any LoadPath =
@@ -54,35 +53,35 @@ final class LoadGenerator {
         let now = NIODeadline.now()
         for _ in 0..<plan.width { requests.append(newRequest(now)) }
         callersRunning = plan.clients
-        // One after another within a turn, so that a rate is one at every moment.
+        // Stagger the clients across the send interval, so that the rate is even rather than in bursts.
         nextSendTimes = (0..<plan.clients).map {
             now + TimeAmount(plan.sendInterval * $0 / plan.clients)
         }
         for caller in 0..<plan.clients { scheduleNext(caller) }
     }
 
-    /// Puts a new connection in the place of a broken one, or none for the time being.
+    /// Replaces a broken connection with a new one, or with nil until there is a new one.
     func replaceConnection(_ index: Int, with connection: GRPCClientConnection?) {
         guard index < paths.count else { return }
         paths[index].connection = connection
     }
 
-    /// From now on, or no longer, what is acknowledged counts.
+    /// Starts or ends the measured period.
     func measure(_ isMeasuring: Bool) { tally.measure(isMeasuring, at: .now()) }
 
-    /// Lets callers end when they have their answers; the future says when all have.
+    /// Makes each client stop once it has its answers, and returns a future that completes when all have stopped.
     func stop() -> EventLoopFuture<Void> {
         isStopping = true
         if callersRunning == 0 { stopped.succeed() }
         return stopped.futureResult
     }
 
-    /// Waits for no more answers.
+    /// Completes the future of `stop()` without waiting for the remaining answers.
     func giveUp() { stopped.succeed() }
 
-    /// What was counted; what is still open is unknown.
+    /// Returns the final tally, in which the requests still in flight count as unknown.
     ///
-    /// Every generator that was started must be finished: it lets go of its paths, which hold it.
+    /// Every started generator must be finished, to break the retain cycle with its paths.
     @discardableResult
     func finish() -> LoadTally {
         giveUp()
@@ -100,7 +99,7 @@ final class LoadGenerator {
 
     var commandBytes: Int { template.count }
 
-    /// Appends what a caller asks; gives the number of commands.
+    /// Appends a client's unanswered commands to a message, and returns their number.
     @discardableResult
     func append(_ caller: Int, to message: inout ByteBuffer) -> Int {
         let row = caller * plan.batch
@@ -112,19 +111,19 @@ final class LoadGenerator {
         return count
     }
 
-    /// The answer to a caller that asked for one.
+    /// Handles the outcome for a client that sent a single request.
     func settle(_ caller: Int, _ end: CommandOutcome) {
         guard !isFinished, openCounts[caller] == 1 else { return }
         openCounts[caller] = count(requests[caller * plan.batch], end, at: .now()) ? 0 : 1
         proceed(caller)
     }
 
-    /// One answer to all that a caller asked.
+    /// Applies one outcome to all of a client's requests in flight.
     func settleAll(_ caller: Int, _ end: CommandOutcome) {
         settleAll(caller, Array(repeating: end, count: openCounts[caller]))
     }
 
-    /// The answers to what a caller asked, in order.
+    /// Handles the outcomes of a client's requests, given in request order.
     func settleAll(_ caller: Int, _ ends: [CommandOutcome]) {
         guard !isFinished, ends.count == openCounts[caller] else { return }
         let now = NIODeadline.now()
@@ -140,7 +139,7 @@ final class LoadGenerator {
 
     // MARK: Callers
 
-    /// Counts an answer; false if it is none.
+    /// Tallies an outcome, and returns false if the request must be retried.
     private func count(_ pending: LoadRequest, _ end: CommandOutcome, at now: NIODeadline) -> Bool {
         switch end {
         case .acknowledged:
@@ -170,9 +169,9 @@ final class LoadGenerator {
         scheduleNext(caller)
     }
 
-    /// A caller's next asks, now or when its turn comes.
+    /// Sends a client's next requests, now or when the rate limit allows.
     ///
-    /// A turn that is late is not made up for: the load may fall behind its rate, never exceed it.
+    /// A late call is not made up for, so the load may fall below its rate but never exceeds it.
     private func scheduleNext(_ caller: Int) {
         guard nextSendTimes[caller] <= .now() else {
             eventLoop.assumeIsolated().scheduleTask(deadline: nextSendTimes[caller]) { [self] in
@@ -210,7 +209,7 @@ final class LoadGenerator {
         )
     }
 
-    /// From 32 random bits to a number below `bound`, without a division.
+    /// Maps 32 random bits to a number below `bound`, without a division.
     private static func scale(_ bits: UInt64, to bound: Int) -> UInt64 {
         (bits * UInt64(bound)) >> 32
     }

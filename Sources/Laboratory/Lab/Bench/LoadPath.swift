@@ -2,17 +2,15 @@ import GRPCWire
 import LedgerAPI
 import NIOCore
 
-/// A way to a node for some of the callers, on one connection; confined to the generator's loop.
+/// Sends the requests of some clients to a node over one connection.
 ///
-/// It holds the generator until that one is finished.
-///
-/// What it is told to send it sends now or soon, and reports each caller's answer to the generator
-/// once.
+/// A path is confined to the generator's event loop, and retains the generator until that is finished. It reports the
+/// outcome of each send to the generator exactly once.
 protocol LoadPath: AnyObject {
-    /// The connection; nil after it broke, until there is another.
+    /// The connection, or nil while a broken one is being replaced.
     var connection: GRPCClientConnection? { get set }
 
-    /// Sends what a caller asks.
+    /// Sends a client's unanswered requests, immediately or soon.
     func send(_ caller: Int)
 }
 
@@ -20,7 +18,7 @@ extension LoadPath {
     static var notConnected: CommandOutcome { .open("not connected") }
 }
 
-/// A call for each reservation.
+/// Sends each reservation as a separate unary call.
 final class UnaryPath: LoadPath {
     var connection: GRPCClientConnection?
     private let generator: LoadGenerator
@@ -44,7 +42,7 @@ final class UnaryPath: LoadPath {
     }
 }
 
-/// A call for all that a caller asks.
+/// Sends all of a client's reservations in one Batch call.
 final class BatchPath: LoadPath {
     var connection: GRPCClientConnection?
     private let generator: LoadGenerator

@@ -5,16 +5,17 @@ import NIOCore
 struct LoadRequest {
     var request: RandomUUID
     var reservation: RandomUUID
-    /// Which of the stock's places it takes from.
+    /// The index of the stock level from which the request reserves.
     var levelIndex: Int32
     var customer: Int32
-    /// When it was first sent.
+    /// The time at which the request was first sent.
     var began: NIODeadline
 }
 
-/// The stock that the generator takes from: a number of SKUs at each of some locations.
+/// The stock from which the load generator reserves: a number of SKUs at each of some locations.
 ///
-/// The names are of this run alone, and all of one length, so that they can be patched in place.
+/// The SKUs are unique to this run. All names of one kind have the same length, so that they can be patched into an
+/// encoded command.
 struct BenchStock: Sendable {
     let skus: [SKU]
     let locations: [LocationID]
@@ -28,14 +29,14 @@ struct BenchStock: Sendable {
             .map { LocationID(unchecked: "bench-" + Self.number($0, digits: 4)) }
     }
 
-    /// A run's own name.
+    /// Returns a random name for a run.
     static func newRun() -> String {
         var random = SystemRandomNumberGenerator()
         let digits = String(random.next() as UInt64, radix: 36)
         return String((String(repeating: "0", count: 8) + digits).suffix(8))
     }
 
-    /// The places where there is stock.
+    /// The number of stock levels, one for each SKU at each location.
     var levelCount: Int { skus.count * locations.count }
 
     func sku(_ levelIndex: Int32) -> SKU { skus[Int(levelIndex) / locations.count] }
@@ -52,7 +53,7 @@ struct BenchStock: Sendable {
         return String(repeating: "0", count: max(0, digits - text.count)) + text
     }
 
-    /// The request of an ask, for those that are asked one by one.
+    /// Builds the full `Request` for a load request, to send it through an ordinary client.
     func request(_ pending: LoadRequest) -> Request {
         request(
             id: RequestID(unchecked: pending.request.text),

@@ -1,33 +1,33 @@
 import Histogram
 import NIOCore
 
-/// What the generator counts.
+/// The load generator's counters and latency histogram.
 struct LoadTally: Sendable {
-    /// Of the measured part; microseconds.
+    /// The latencies in the measured period, in microseconds.
     var latencies = Histogram<UInt64>(
         highestTrackableValue: 600_000_000,
         numberOfSignificantValueDigits: .three
     )
-    /// In the measured part.
+    /// The number of reservations acknowledged in the measured period.
     var operations = 0
-    /// The longest time without an acknowledgement, in the measured part.
+    /// The longest time without an acknowledgement in the measured period.
     private(set) var longestPause = TimeAmount.zero
     private var lastAcknowledgedAt: NIODeadline?
-    /// Ever.
+    /// The number of reservations acknowledged in the whole run.
     var acknowledged = 0
-    /// Ever.
+    /// The number of reservations refused in the whole run.
     var refused = 0
-    /// How often something was asked again.
+    /// The number of retries in the whole run.
     var retried = 0
-    /// Asked, and no answer came before the end.
+    /// The requests that were still unanswered when the run ended.
     var unknown: [LoadRequest] = []
-    /// The first of each kind, for people.
+    /// The reason for the first refusal, for the report.
     var firstRefusal: String?
     var firstRetry: String?
-    /// Whether what happens now counts.
+    /// Whether the measured period is in progress.
     private(set) var isMeasuring = false
 
-    /// From now on, or no longer, what happens counts.
+    /// Starts or ends the measured period.
     mutating func measure(_ isMeasuring: Bool, at now: NIODeadline) {
         notePause(until: now)
         self.isMeasuring = isMeasuring

@@ -1,18 +1,18 @@
-/// Random bits for identities: xoshiro256**, seeded by the system.
+/// The xoshiro256** random number generator, used for request ids.
 ///
-/// Fast and long enough in period that no two identities of a run are alike; not for secrets.
-/// After Blackman and Vigna, "Scrambled linear pseudorandom number generators" (2021).
+/// It is fast, and its period is long enough that the ids of a run don't collide, but it is not suitable for secrets.
+/// See Blackman and Vigna, "Scrambled linear pseudorandom number generators" (2021).
 struct Xoshiro256: RandomNumberGenerator {
     private var state: (UInt64, UInt64, UInt64, UInt64)
 
-    /// Seeded by another generator.
+    /// Seeds the generator from another generator.
     init(seededBy seed: inout some RandomNumberGenerator) {
         state = (seed.next(), seed.next(), seed.next(), seed.next())
-        // All zero is the one state that it never leaves.
+        // The generator would never leave the all-zero state.
         if state.0 | state.1 | state.2 | state.3 == 0 { state.3 = 1 }
     }
 
-    /// Seeded by the system.
+    /// Seeds the generator from the system's randomness.
     init() {
         var system = SystemRandomNumberGenerator()
         self.init(seededBy: &system)
@@ -32,20 +32,20 @@ struct Xoshiro256: RandomNumberGenerator {
     }
 }
 
-/// A random UUID, kept as its bits and written as its text.
+/// A random UUID, stored as bits and formatted as text on demand.
 struct RandomUUID: Equatable, Sendable {
     private var high: UInt64
     private var low: UInt64
 
     static let textBytes = 36
 
-    /// A new one, of version 4 (RFC 9562, section 5.4).
+    /// Generates a version 4 UUID (RFC 9562, section 5.4).
     init(using random: inout some RandomNumberGenerator) {
         high = random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x0000_0000_0000_4000
         low = random.next() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
     }
 
-    /// Writes the text, lower-case hexadecimal digits with hyphens.
+    /// Writes the UUID as lower-case hexadecimal digits with hyphens.
     func write(to bytes: UnsafeMutableRawBufferPointer, at offset: Int) {
         let first = Self.digits(UInt32(truncatingIfNeeded: high >> 32))
         let second = Self.digits(UInt32(truncatingIfNeeded: high))
@@ -79,13 +79,14 @@ struct RandomUUID: Equatable, Sendable {
         bytes.storeBytes(of: four.bigEndian, toByteOffset: offset, as: UInt32.self)
     }
 
-    /// Eight hexadecimal digits, the first in the highest byte: all at once, a nibble to a byte.
+    /// Converts a value to eight ASCII hexadecimal digits in parallel, with the first digit in the highest byte.
     private static func digits(_ value: UInt32) -> UInt64 {
         var nibbles = UInt64(value)
         nibbles = (nibbles | nibbles << 16) & 0x0000_FFFF_0000_FFFF
         nibbles = (nibbles | nibbles << 8) & 0x00FF_00FF_00FF_00FF
         nibbles = (nibbles | nibbles << 4) & 0x0F0F_0F0F_0F0F_0F0F
-        // Adding 6 carries into the fifth bit for those above 9: letters, 39 places further.
+        // Adding 6 carries into the fifth bit for nibbles above 9. Those become letters, which are 39 further on in
+        // ASCII.
         let letters = (nibbles + 0x0606_0606_0606_0606) >> 4 & 0x0101_0101_0101_0101
         return nibbles + 0x3030_3030_3030_3030 + letters * 0x27
     }

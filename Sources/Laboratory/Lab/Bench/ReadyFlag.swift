@@ -1,11 +1,11 @@
 import Synchronization
 
-/// Whether a connection has been ready and nobody was told of its end yet.
+/// Records that a connection has been ready, so that its end is reported exactly once.
 final class ReadyFlag: Sendable {
     private let isUp = Atomic(false)
 
     func raise() { isUp.store(true, ordering: .relaxed) }
 
-    /// Lowers it; true the first time after it was raised.
+    /// Clears the flag, and returns whether it was set.
     func lower() -> Bool { isUp.exchange(false, ordering: .relaxed) }
 }

@@ -2,9 +2,9 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-/// A Reserve command, encoded once; for each ask, the bytes that differ are put in their places.
+/// A Reserve command that is encoded once, and then patched with the bytes that differ for each request.
 ///
-/// It shares two cores with the nodes that it measures, so it must cost little.
+/// The load generator shares its cores with the nodes that it measures, so encoding must be cheap.
 struct ReserveTemplate {
     private let bytes: [UInt8]
     private let tagOffset: Int?
@@ -17,9 +17,9 @@ struct ReserveTemplate {
     private let locations: FixedTexts
     private let customers: FixedTexts
 
-    /// Tags begin here, so that each takes three bytes.
+    /// The smallest tag, chosen so that every tag is a varint of three bytes.
     private static let firstTag: UInt64 = 1 << 14
-    /// Tags end here, for the same reason.
+    /// The maximum number of tags, chosen so that every tag is a varint of three bytes.
     static let tagsMax = 1 << 18
 
     init(_ stock: BenchStock, for mode: BenchMode) {
@@ -59,19 +59,19 @@ struct ReserveTemplate {
         return offset
     }
 
-    /// The bytes of one command.
+    /// The size of one encoded command in bytes.
     var count: Int { bytes.count }
 
-    /// The caller that an answer's tag names.
+    /// Returns the index of the client that an answer's tag refers to.
     static func index(ofTag tag: UInt64) -> Int? {
         guard tag >= firstTag, tag < firstTag + UInt64(tagsMax) else { return nil }
         return Int(tag - firstTag)
     }
 
-    /// Appends the command of an ask; `index` becomes its tag where there are tags.
+    /// Appends the encoded command for a request, with a tag derived from `index` in session mode.
     func append(_ pending: LoadRequest, index: Int, to buffer: inout ByteBuffer) {
         buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: count) { target in
-            // The buffer has at least `count` bytes of room, and all offsets are within the template.
+            // The buffer has at least `count` writable bytes, and all offsets are within the template.
             bytes.withUnsafeBytes { target.copyMemory(from: $0) }
             if let tagOffset {
                 let tag = UInt32(truncatingIfNeeded: Self.firstTag) + UInt32(index)
@@ -90,7 +90,7 @@ struct ReserveTemplate {
     }
 }
 
-/// Texts of one length, side by side.
+/// Strings of equal length, packed into one byte array.
 private struct FixedTexts {
     private let bytes: [UInt8]
     private let width: Int

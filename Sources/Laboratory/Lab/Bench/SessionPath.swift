@@ -2,24 +2,26 @@ import GRPCWire
 import LedgerAPI
 import NIOCore
 
-/// A Session stream: what callers ask in one turn of the loop, or while enough messages are on their
-/// way, goes together in one message.
+/// Sends reservations over a Session stream.
+///
+/// Requests share a message if they arrive in the same event loop tick, or while the limit of unanswered messages is
+/// reached.
 final class SessionPath: LoadPath {
     var connection: GRPCClientConnection?
     private let generator: LoadGenerator
     private var call: GRPCClientCall?
     private var callCount = 0
     private var waiting: [Int] = []
-    /// By caller: the message in which its command is under way.
+    /// For each client, the number of the message that carries its command in flight.
     private var sentIn: [Int: UInt64] = [:]
     private var messagesSent: UInt64 = 0
-    /// No message up to this one is waited for.
+    /// The number of the latest message for which an answer has arrived.
     private var messagesAnswered: UInt64 = 0
     private var isFlushScheduled = false
 
-    /// Messages that no answer has come to.
+    /// The maximum number of unanswered messages in flight.
     private static let messagesUnansweredMax: UInt64 = 4
-    /// Commands in one message.
+    /// The maximum number of commands in one message.
     private static let commandsMax = 1_024
 
     init(_ generator: LoadGenerator) { self.generator = generator }
@@ -101,7 +103,7 @@ final class SessionPath: LoadPath {
         if !waiting.isEmpty { scheduleFlush() }
     }
 
-    /// The stream is over: nothing that it carried will be answered.
+    /// Reports `end` to every client that is waiting or in flight, because the stream has ended.
     private func fail(_ end: CommandOutcome) {
         messagesAnswered = messagesSent
         let lost = waiting + sentIn.keys.sorted()

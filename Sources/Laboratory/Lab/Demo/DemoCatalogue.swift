@@ -1,14 +1,13 @@
 import Ledger
 
-/// The little chain of shops that the demonstration plays with.
+/// The products and shops of the demo's small retail chain.
 enum DemoCatalogue {
-    /// Something that is sold.
     struct Product: Sendable {
         let sku: SKU
         let title: String
-        /// In cents.
+        /// The price in cents.
         let price: Int64
-        /// Where it is from, which its page shows.
+        /// The place of origin, which the product page shows.
         let origin: String
 
         init(_ sku: String, _ title: String, _ price: Int64, from origin: String) {
@@ -19,7 +18,7 @@ enum DemoCatalogue {
         }
     }
 
-    /// Somewhere that sells.
+    /// A store or a warehouse.
     struct Shop: Sendable {
         let id: LocationID
         let name: String
@@ -32,7 +31,6 @@ enum DemoCatalogue {
         }
     }
 
-    /// What is sold.
     static let products: [Product] = [
         Product("espresso-cup", "Espresso cup, white", 690, from: "Alcobaça"),
         Product("moka-pot", "Moka pot for three", 2_990, from: "Águeda"),
@@ -48,7 +46,7 @@ enum DemoCatalogue {
         Product("beeswax-candle", "Candle, beeswax", 890, from: "Serra da Estrela"),
     ]
 
-    /// Where: four stores, and the warehouse from which the web shop sells.
+    /// Four stores, and the warehouse from which the web shop sells.
     static let shops: [Shop] = [
         Shop("lisboa", "Lisboa, Rua Garrett", .store),
         Shop("porto", "Porto, Rua das Flores", .store),
@@ -57,18 +55,17 @@ enum DemoCatalogue {
         Shop("warehouse", "Warehouse, Setúbal", .warehouse),
     ]
 
-    /// Those of them that have an agent, at whose tills customers stand besides those who order; the last
-    /// one is cut off.
+    /// The stores that sell through an agent as well as taking online orders, the last of which the demo disconnects.
     static let shopsWithAgents: [LocationID] = [shops[1].id, shops[3].id]
-    /// Percent of the shelf that an agent has no rights to: it is for those who order.
+    /// The percentage of a store's stock that is kept out of its agent's allotment, for online orders.
     static let onlineShare: UInt8 = 40
 
-    /// Units of each product that each shop begins with, and that a delivery brings.
+    /// The units of each product in a shop's opening stock, and in each delivery.
     static let delivery: Quantity = 200
-    /// A shop gets a delivery when fewer than these are left.
+    /// A shop gets a delivery of a product when fewer units than this are available.
     static let low: Quantity = 60
 
-    /// The commands that bring it all into a ledger.
+    /// The commands that create the catalogue and the opening stock.
     static var commands: [Command] {
         let items = products.map { product in
             Command.upsertItem(

@@ -3,12 +3,12 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// The check of the books at the end: what the shops wrote down is what the ledger holds.
+/// The demo's final audit, which checks that the ledger matches the shops' own records.
 struct DemoCheck: Sendable {
     let cluster: LocalCluster
     let records: DemoRecords
 
-    /// One line of the result.
+    /// The result of one check, printed as one line of the audit.
     struct Finding: Sendable {
         var title: String
         var text: String
@@ -18,11 +18,12 @@ struct DemoCheck: Sendable {
     }
 
     private static let requestsPerCall = 250
-    /// A good deal less than 24 h, since the check takes its time.
+    /// The age up to which requests are retried, which is well below the ledger's 24 hours because the audit takes
+    /// time.
     private static let memory = Milliseconds(72_000_000)
     private static let expiryTimeout = Duration.seconds(20)
 
-    /// Everything that can be compared; the last writes come before the digests.
+    /// Runs all checks, with the digests last because the other checks still write to the log.
     func run() async -> [Finding] {
         let client = cluster.client()
         let answers = await checkAnswers()
@@ -33,7 +34,7 @@ struct DemoCheck: Sendable {
 
     // MARK: Answers
 
-    /// Every request again, of one node after another: the same answer, marked as a replay.
+    /// Retries the recorded requests across all nodes, and expects each original answer, marked as a replay.
     private func checkAnswers() async -> Finding {
         let entries = rememberedEntries()
         var problems = records.unanswered
@@ -54,7 +55,7 @@ struct DemoCheck: Sendable {
         )
     }
 
-    /// Those that the ledger must still remember: it does for 24 h of its own time.
+    /// Returns the recorded requests that are recent enough for the ledger to remember, which it does for 24 hours.
     private func rememberedEntries() -> [DemoRecords.Entry] {
         let entries = records.entries
         let newest = entries.map(\.answer.logTime).max() ?? LogTime(microseconds: 0)
@@ -92,7 +93,7 @@ struct DemoCheck: Sendable {
         }
     }
 
-    // MARK: Shelves
+    // MARK: Stock levels
 
     private func checkLevels(_ client: EstoqueClient) async -> (stock: Finding, oversell: Finding) {
         var stock = Finding(title: "stock", text: "")
@@ -102,7 +103,7 @@ struct DemoCheck: Sendable {
         var levels: [DemoLevelKey: StockLevel] = [:]
         do {
             levels = try await readLevels(client)
-            // The holds of those who walked away expire by themselves.
+            // Wait for the holds of abandoned carts to expire.
             while !agree(levels, expected), ContinuousClock.now < deadline {
                 await Uncancelled.sleep(for: .milliseconds(100))
                 levels = try await readLevels(client)

@@ -5,14 +5,14 @@ struct DemoClusterMonitor: Sendable {
     let cluster: LocalCluster
     let scoreboard: Scoreboard
 
-    /// Watches until it is cancelled.
+    /// Polls the nodes until the task is cancelled.
     func run() async {
         var missing: Set<Int> = []
         while !Task.isCancelled {
             let killed = scoreboard.current.killed
             let running = cluster.nodes.indices.filter { !killed.contains($0) }
             for node in running where !missing.contains(node) && cluster.pid(node) == nil {
-                // Killed meanwhile?
+                // The demo may have killed the node on purpose since `killed` was read.
                 guard !scoreboard.current.killed.contains(node) else { continue }
                 missing.insert(node)
                 scoreboard.reportProblem("\(cluster.nodes[node].id) ended, and nobody killed it")

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CLIArguments
 
-/// The demonstration.
+/// The `estoque demo` command.
 struct DemoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",

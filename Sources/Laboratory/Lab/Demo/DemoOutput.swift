@@ -4,7 +4,7 @@ import Server
 
 /// Prints the introduction and the conclusion of the demo.
 enum DemoOutput {
-    /// Where the nodes are and how to look at them.
+    /// Prints the addresses of the nodes and tills, and some commands to try.
     static func introduce(_ cluster: LocalCluster, _ stores: [DemoStore], keeping keepsFiles: Bool)
     {
         let count = cluster.nodes.count
@@ -45,7 +45,7 @@ enum DemoOutput {
         )
     }
 
-    /// The pages to open in a browser, one on each line.
+    /// Returns the addresses of the pages to open in a browser, one per line.
     static func addresses(_ cluster: LocalCluster, _ stores: [DemoStore]) -> [String] {
         guard let node = cluster.nodes.last else { return [] }
         let scheme = cluster.clientFolder == nil ? "http" : "https"
@@ -55,7 +55,7 @@ enum DemoOutput {
         ] + stores.map { "  till          http://\($0.http)/ (\($0.location))" }
     }
 
-    /// What was found, and whether all is well.
+    /// Prints the audit's findings, a summary of the faults, and the verdict.
     static func conclude(
         _ score: Score,
         _ faults: DemoFaults,
@@ -89,7 +89,7 @@ enum DemoOutput {
         return text + "."
     }
 
-    /// Where to look when something went wrong.
+    /// Prints the directory of the nodes' logs and data, for investigating a failed audit.
     static func showFiles(_ cluster: LocalCluster) {
         Terminal.out("The nodes' logs and data are in \(cluster.directory.path).")
     }

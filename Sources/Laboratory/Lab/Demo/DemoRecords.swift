@@ -1,7 +1,7 @@
 import Ledger
 import Synchronization
 
-/// One item at one location.
+/// Identifies a stock level by its item and its location.
 struct DemoLevelKey: Hashable, Sendable {
     var sku: SKU
     var location: LocationID
@@ -17,7 +17,7 @@ final class DemoRecords: Sendable {
         var answer: Answer
     }
 
-    /// What should be on a shelf.
+    /// The quantities that a stock level should have, according to the answers.
     struct Expected: Equatable, Sendable {
         var onHand: Quantity = 0
         var reserved: Quantity = 0
@@ -25,7 +25,7 @@ final class DemoRecords: Sendable {
 
     fileprivate struct State {
         var expectedLevels: [DemoLevelKey: Expected] = [:]
-        /// The lines of reservations that are neither over nor left to expire.
+        /// The lines of the reservations that are neither closed nor abandoned.
         var open: [ReservationID: [StockLine]] = [:]
         var entries: ReservoirSample<Entry>
         var unanswered: [String] = []
@@ -33,18 +33,18 @@ final class DemoRecords: Sendable {
 
     private let state: Mutex<State>
 
-    /// - Parameter entriesMax: More answers than these are sampled, so that a long demonstration doesn't
-    ///   grow.
+    /// Creates empty records that keep a sample of at most `entriesMax` answers, so that a long demo uses bounded
+    /// memory.
     init(entriesMax: Int = 50_000) {
         state = Mutex(State(entries: ReservoirSample(max: entriesMax)))
     }
 
-    /// Writes an answer down.
+    /// Records an answer, and updates the expected stock levels.
     func record(_ request: Request, _ answer: Answer) {
         state.withLock { state in
             state.entries.note(Entry(request: request, answer: answer))
             if case .refused(let refusal) = answer.outcome {
-                // The hold ended before it was confirmed.
+                // The hold expired before it was confirmed.
                 if case .reservationExpired(let id) = refusal { Self.close(id, &state) }
             } else {
                 Self.apply(request.command, &state)
@@ -52,19 +52,19 @@ final class DemoRecords: Sendable {
         }
     }
 
-    /// A store's agent sold: nobody but the till knows of it yet.
+    /// Records a sale through a store's agent, which the ledger may not have yet.
     func sold(_ lines: [StockLine]) {
         state.withLock { state in
             for line in lines { state.change(line) { $0.onHand -= line.quantity } }
         }
     }
 
-    /// A customer went away without a word: the hold will expire.
+    /// Records that a customer abandoned a hold, which will expire.
     func abandon(_ reservation: ReservationID) {
         state.withLock { Self.close(reservation, &$0) }
     }
 
-    /// Nobody knows what became of a command.
+    /// Records a command whose outcome is unknown.
     func recordUnanswered(_ request: Request, _ reason: String) {
         state.withLock { state in
             guard state.unanswered.count < 10 else { return }
@@ -72,16 +72,16 @@ final class DemoRecords: Sendable {
         }
     }
 
-    /// The acknowledged commands, or a fair sample of them.
+    /// The acknowledged commands, or a uniform sample of them.
     var entries: [Entry] { state.withLock { $0.entries.elements } }
-    /// How many commands were acknowledged.
+    /// The number of acknowledged commands.
     var count: Int { state.withLock { $0.entries.count } }
-    /// The commands without an answer.
+    /// Descriptions of the first commands that got no answer.
     var unanswered: [String] { state.withLock { $0.unanswered } }
-    /// What should be on each shelf.
+    /// The quantities that each stock level should have.
     var expectedLevels: [DemoLevelKey: Expected] { state.withLock { $0.expectedLevels } }
 
-    /// What may still be taken from a shelf.
+    /// Returns the units of a level that should be on hand and not reserved.
     func available(_ levelKey: DemoLevelKey) -> Quantity {
         state.withLock { state in
             let expected = state.expectedLevels[levelKey] ?? Expected()

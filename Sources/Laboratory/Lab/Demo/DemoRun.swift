@@ -9,20 +9,20 @@ struct DemoFaults: Sendable {
     var store: StoreOutageFault.Outcome?
 }
 
-/// The whole demonstration: a cluster, shops, readers, accidents, the books.
+/// A complete demo run, which starts a cluster, runs the shops and readers, injects faults, and audits the ledger.
 struct DemoRun: Sendable {
     let nodes: Int
     let duration: Duration?
     let directory: String?
-    /// The nodes speak TLS, and let in nobody they don't know.
+    /// Whether the nodes use TLS and access control.
     let isSecure: Bool
 
     private static let tillsPerShop = 3
     private static let tillsPerAgent = 2
-    /// When the accident happens if nobody says how long it will take.
+    /// The time after which the leader is killed when no `--duration` is given.
     private static let openEndedDelay = Duration.seconds(10)
     private static let absenceMax = Duration.seconds(3)
-    /// When the line is cut, and for how long, if nobody says how long it will take.
+    /// When a store is disconnected, and for how long, when no `--duration` is given.
     private static let openEndedCut = (delay: Duration.seconds(7), length: Duration.seconds(15))
 
     func run() async throws {
@@ -70,7 +70,7 @@ struct DemoRun: Sendable {
         let faults = await runShops(cluster, tills, agents.stores, scoreboard)
         for till in tills { await till.client.close() }
         Terminal.out("\nThe shops are closed after \(DemoText.seconds(scoreboard.elapsed)).")
-        // What agents have to tell is among what the shelves are held against.
+        // Check the agents first: that waits for their facts, which the expected stock levels include.
         let agentFindings = await StoreCheck(cluster: cluster, stores: agents.stores).run()
         let findings = agentFindings + (await DemoCheck(cluster: cluster, records: records).run())
         await agents.stop()
@@ -81,14 +81,14 @@ struct DemoRun: Sendable {
         return isGood
     }
 
-    /// One shop after another, a client and a Session for each.
+    /// Creates a till for each shop, with its own client and Session.
     private func tills(
         _ cluster: LocalCluster,
         _ records: DemoRecords,
         _ scoreboard: Scoreboard
     ) -> [Till] {
         DemoCatalogue.shops.enumerated().map { index, shop in
-            // Each begins at another node: followers forward to the leader.
+            // Each till starts at a different node, so that followers forward some writes to the leader.
             let start = index % cluster.nodes.count
             let addresses = cluster.rpcAddresses
             var options = ClientOptions()
@@ -107,7 +107,7 @@ struct DemoRun: Sendable {
         }
     }
 
-    /// Business until it is over, with everything around it.
+    /// Runs the shops until they close, together with the screen, the monitors and the HTTP readers.
     private func runShops(
         _ cluster: LocalCluster,
         _ tills: [Till],
@@ -143,7 +143,7 @@ struct DemoRun: Sendable {
         }
     }
 
-    /// The tills, the deliveries and the accidents; returns when every customer has been served.
+    /// Runs the tills, the deliveries and the faults, and returns when every customer has been served.
     private func runBusiness(
         _ cluster: LocalCluster,
         _ tills: [Till],
@@ -193,7 +193,7 @@ struct DemoRun: Sendable {
         }
     }
 
-    /// The tills that sell by an agent, which write in the same books as all others.
+    /// Creates the tills that sell through an agent, which share their `DemoRecords` with the other tills.
     private func storeTills(
         _ stores: [DemoStore],
         _ tills: [Till],

@@ -1,24 +1,23 @@
 import Foundation
 import ProcessSupport
 
-/// Shows the score: a block that is redrawn in place on a terminal, a line now and then elsewhere.
+/// Shows the demo's progress: as a block redrawn in place on a terminal, and otherwise as periodic lines.
 struct DemoScreen: Sendable {
     let cluster: LocalCluster
     let scoreboard: Scoreboard
-    /// How long it will take; nil until somebody ends it.
+    /// The demo's duration, or nil if it runs until Ctrl-C.
     let duration: Duration?
     let isTerminal: Bool
-    /// The addresses to open.
-    ///
-    /// Without a duration, the output ends with them.
+    /// The addresses of the web pages, with which the output ends if the demo has no duration.
     let addresses: [String]
 
     private static let redrawInterval = Duration.milliseconds(200)
     private static let lineInterval = Duration.seconds(2)
-    /// Without a duration, lines of progress stop when the drills are over, so that the addresses stay in view.
+    /// Without a duration, progress lines stop after this time, when the faults are over, to keep the addresses in
+    /// view.
     private static let quietAfter = Duration.seconds(25)
 
-    /// Shows until it is cancelled, then once more.
+    /// Updates the output until the task is cancelled, and then one last time.
     func run() async {
         var drawn = 0
         var rate = RateMeter()
@@ -58,7 +57,7 @@ struct DemoScreen: Sendable {
     private func draw(_ score: Score, _ rate: Int, _ drawn: inout Int) {
         let width = Self.width()
         let block = block(score, rate).map { String($0.prefix(width)) }
-        // Up to where the block began, and everything from there on is cleared.
+        // Move the cursor up to the start of the previous block, and clear everything below.
         var text = drawn > 0 ? "\u{1B}[\(drawn)A\r\u{1B}[J" : ""
         for event in score.events { text += event + "\n" }
         text += block.joined(separator: "\n")
@@ -107,7 +106,7 @@ struct DemoScreen: Sendable {
         score.leader.map { "\(cluster.nodes[$0].id), term \(score.term)" } ?? "none yet"
     }
 
-    // MARK: Elsewhere
+    // MARK: Without a terminal
 
     private func line(_ score: Score, _ rate: Int) -> String {
         let readings = cluster.nodes.indices.map { index in
@@ -118,7 +117,7 @@ struct DemoScreen: Sendable {
             + "\(reservations(score)); \(readings.joined(separator: ", "))"
     }
 
-    /// The stores with agents, on a line of their own.
+    /// Returns a progress line for the stores with agents, or nil if there are none.
     private func agents(_ score: Score) -> String? {
         guard !score.stores.isEmpty else { return nil }
         return "\(DemoText.clock(scoreboard.elapsed))  store agents: "
@@ -126,7 +125,7 @@ struct DemoScreen: Sendable {
     }
 }
 
-/// Events per second over the last two seconds.
+/// Measures events per second over the last two seconds.
 struct RateMeter {
     private var samples: [(count: Int, time: Duration)] = []
 

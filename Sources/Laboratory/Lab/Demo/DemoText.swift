@@ -1,8 +1,8 @@
 import Foundation
 
-/// Numbers and times as the demonstration prints them.
+/// Formats numbers and times for the demo's output.
 enum DemoText {
-    /// `12345` as `12,345`.
+    /// Formats `12345` as `12,345`.
     static func number(_ value: Int) -> String {
         let digits = String(value.magnitude)
         var text = ""
@@ -13,18 +13,18 @@ enum DemoText {
         return value < 0 ? "-" + text : text
     }
 
-    /// `0.48 s`.
+    /// Formats a duration like `0.48 s`.
     static func seconds(_ duration: Duration) -> String {
         String(format: "%.2f s", duration.inSeconds)
     }
 
-    /// `1:05.3`.
+    /// Formats a duration as minutes and seconds, like `1:05.3`.
     static func clock(_ duration: Duration) -> String {
         let tenths = Int((duration.inSeconds * 10).rounded(.down))
         return String(format: "%d:%02d.%d", tenths / 600, tenths / 10 % 60, tenths % 10)
     }
 
-    /// What a reader says of its node.
+    /// Describes a node's state as its HTTP reader sees it.
     static func reading(_ reading: Score.Reading) -> String {
         switch reading {
         case .none: "–"

@@ -3,20 +3,19 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// The digital channel at one node: asks over HTTP what is available while the node follows, and
-/// notes the age that the node claims.
+/// Polls one node for availability over HTTP while it is a follower, and records the staleness bounds that it reports.
 struct FollowerReader: Sendable {
     let node: Int
     let address: NodeAddress
-    /// Nil: the node speaks plain text.
+    /// The client certificates, or nil if the node doesn't use TLS.
     let certificates: ClientCertificates?
     let scoreboard: Scoreboard
-    /// Between questions.
+    /// The pause between two reads.
     let pause: Duration
 
     private typealias HTTPChannel = NIOAsyncChannel<HTTPClientResponsePart, HTTPClientRequestPart>
 
-    /// Reads until it is over, on a new connection when one breaks.
+    /// Reads until the demo ends, and reconnects when the connection breaks.
     func run() async {
         while !scoreboard.isOver, !Task.isCancelled {
             if scoreboard.current.leader == node {
@@ -76,7 +75,7 @@ struct FollowerReader: Sendable {
 
     private func note(_ answer: HTTPResponseHead) {
         guard answer.status == .ok else {
-            // Loading its state: the one reason to answer no to a stale read.
+            // A node may refuse a stale read only while it loads its state, with status 503.
             if answer.status != .serviceUnavailable {
                 scoreboard.reportProblem(
                     "\(address) answered \(answer.status.code) to a stale read"

@@ -6,24 +6,24 @@ import ProcessSupport
 struct LeaderKillFault: Sendable {
     let cluster: LocalCluster
     let scoreboard: Scoreboard
-    /// When it happens.
+    /// The time from the shops' opening until the leader is killed.
     let delay: Duration
-    /// How long the node stays away.
+    /// The time from the kill until the node is restarted.
     let absence: Duration
 
-    /// What it was like.
+    /// The timings of the failover and of the node's recovery.
     struct Outcome: Sendable {
         var killed: String
         var at: Duration
-        /// Until another node led; nil if none did.
+        /// The time until another node became the leader, or nil if none did.
         var election: Duration?
-        /// Until it had all that the others had; nil if it never did.
+        /// The time from the restart until the node had caught up, or nil if it never did.
         var catchingUp: Duration?
     }
 
     private static let limit = Duration.seconds(30)
 
-    /// Waits for the time, and does it; nil if it was over before.
+    /// Waits for `delay` and injects the fault, or returns nil if the demo ends first or there is no leader.
     func run() async -> Outcome? {
         guard await !scoreboard.pause(for: delay) else { return nil }
         guard let leader = await cluster.probe.leader() else {
@@ -60,7 +60,7 @@ struct LeaderKillFault: Sendable {
         without node: Int
     ) async -> (node: Int, term: UInt64)? {
         let others = cluster.nodes.indices.filter { $0 != node }
-        // Two nodes have no majority without the one: it must come back first.
+        // A cluster of one or two nodes has no majority until the killed node is back.
         guard others.count > cluster.nodes.count / 2 else { return nil }
         let deadline = ContinuousClock.now + Self.limit
         while ContinuousClock.now < deadline {
@@ -101,7 +101,7 @@ struct LeaderKillFault: Sendable {
         scoreboard.reportProblem("\(name) did not catch up within \(DemoText.seconds(Self.limit))")
     }
 
-    /// Whether it has applied what was committed a moment ago.
+    /// Returns whether the node has applied everything that the other nodes had committed a moment ago.
     private func isCaughtUp(_ node: Int) async -> Bool {
         let statuses = await cluster.probe.statuses()
         let committed = statuses.indices.filter { $0 != node }

@@ -3,15 +3,15 @@ import Ledger
 /// A uniform random sample of a bounded size, which holds all elements while they fit.
 struct ReservoirSample<Element: Sendable>: Sendable {
     private(set) var elements: [Element] = []
-    /// How many there were.
+    /// The number of elements offered so far, including those that aren't in the sample.
     private(set) var count = 0
-    /// More than these are sampled.
+    /// The maximum size of the sample.
     let max: Int
     private var random = Xoshiro256()
 
     init(max: Int) { self.max = max }
 
-    /// Notes one more (Vitter, algorithm R).
+    /// Offers an element to the sample (Vitter's algorithm R).
     mutating func note(_ element: Element) {
         count += 1
         guard elements.count >= max else {

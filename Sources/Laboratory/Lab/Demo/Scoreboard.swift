@@ -1,48 +1,48 @@
 import Synchronization
 
-/// What the demonstration shows while it runs.
+/// The counters and events that the demo shows while it runs.
 struct Score: Sendable {
-    /// What became of the shops' reservations.
+    /// The kinds of shop activity that are counted.
     enum Kind: Int, CaseIterable, Sendable {
         case held, confirmed, fulfilled, released, abandoned, sold, refused, delivered
     }
 
-    /// What a node's HTTP reader knows.
+    /// A node's state as its HTTP reader last saw it.
     enum Reading: Equatable, Sendable {
         case none
-        /// It leads; the readers ask the others.
+        /// The node is the leader, and the demo reads only from followers.
         case leads
-        /// The upper bound on its age that the node claims; nil when it knows none.
+        /// The staleness bound that the node reported, or nil if it reported none.
         case staleness(milliseconds: Int?)
         case down
     }
 
     var counts = [Int](repeating: 0, count: Kind.allCases.count)
     var acknowledged = 0
-    /// Answers to a request that had been asked before, without the answer coming through.
+    /// The number of answers that were replays, because the first answer was lost and the request was retried.
     var replayed = 0
     var reads = 0
     var readings: [Reading]
-    /// The greatest age that a follower claimed.
+    /// The greatest staleness bound that a follower reported, in milliseconds.
     var stalenessMax = 0
     var leader: Int?
     var term: UInt64 = 0
-    /// Nodes that are down on purpose.
+    /// The nodes that the demo has killed and not yet restarted.
     var killed: Set<Int> = []
-    /// What happened since it was last taken, for people.
+    /// The event messages that the screen hasn't shown yet.
     var events: [String] = []
-    /// What must not happen.
+    /// Descriptions of unexpected failures, any of which fails the demo.
     var problems: [String] = []
-    /// The stores that have an agent.
+    /// The scores of the stores that have an agent.
     var stores: [StoreScore] = []
     var lastAnswer = ContinuousClock.now
-    /// The longest time without an answer to anybody, since the leader was killed.
+    /// The longest time without an answer to any till since the leader was killed.
     var longestPause = Duration.zero
 
     subscript(kind: Kind) -> Int { counts[kind.rawValue] }
 }
 
-/// The score, written by many tasks and read by the screen.
+/// Holds the demo's `Score`, which many tasks update and the screen reads.
 final class Scoreboard: Sendable {
     private let score: Mutex<Score>
     private let opened = Mutex(ContinuousClock.now)
@@ -55,18 +55,18 @@ final class Scoreboard: Sendable {
     /// Whether the shops should close.
     var isOver: Bool { over.load(ordering: .relaxed) }
 
-    /// The shops open: time begins.
+    /// Starts the demo's clock.
     func open() { opened.withLock { $0 = .now } }
 
-    /// Lets the shops close.
+    /// Signals all tasks that the shops are closing.
     func end() { over.store(true, ordering: .relaxed) }
 
-    /// How long it has been going on.
+    /// The time since the shops opened.
     var elapsed: Duration { opened.withLock { $0.duration(to: .now) } }
 
     var current: Score { score.withLock { $0 } }
 
-    /// The score as it is; its events are told once.
+    /// Returns the current score and clears its events, so that each event is shown once.
     func take() -> Score {
         score.withLock { score in
             defer { score.events = [] }
@@ -76,7 +76,7 @@ final class Scoreboard: Sendable {
 
     func change(_ body: (inout Score) -> Void) { score.withLock { body(&$0) } }
 
-    /// Changes what is known of a store that has an agent.
+    /// Updates the score of a store that has an agent.
     func changeStore(_ index: Int, _ body: (inout StoreScore) -> Void) {
         score.withLock { body(&$0.stores[index]) }
     }
@@ -85,7 +85,7 @@ final class Scoreboard: Sendable {
         score.withLock { $0.counts[kind.rawValue] += 1 }
     }
 
-    /// A command was acknowledged.
+    /// Counts an acknowledged command, and updates the longest pause between answers.
     func answered(isReplay: Bool) {
         let now = ContinuousClock.now
         score.withLock { score in
@@ -96,7 +96,7 @@ final class Scoreboard: Sendable {
         }
     }
 
-    /// From now on pauses are measured.
+    /// Restarts the measurement of the longest pause between answers.
     func watchPauses() {
         score.withLock { score in
             score.lastAnswer = .now
@@ -104,13 +104,13 @@ final class Scoreboard: Sendable {
         }
     }
 
-    /// Something that people want to know.
+    /// Adds a timestamped event to the demo's output.
     func announce(_ event: String) {
         let line = "\(DemoText.clock(elapsed))  \(event)"
         score.withLock { $0.events.append(line) }
     }
 
-    /// Something that must not happen.
+    /// Reports an unexpected failure, which makes the demo fail.
     func reportProblem(_ problem: String) {
         score.withLock { score in
             score.problems.append(problem)
@@ -118,7 +118,7 @@ final class Scoreboard: Sendable {
         }
     }
 
-    /// Sleeps, but no longer than until the end; true if it is over.
+    /// Sleeps for `duration` or until the demo ends, and returns true if it has ended.
     @discardableResult
     func pause(for duration: Duration) async -> Bool {
         let deadline = ContinuousClock.now + duration

@@ -1,23 +1,23 @@
 import Ledger
 import LedgerClient
 
-/// A till of a shop: customer after customer, by the shop's Session.
+/// A shop's till, which serves random customers through the shop's Session with the cluster.
 struct Till: Sendable {
     let shop: LocationID
     let client: EstoqueClient
     let records: DemoRecords
     let scoreboard: Scoreboard
-    /// Between customers, at most.
+    /// The longest pause between two customers.
     let pauseMax: Duration
 
-    /// A hold of a customer who goes away lasts this long.
+    /// The lifetime of a hold that its customer will abandon.
     static let shortHold = Milliseconds(1_500)
-    /// Any other hold: longer than an election.
+    /// The lifetime of all other holds, which is long enough to survive an election.
     private static let longHold = Milliseconds(120_000)
-    /// How long the till asks for an answer before it writes down that there is none.
+    /// How long the till retries a request before it records the request as unanswered.
     private static let timeout = Duration.seconds(60)
 
-    /// Serves customers until the shop closes; none is left standing.
+    /// Serves customers until the shop closes, and always finishes the current one.
     func run() async {
         var random = Xoshiro256()
         while !scoreboard.isOver {
@@ -84,7 +84,7 @@ struct Till: Sendable {
         _ = await submit(.sell(Sell(lines: lines, document: nil)), counting: .sold)
     }
 
-    /// Goods for every product of which little is left.
+    /// Receives a delivery of every product that is running low.
     func restock() async {
         let lines = DemoCatalogue.products.compactMap { product -> StockLine? in
             let levelKey = DemoLevelKey(sku: product.sku, location: shop)
@@ -100,7 +100,7 @@ struct Till: Sendable {
         _ = await submit(.receive(Receive(lines: lines, document: document)), counting: .delivered)
     }
 
-    /// Asks until there is an answer; false if it is no.
+    /// Submits a command and records its answer, and returns false if it was refused or got no answer.
     func submit(_ command: Command, counting kind: Score.Kind?) async -> Bool {
         let request = Request(id: .mint(), actor: client.actor, command: command)
         do {
@@ -134,14 +134,14 @@ struct Till: Sendable {
         }
     }
 
-    /// More than there ever is.
+    /// Returns the lines with quantities that exceed any stock.
     private func tooMuch(_ lines: [StockLine]) -> [StockLine] {
         lines.map { line in
             StockLine(sku: line.sku, location: line.location, quantity: 1_000_000)
         }
     }
 
-    /// Something that is not in the catalogue.
+    /// Returns the lines plus one for an item that is not in the catalogue.
     private func unknown(_ lines: [StockLine]) -> [StockLine] {
         lines + [StockLine(sku: SKU(unchecked: "no-such-thing"), location: shop, quantity: 1)]
     }

@@ -2,7 +2,7 @@ import Foundation
 import ProcessSupport
 import UnixSignals
 
-/// Work that SIGINT (Ctrl-C) or SIGTERM asks to end early.
+/// Runs work that SIGINT (Ctrl-C) or SIGTERM can end early.
 enum Interruption {
     /// Runs `body`; the first signal calls `onSignal`, the second ends the process at once.
     static func watched<Value: Sendable>(
@@ -38,7 +38,7 @@ enum Interruption {
                 let first = try await group.next()
                 group.cancelAll()
                 if case .some(.some(let value)) = first { return value }
-                // The work ends in good order before the process does.
+                // Wait for the cancelled work to clean up before the process exits.
                 _ = await group.nextResult()
                 throw CommandFailure("interrupted")
             }
@@ -54,7 +54,7 @@ enum Interruption {
             var count = 0
             for await _ in signals {
                 count += 1
-                // Children see that we are gone.
+                // Exiting at once is safe, because the child processes exit with their parent.
                 guard count == 1 else { Foundation.exit(130) }
                 onSignal()
             }

@@ -1,7 +1,7 @@
 import CLI
 import Ledger
 
-/// The names under which the load generator and the demonstration appear in the ledger.
+/// The actor under which the load generator and the demo appear in the ledger.
 enum LoadNames {
     static let actor = ClusterProbe.actor
 }

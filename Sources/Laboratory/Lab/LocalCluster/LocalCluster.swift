@@ -8,18 +8,18 @@ import SecureWire
 import Server
 import Synchronization
 
-/// A cluster of real node processes on this machine's loopback interface, made of this very program.
+/// A cluster of real `estoque` node processes on this machine's loopback interface.
 ///
-/// The nodes end when ``stop(keepingFiles:)`` is called, and also when this process dies.
+/// The nodes exit when ``stop(keepingFiles:)`` is called, and also when this process dies.
 final class LocalCluster: Sendable {
     let nodes: [LocalNode]
     let directory: WorkDirectory
-    /// Asks the nodes for their state.
+    /// Queries the nodes' status.
     let probe: ClusterProbe
     private let executable: String
     private let children: Mutex<[ChildProcess?]>
 
-    /// How long a node may take to end before it is killed.
+    /// How long a node may take to shut down before it is killed.
     private static let stopTimeout = Duration.seconds(5)
 
     private init(
@@ -36,16 +36,17 @@ final class LocalCluster: Sendable {
         children = Mutex(nodes.map { _ in nil })
     }
 
-    /// Starts the nodes and waits until one of them leads.
+    /// Starts the nodes, and waits until one of them is the leader.
+    ///
     ///
     /// - Parameters:
-    ///   - count: How many nodes.
-    ///   - directory: Where they keep their files; a temporary directory when nil.
-    ///   - isSecure: Whether they speak TLS, with certificates made for them.
-    ///   - hasRoles: Whether they let in nobody but `admin`, which is the name in the clients' certificate.
-    ///   - executable: The program; this one by default.
-    /// - Returns: The cluster, with a leader.
-    /// - Throws: Why there is none, with the nodes' last words.
+    ///   - count: The number of nodes.
+    ///   - directory: The directory for their files, or nil for a temporary one.
+    ///   - isSecure: Whether the nodes use TLS, with generated certificates.
+    ///   - hasRoles: Whether the nodes admit only `admin`, which is the name in the clients' certificate.
+    ///   - executable: The path of the `estoque` program.
+    /// - Returns: The cluster, which has a leader.
+    /// - Throws: An error with the end of the nodes' logs if no leader is elected.
     static func start(
         nodes count: Int,
         directory: String? = nil,
@@ -65,7 +66,7 @@ final class LocalCluster: Sendable {
                 directory: directory,
                 certificates: certificates,
                 token: token,
-                // A link to ourselves means someone else in the child.
+                // Resolve links here, because one such as /proc/self/exe would point to another program in the child.
                 executable: URL(fileURLWithPath: executable).resolvingSymlinksInPath().path
             )
         } catch {
@@ -86,7 +87,7 @@ final class LocalCluster: Sendable {
     /// The name in the clients' certificate.
     private static let clientName = Ledger.Actor(unchecked: "admin")
 
-    /// Has all nodes keep the same token for their machine, which is the same one.
+    /// Writes one shared admin token to every node's data directory, since they all run on one machine.
     private static func shareToken(of nodes: inout [LocalNode]) throws -> BearerToken {
         let token = BearerToken()
         for index in nodes.indices {
@@ -100,7 +101,7 @@ final class LocalCluster: Sendable {
         return token
     }
 
-    /// Makes an authority, a folder for each node, and one for whoever asks them.
+    /// Creates a certificate authority, a certificate for each node, and one for clients.
     private static func makeCertificates(
         for nodes: inout [LocalNode],
         in directory: String
@@ -123,15 +124,15 @@ final class LocalCluster: Sendable {
         return try ClientCertificates(folder: "\(directory)/admin")
     }
 
-    /// The addresses for gRPC.
+    /// The nodes' gRPC addresses.
     var rpcAddresses: [NodeAddress] { nodes.map(\.rpc) }
 
-    /// Where a client finds what it needs to come in; nil: it needs nothing.
+    /// The folder with the clients' certificates, or nil if the nodes don't use TLS.
     var clientFolder: String? {
         probe.certificates.map { _ in "\(directory.path)/certificates/admin" }
     }
 
-    /// A client that is let in; of all nodes, if none are named.
+    /// Creates a client with the cluster's certificates, for the given addresses or else for all nodes.
     func client(
         _ actor: Ledger.Actor = LoadNames.actor,
         of addresses: [NodeAddress]? = nil,
@@ -144,14 +145,14 @@ final class LocalCluster: Sendable {
 
     // MARK: Processes
 
-    /// Starts a node that does not run.
+    /// Starts a node that isn't running.
     func start(_ index: Int) throws {
         let node = nodes[index]
         let child = try launch(node.arguments(members: nodes), output: node.log)
         children.withLock { $0[index] = child }
     }
 
-    /// Starts another process of the same program; whoever asks for it ends it.
+    /// Starts another `estoque` process, which the caller must stop.
     func launch(_ arguments: [String], output: String) throws -> ChildProcess {
         var environment = ProcessInfo.processInfo.environment
             .filter { !$0.key.hasPrefix("ESTOQUE_") }
@@ -169,7 +170,7 @@ final class LocalCluster: Sendable {
         )
     }
 
-    /// The process id of a node; nil when it does not run.
+    /// Returns a node's process id, or nil if it isn't running.
     func pid(_ index: Int) -> pid_t? {
         children.withLock { children in
             guard let child = children[index], child.isRunning else { return nil }
@@ -184,14 +185,14 @@ final class LocalCluster: Sendable {
         _ = await child.waitForExit(within: Self.stopTimeout)
     }
 
-    /// The processor time that all nodes that run have used.
+    /// Returns the total CPU time that the running nodes have used.
     func processorTime() -> Duration {
         nodes.indices.reduce(.zero) { sum, index in
             sum + (pid(index).flatMap(ProcessorTime.of) ?? .zero)
         }
     }
 
-    /// Ends all nodes, together, and removes a temporary directory.
+    /// Stops all nodes concurrently, and removes their directory if it is temporary.
     func stop(keepingFiles: Bool = false) async {
         await probe.close()
         let running = children.withLock { $0.compactMap { $0 } }
@@ -205,7 +206,7 @@ final class LocalCluster: Sendable {
 
     // MARK: State
 
-    /// Waits until a node leads and takes writes; gives its index.
+    /// Waits until a leader accepts writes, and returns its index.
     func waitForLeader(within limit: Duration) async throws -> Int {
         let deadline = ContinuousClock.now + limit
         while ContinuousClock.now < deadline {
@@ -218,7 +219,7 @@ final class LocalCluster: Sendable {
         throw failure("no node leads after \(limit)", showing: Array(nodes.indices))
     }
 
-    /// A failure that says where the nodes' logs are, with the last lines of some.
+    /// Builds an error that names the logs' directory, and quotes the end of the given nodes' logs.
     func failure(_ what: String, showing indices: [Int]) -> CommandFailure {
         var text = "\(what); the nodes' logs and data are in \(directory.path)"
         for index in indices {

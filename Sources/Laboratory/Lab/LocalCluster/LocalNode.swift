@@ -1,22 +1,22 @@
 import FreePorts
 import LedgerClient
 
-/// Where one node of a local cluster listens, and where it keeps its files.
+/// The addresses and files of one node of a local cluster.
 struct LocalNode: Sendable {
     var id: String
     var peer: NodeAddress
     var rpc: NodeAddress
     var http: NodeAddress
-    /// Its data directory.
+    /// The node's data directory.
     var data: String
-    /// What it prints.
+    /// The path of the node's log file.
     var log: String
-    /// Its folder of certificates; nil: it speaks plain text.
+    /// The node's certificate folder, or nil if it doesn't use TLS.
     var certificates: String?
-    /// It lets in only those who were granted something.
+    /// Whether the node admits only callers who have been granted a role.
     var hasRoles = false
 
-    /// Nodes n1, n2, … on free ports of the loopback interface, with their files under `directory`.
+    /// Plans nodes n1, n2, … on free loopback ports, with their files under `directory`.
     static func plan(_ count: Int, in directory: String) throws -> [LocalNode] {
         let ports = try FreePorts.take(count * 3)
         return (0..<count).map { index in
@@ -33,7 +33,7 @@ struct LocalNode: Sendable {
         }
     }
 
-    /// The command line that starts it, after the executable.
+    /// Returns the arguments with which `estoque` starts this node.
     func arguments(members: [LocalNode]) -> [String] {
         [
             "node", "start", "--exit-with-parent",

@@ -1,15 +1,15 @@
 import Foundation
 
-/// Processor time that processes have used, user and system together.
+/// Measures the CPU time that processes have used, user and system together.
 enum ProcessorTime {
-    /// Of this process.
+    /// Returns the CPU time of this process.
     static func own() -> Duration {
         var usage = rusage()
         guard getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &usage) == 0 else { return .zero }
         return Duration(usage.ru_utime) + Duration(usage.ru_stime)
     }
 
-    /// Of another process; nil when it is gone.
+    /// Returns the CPU time of another process, or nil if it has exited.
     static func of(_ pid: pid_t) -> Duration? {
         guard let text = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8) else {
             return nil
@@ -36,7 +36,7 @@ extension Duration {
         self = .seconds(Int(time.tv_sec)) + .microseconds(Int(time.tv_usec))
     }
 
-    /// As a number of seconds.
+    /// The duration in seconds.
     var inSeconds: Double {
         Double(components.seconds) + Double(components.attoseconds) / 1e18
     }

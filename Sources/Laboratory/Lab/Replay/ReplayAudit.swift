@@ -12,7 +12,7 @@ struct ReplayAudit: Sendable {
 
     private static let readsInFlightMax = 64
 
-    /// Compares what is left with what must be left, and writes it down.
+    /// Reads the final stock levels, returns any problems, and writes the levels to the file `totals` if one is given.
     func check(
         _ skus: [SKU],
         _ tally: ReplayTally,
@@ -41,7 +41,7 @@ struct ReplayAudit: Sendable {
         return (levels.count, problems)
     }
 
-    /// Linearizable: everything acknowledged before is in it.
+    /// Reads the levels linearizably, so that they include every acknowledged command.
     private func levels(of skus: [SKU]) async throws -> [LevelView] {
         var levels: [LevelView] = []
         for skus in skus.chunks(of: Self.readsInFlightMax) {

@@ -6,7 +6,7 @@ import ProcessSupport
 import SystemPackage
 import Tabular
 
-/// Real orders as a load, and as a check of the books.
+/// The `estoque replay` command, which uses real orders as a load and then audits the ledger.
 struct ReplayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",

@@ -2,7 +2,7 @@ import Ledger
 
 /// The commands of one invoice.
 struct ReplayPlan: Sendable {
-    /// A reservation that is taken, confirmed and fulfilled.
+    /// A reservation that is made, confirmed and fulfilled.
     struct Order: Sendable {
         var id: ReservationID
         var number: Reference
@@ -12,7 +12,7 @@ struct ReplayPlan: Sendable {
     var orders: [Order] = []
     var returns: [Command] = []
     var adjustments: [Command] = []
-    /// Lines of the file.
+    /// The number of lines that the invoice has in the file.
     var lineCount: Int
 
     private static let cancellation = Reference(unchecked: "cancellation")
@@ -37,8 +37,8 @@ struct ReplayPlan: Sendable {
 }
 
 extension ReplayPlan {
-    /// Goods come back as returns of what the customer bought, and as corrections where the file
-    /// doesn't show that they had been sold.
+    /// Plans cancelled lines as returns of the customer's earlier orders, or as adjustments where the file has no such
+    /// order.
     private mutating func takeBack(
         _ lines: [StockLine],
         of invoice: RetailInvoice,
@@ -80,7 +80,7 @@ extension ReplayPlan {
     }
 }
 
-/// What each customer has bought and not brought back, the latest last.
+/// The units that each customer has bought and not returned, by order, oldest first.
 struct RetailSales {
     private struct Key: Hashable {
         var customer: String
@@ -98,7 +98,7 @@ struct RetailSales {
         }
     }
 
-    /// The orders that the units are of, the latest first, and how many are of none.
+    /// Matches returned units to the customer's orders, newest first, and also returns the units that match no order.
     mutating func takeBack(
         _ line: StockLine,
         from customer: String
@@ -119,7 +119,7 @@ struct RetailSales {
     }
 }
 
-/// Names for reservations: the invoice's number, and from the second of an invoice on with a count.
+/// Generates reservation ids: the invoice number, with a counter appended from an invoice's second reservation on.
 struct RetailNames {
     private var counts: [Reference: Int] = [:]
 

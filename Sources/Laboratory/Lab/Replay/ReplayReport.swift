@@ -1,14 +1,14 @@
 import CLIOutput
 import JSON
 
-/// What a replay found; the names are those of its JSON.
+/// The results of `estoque replay`.
 struct ReplayReport: Sendable {
     var tally: ReplayTally
     var linesRead: Int
     var refused: [String: Int]
     var setup: Duration
     var elapsed: Duration
-    /// Of all nodes together, while the file was played.
+    /// The CPU time of all nodes together while the file was replayed.
     var serverTime: Duration
     var levels: Int
     var problems: [String]

@@ -5,21 +5,21 @@ import NIOPosix
 import Synchronization
 import Tabular
 
-/// Plays an Online Retail file as business, through one Session.
+/// Replays an Online Retail file as ledger commands, through one Session.
 ///
-/// Some hundred invoices of the file are under way at once: first their orders, each an atomic
-/// reservation of all its lines that is confirmed and fulfilled, then what came back and what was
-/// corrected in them. So a return never overtakes the sale that it undoes.
+/// The invoices run in concurrent groups of `invoicesAtOnce`. A group's orders come first, each as an atomic
+/// reservation that is confirmed and fulfilled. Its returns and corrections follow, so a return never overtakes the
+/// sale that it undoes.
 struct ReplayRun: Sendable {
     let session: Session
     let path: String
     let invoicesAtOnce: Int
 
-    /// How long one command may take, failovers included.
+    /// The timeout for one command, including any failovers.
     private static let timeout = Duration.seconds(60)
     private static let holdTTL = Milliseconds(3_600_000)
 
-    /// Catalogue and stock; says what will be asked for at the end.
+    /// Loads the catalogue and the stock, and returns the SKUs for the final audit.
     func prepare() async throws -> [SKU] {
         let path = path
         let (catalogue, cover) = try await NIOThreadPool.singleton.runIfActive {
@@ -51,7 +51,7 @@ struct ReplayRun: Sendable {
         }
     }
 
-    /// Plays the file; says what was read of it and what was done.
+    /// Replays the file, and returns the tally, the number of lines read, and the rejected lines by reason.
     func play(
         onProgress: (ReplayTally) -> Void
     ) async throws -> (tally: ReplayTally, linesRead: Int, refused: [String: Int]) {

@@ -1,20 +1,20 @@
 import Ledger
 import LedgerClient
 
-/// What a replay has done so far.
+/// The counters of a replay.
 struct ReplayTally: Equatable, Sendable {
     /// Orders that were reserved, confirmed and fulfilled.
     var orders = 0
-    /// Their lines, each item once.
+    /// The lines of those orders, after merging lines of the same item.
     var orderLines = 0
-    /// Commands that put something back that had been sold.
+    /// The number of commands that returned sold goods.
     var returns = 0
     var adjustments = 0
-    /// Lines of the file behind all of these.
+    /// The number of lines of the file that have been replayed.
     var lines = 0
     /// Commands that were acknowledged.
     var commands = 0
-    /// Commands that the ledger refused, which none should be, or that nobody answered.
+    /// The number of commands that were refused or got no answer, which should be zero.
     var failures = 0
     var firstFailure: String?
 

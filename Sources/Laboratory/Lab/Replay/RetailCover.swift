@@ -1,7 +1,6 @@
 import Ledger
 
-/// What must be received so that a file's orders and corrections are covered: whole boxes of a
-/// hundred, per item and location.
+/// Computes the stock needed to cover a file's orders and corrections, in whole boxes for each item and location.
 struct RetailCover: Sendable {
     /// How many units come in a box.
     static let unitsPerBox: Quantity = 100
@@ -19,7 +18,7 @@ struct RetailCover: Sendable {
         }
     }
 
-    /// The receipts, by location and item, in commands of as many lines as one may have.
+    /// The `Receive` commands for that stock, sorted by location and item, each with as many lines as are allowed.
     var receipts: [Receive] {
         let lines = needs.sorted {
             ($0.key.location, $0.key.sku) < ($1.key.location, $1.key.sku)

@@ -1,19 +1,19 @@
 import ImportExport
 import Ledger
 
-/// An invoice of Online Retail: what was ordered, what came back, and what was corrected.
+/// An invoice of the Online Retail data set, with its ordered, returned and corrected quantities.
 struct RetailInvoice: Equatable, Sendable {
     var number: Reference
     var location: LocationID
-    /// Empty when the file doesn't say.
+    /// The customer's id, or an empty string if the file has none.
     var customer: String
-    /// Lines of the file.
+    /// The number of lines that the invoice has in the file.
     var lineCount = 0
-    /// What was ordered, each item once.
+    /// The ordered quantities, merged by item.
     var ordered = RetailQuantities()
-    /// What came back.
+    /// The returned quantities, from the negative lines of a cancellation.
     var returned = RetailQuantities()
-    /// What was written off: negative lines of invoices that are no cancellations.
+    /// The written-off quantities, from the negative lines of an invoice that is not a cancellation.
     var corrected = RetailQuantities()
 
     init(_ line: OnlineRetailRows.Line) {
@@ -23,7 +23,7 @@ struct RetailInvoice: Equatable, Sendable {
         add(line)
     }
 
-    /// Whether a line is of this invoice.
+    /// Returns whether a line belongs to this invoice.
     func holds(_ line: OnlineRetailRows.Line) -> Bool {
         line.invoice == number && line.location == location
     }
@@ -40,7 +40,7 @@ struct RetailInvoice: Equatable, Sendable {
     }
 }
 
-/// Quantities by item, in the order in which the items first came.
+/// Quantities by item, in the order in which the items first appeared.
 struct RetailQuantities: Equatable, Sendable {
     private(set) var lines: [(sku: SKU, quantity: Quantity)] = []
     private var indexes: [SKU: Int] = [:]
@@ -60,7 +60,7 @@ struct RetailQuantities: Equatable, Sendable {
         left.lines.elementsEqual(right.lines, by: ==)
     }
 
-    /// In parts that one command may have, each quantity times `sign`.
+    /// Returns the lines in chunks that each fit one command, with each quantity multiplied by `sign`.
     func stockLines(at location: LocationID, sign: Quantity = 1) -> [[StockLine]] {
         lines.chunks(of: LedgerLimits.linesMax).map { part in
             part.map { StockLine(sku: $0.sku, location: location, quantity: sign * $0.quantity) }

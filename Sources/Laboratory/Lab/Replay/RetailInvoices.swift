@@ -2,24 +2,24 @@ import ImportExport
 import Ledger
 import Tabular
 
-/// The invoices of an Online Retail file, one after the other in the file's order.
+/// Reads the invoices of an Online Retail file in the file's order.
 ///
-/// Lines of one invoice that don't stand together come as several invoices with one number.
+/// If an invoice's lines aren't adjacent, they are returned as several invoices with the same number.
 struct RetailInvoices<Source: ByteSource>: Sendable {
     private var reader: CSVReader<Source>
     private var record = TableRow()
     private var rows: OnlineRetailRows?
     private var open: RetailInvoice?
-    /// Lines of the file, without the header and blank ones.
+    /// The number of lines read, not counting the header and blank lines.
     private(set) var linesRead = 0
-    /// Lines that are none of any invoice, by why.
+    /// The number of invalid lines, by reason.
     private(set) var refused: [String: Int] = [:]
 
     init(_ source: Source, limits: CSVLimits = CSVLimits()) {
         reader = CSVReader(source, limits: limits)
     }
 
-    /// The next invoice; nil at the end of the file.
+    /// Returns the next invoice, or nil at the end of the file.
     mutating func next() throws -> RetailInvoice? {
         while let line = try nextLine() {
             guard var invoice = open else {
@@ -27,7 +27,7 @@ struct RetailInvoices<Source: ByteSource>: Sendable {
                 continue
             }
             if invoice.holds(line) {
-                // Taken out, so that it is changed where it is and not copied.
+                // Clear `open` first, so that the invoice is mutated in place and not copied.
                 open = nil
                 invoice.add(line)
                 open = invoice

@@ -2,7 +2,7 @@ import ArgumentParser
 import ProcessSupport
 import Simulation
 
-/// Runs worlds of stores, one after the other, and says what broke.
+/// Runs the store agent simulation for a range of seeds, and reports the failures.
 struct AgentSeedRun {
     private let first: UInt64
     private let count: UInt64
@@ -11,13 +11,13 @@ struct AgentSeedRun {
 
     init(_ options: SeedOptions, isTraced: Bool) {
         count = options.seeds ?? 1
-        // Few digits are enough for a seed that people pass on.
+        // A short seed is easier to type and to share.
         first = options.seed ?? .random(in: 0..<1_000_000_000)
         stores = options.stores
         self.isTraced = isTraced
     }
 
-    /// Runs all of them, whatever breaks; fails at the end if anything did.
+    /// Runs every seed even if some fail, and throws at the end if any did.
     func run() throws {
         let start = ContinuousClock.now
         let print: @Sendable (String) -> Void = { Terminal.out($0) }

@@ -2,7 +2,7 @@ import CLIOutput
 import JSON
 import Simulation
 
-/// Plays every strategy at every length of disconnection, and tells what came of it.
+/// Simulates every offline selling strategy for every length of outage, and prints the results.
 struct DisconnectionMode {
     private static let lengths: [(name: String, seconds: Int64)] = [
         ("never", 0), ("5 min", 300), ("30 min", 1_800), ("2 h", 7_200), ("8 h", 28_800),

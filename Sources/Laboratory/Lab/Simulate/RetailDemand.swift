@@ -4,11 +4,10 @@ import ProcessSupport
 import Simulation
 import Tabular
 
-/// The orders of an Online Retail file as what customers want, line by line.
+/// Converts the lines of an Online Retail file into customer demand for the simulation studies.
 ///
-/// An invoice is an online order if its number says so (two in five), else its lines are bought at
-/// the store. Cancellations, corrections and lines of more than a hundred units, which are no shopper's,
-/// are left out.
+/// A hash of the invoice number makes two in five invoices online orders, and the rest are bought at the store.
+/// Cancellations and corrections are left out, as are wholesale lines of more than a hundred units.
 struct RetailDemand {
     private static let onlineOfHundred: UInt64 = 40
     private static let quantityMax: Quantity = 100
@@ -18,7 +17,7 @@ struct RetailDemand {
     private let quantity: Int
     private let date: Int
 
-    /// All of a file.
+    /// Reads all demand from a file.
     static func read(_ path: String) throws -> [Demand] {
         do {
             return try parse(path)
@@ -71,14 +70,14 @@ struct RetailDemand {
         )
     }
 
-    /// `2010-12-01 08:26:00`, taken for UTC.
+    /// Parses a time like `2010-12-01 08:26:00` as UTC, into seconds since 1970.
     private static func seconds(_ text: String) -> Int64? {
         let fields = text.split(whereSeparator: { "-: ".contains($0) }).map { Int64($0) }
         guard fields.count == 6, let year = fields[0], let month = fields[1], let day = fields[2],
             let hour = fields[3], let minute = fields[4], let second = fields[5],
             (1970...9999).contains(year), (1...12).contains(month), (1...31).contains(day)
         else { return nil }
-        // Years that begin in March have their leap day at the end.
+        // Count years from March, so that the leap day comes last.
         let shifted = month < 3 ? year - 1 : year
         let days =
             365 * shifted + shifted / 4 - shifted / 100 + shifted / 400
@@ -86,7 +85,7 @@ struct RetailDemand {
         return ((days * 24 + hour) * 60 + minute) * 60 + second
     }
 
-    /// Alike on every machine, unlike a hasher of the standard library.
+    /// Hashes with FNV-1a, which unlike the standard library's `Hasher` gives the same result in every run.
     private static func hash(_ text: String) -> UInt64 {
         text.utf8.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 } >> 17
     }

@@ -4,7 +4,7 @@ import ProcessSupport
 import Simulation
 import Tabular
 
-/// Runs scenario scripts: reads and checks all of them first, so that none runs if one is wrong.
+/// Runs scenario scripts, after parsing and checking all of them so that none runs if one is invalid.
 struct ScriptMode {
     private static let badScript = ExitCode(2)
     private let options: ScriptOptions
@@ -55,7 +55,7 @@ struct ScriptMode {
         }
     }
 
-    /// Reads one byte more than is allowed at most, which the parser then refuses.
+    /// Reads a file, and stops just past the size limit so that the parser can refuse a file that is too large.
     private func content(of file: String) throws -> [UInt8] {
         do {
             var source = try FileSource(file)

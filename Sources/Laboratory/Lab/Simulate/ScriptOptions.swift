@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// What is said of scenario scripts on the command line.
+/// The command-line options for running scenario scripts.
 struct ScriptOptions: ParsableArguments {
     @Option(
         name: .long,
@@ -21,10 +21,10 @@ struct ScriptOptions: ParsableArguments {
     @Flag(name: .long, help: "Print every input and effect of the cores.")
     var trace = false
 
-    /// Whether scripts are to run at all.
+    /// Whether the user asked to run scripts.
     var isSelected: Bool { !script.isEmpty }
 
-    /// Whether the options fit each other.
+    /// Throws if the options contradict each other.
     func validateTogether() throws {
         if update, golden == nil { throw ValidationError("--update writes the file of --golden.") }
     }

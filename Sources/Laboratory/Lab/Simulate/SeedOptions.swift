@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// What is said of simulated worlds on the command line.
+/// The command-line options for seeded simulation runs.
 struct SeedOptions: ParsableArguments {
     @Option(name: .long, help: "Run the world of this seed (default: one at random, printed).")
     var seed: UInt64?
@@ -30,10 +30,10 @@ struct SeedOptions: ParsableArguments {
     )
     var stores: Int?
 
-    /// Whether worlds are to run at all.
+    /// Whether the user asked for a seeded simulation.
     var isSelected: Bool { seed != nil || seeds != nil }
 
-    /// Whether each value makes sense.
+    /// Throws if a value is out of range, or if the options contradict each other.
     func validateTogether() throws {
         if let seeds, !(1...1_000_000_000).contains(seeds) {
             throw ValidationError("--seeds must be between 1 and 1000000000.")

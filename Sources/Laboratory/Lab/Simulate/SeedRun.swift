@@ -2,7 +2,7 @@ import ArgumentParser
 import ProcessSupport
 import Simulation
 
-/// Runs the worlds of some seeds, one after the other, and says what broke.
+/// Runs the cluster simulation for a range of seeds, and reports the failures.
 struct SeedRun {
     private let first: UInt64
     private let count: UInt64
@@ -11,13 +11,13 @@ struct SeedRun {
 
     init(_ options: SeedOptions, isTraced: Bool) {
         count = options.seeds ?? 1
-        // Few digits are enough for a seed that people pass on.
+        // A short seed is easier to type and to share.
         first = options.seed ?? .random(in: 0..<1_000_000_000)
         self.options = options
         self.isTraced = isTraced
     }
 
-    /// Runs all of them, whatever breaks; fails at the end if anything did.
+    /// Runs every seed even if some fail, and throws at the end if any did.
     func run() throws {
         let start = ContinuousClock.now
         var total = RunStatistics()
@@ -54,7 +54,7 @@ struct SeedRun {
         return simulation
     }
 
-    // MARK: - Words
+    // MARK: - Output
 
     private func summary(of run: SimulationRun, _ seed: UInt64, took: Duration) -> String {
         "seed \(seed): \(run.statistics.steps) steps, "

@@ -2,7 +2,7 @@ import CLIOutput
 import JSON
 import Simulation
 
-/// Plays every shelf policy with and without outages, and prints how often online stock was wrong.
+/// Simulates every shelf policy with and without outages, and prints how often online stock was wrong.
 struct ShelfAccuracyMode {
     private let path: String
 

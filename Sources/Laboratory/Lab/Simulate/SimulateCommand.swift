@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The command `simulate`: whole clusters in one thread, without a clock or chance of their own.
+/// The `estoque simulate` command, which runs whole clusters in one thread with simulated time and seeded randomness.
 struct SimulateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "simulate",

@@ -1,9 +1,9 @@
 import AgentCore
 import Ledger
 
-/// What a world of stores is like: drawn from its seed, so that each is hard in another way.
+/// The parameters of a store agent simulation, drawn from its seed so that each run stresses something different.
 struct AgentPlan: Sendable {
-    /// The faults that a world may have.
+    /// The kinds of fault that a run may inject.
     enum Fault: CaseIterable, Sendable {
         case cutOff
         case kill
@@ -18,7 +18,7 @@ struct AgentPlan: Sendable {
 
     var stores: Int
     var items: Int
-    /// Requests of tills, over all stores.
+    /// The total number of till requests across all stores.
     var requests: Int
     var tillEvery: Nanoseconds
     var onlineEvery: Nanoseconds
@@ -28,14 +28,14 @@ struct AgentPlan: Sendable {
     /// The longest time that a store is cut off.
     var cutOffMax: Nanoseconds
     var delayMax: Nanoseconds
-    /// Messages lost or sent twice, of a thousand.
+    /// The share of messages that are lost, in thousandths.
     var lostPermille: Int
     var repeatedPermille: Int
-    /// Kinds of tills' requests beside sales and receipts.
+    /// Whether the run includes corrections: counts, adjustments, damaged goods and price edits.
     var corrects: Bool
     var settings: AgentSettings
     var onlineShare: UInt8
-    /// Of a chain: how often all feeds move on; elsewhere they do with every entry.
+    /// How often all feeds advance in a many-store run, or nil to advance them after every log entry.
     var feedsEvery: Nanoseconds?
 
     init(_ chance: inout Chance) {
@@ -58,9 +58,9 @@ struct AgentPlan: Sendable {
         settings.policy = chance.once(in: 3) ? .overdraw : .block
         settings.factsPerSubmission = chance.pick([1, 3, 256])
         settings.submissionsMax = chance.pick([1, 4])
-        // Facts are short here: this is room for two or three.
+        // Simulated facts are small, so this allows two or three in flight.
         if stores == 2 { settings.inFlightBytesMax = 500 }
-        // What says that all is well is said less often where weeks are to pass.
+        // Runs that span weeks use rarer heartbeats and reviews, to keep the number of events down.
         settings.heartbeatInterval = Milliseconds(max(3_000, scale / 1_000_000 * 2))
         settings.reviewEvery = Milliseconds(max(60_000, scale / 1_000_000 * 10))
         settings.watermarks.highMin = chance.pick([2, 8])
@@ -69,7 +69,7 @@ struct AgentPlan: Sendable {
         settings.retainedFactsMin = chance.pick([16, LedgerLimits.factsKept])
     }
 
-    /// The same world with so many stores, six requests at each in as many minutes, and a fault for every fourth.
+    /// Scales the plan up to `count` stores, with six requests per store in six minutes and one fault per four stores.
     mutating func becomeChain(of count: Int) {
         let scale = Span.seconds(60)
         stores = count
@@ -78,7 +78,7 @@ struct AgentPlan: Sendable {
         onlineEvery = 3 * tillEvery
         adminEvery = 20 * tillEvery
         faultEvery = 24 * tillEvery
-        // A ledger that is restored a dozen times a minute would never get anywhere.
+        // At this fault rate the ledger would be restored a dozen times a minute, and never make progress.
         faults.removeAll { $0 == .clusterRestored }
         feedsEvery = scale / 4
         settings.heartbeatInterval = Milliseconds(120_000)
@@ -86,7 +86,7 @@ struct AgentPlan: Sendable {
         settings.behindEntriesMax = UInt64(4 * count)
     }
 
-    /// Whether nothing can happen in it that takes goods which were promised to others.
+    /// Whether the plan excludes every policy, correction and fault that could legitimately oversell.
     var keepsPromises: Bool {
         settings.policy == .block && !corrects
             && faults.allSatisfy { [.cutOff, .kill, .clockJump, .secondAgent].contains($0) }

@@ -1,26 +1,26 @@
 package import AgentCore
 
-/// The outcome of a simulated run of stores.
+/// The result of one store agent simulation.
 package struct AgentRun: Sendable {
-    /// A promise was broken, here.
+    /// An invariant violation, with the seed and the step at which it happened.
     package struct Failure: Error, Sendable {
         package var seed: UInt64
         package var step: Int
         package var time: WorldTime
         package var violation: Violation
-        /// What happened just before.
+        /// The last lines of the trace before the violation.
         package var trace: [String]
     }
 
     package var statistics: AgentStatistics
-    /// The same for every run of the same seed.
+    /// A hash of the run's events, which is the same for every run of the same seed.
     package var fingerprint: UInt64
     package var failure: Failure?
 
     /// The fingerprint in sixteen hexadecimal digits.
     package var fingerprintText: String { RunningHash(fingerprint).text }
 
-    /// Runs a world to its end, or to the first violation; with a number of stores, a chain.
+    /// Runs a simulation to its end or its first violation, scaled up to `stores` stores if that is given.
     package static func run(
         seed: UInt64,
         stores: Int? = nil,

@@ -1,13 +1,13 @@
-/// What happened in worlds of stores, added up.
+/// Counters of the events in one or more store agent simulations.
 package struct AgentStatistics: Equatable, Sendable {
     package var worlds = 0
     package var steps = 0
     package var simulatedNanoseconds: UInt64 = 0
-    /// Requests of tills that were done, refused, and not answered at all.
+    /// The number of till requests that succeeded.
     package var done = 0
     package var refused = 0
     package var unanswered = 0
-    /// Facts that the ledger took in, by their rows in the journal.
+    /// The number of facts that the ledger booked, counted from its journal.
     package var facts = 0
     package var overdrawn = 0
     package var conflicts = 0
@@ -27,11 +27,11 @@ package struct AgentStatistics: Equatable, Sendable {
     package var grants = 0
     package var resyncs = 0
     package var redials = 0
-    /// Recalls on demand, the requests that were done after one, and those that timed out.
+    /// The number of recalls that requests triggered.
     package var recalls = 0
     package var doneAfterRecall = 0
     package var recallTimeouts = 0
-    /// Counts that included sales which arrived later, and opened a conflict for it.
+    /// The number of stock counts that opened a conflict because they included sales that the ledger received later.
     package var lateCounts = 0
 
     package init() {}
@@ -68,7 +68,7 @@ package struct AgentStatistics: Equatable, Sendable {
         lateCounts += other.lateCounts
     }
 
-    /// For people.
+    /// The counters as human-readable lines.
     package var lines: [String] {
         [
             "tills      \(done) done, \(refused) refused, \(unanswered) without an answer",

@@ -2,9 +2,9 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// What must hold in a world of stores, while it runs and at its end.
+/// The invariants of the store agent simulation, checked while it runs and at its end.
 extension AgentWorld {
-    /// After an entry of the log.
+    /// Checks the invariants after the log has advanced beyond `position`.
     func check(after position: Position) throws(Violation) {
         guard cluster.changedFates.isEmpty else {
             throw Violation(.answers, "told otherwise than before: \(cluster.changedFates)")
@@ -16,7 +16,7 @@ extension AgentWorld {
         try checkAllotments(of: agent)
     }
 
-    /// Nothing that a store sold within its rights was anybody else's.
+    /// Checks that no fact overdrew an allotment, oversold an item or made its stock negative.
     private func checkPromises(after position: Position) throws(Violation) {
         for row in cluster.state.journal.reversed() {
             guard row.position > position else { break }
@@ -33,7 +33,7 @@ extension AgentWorld {
         }
     }
 
-    /// What an agent may still sell, and what it has sold and not told, is allotted to it.
+    /// Checks that the ledger's allotment covers the agent's usable units plus the units that its unsent facts used.
     func checkAllotments(of agent: SimulatedAgent) throws(Violation) {
         guard var core = agent.core, core.head.frozen == nil, !agent.isDuplicated,
             core.head.allotmentsUnknownThrough == nil, !agent.isClusterRestored,
@@ -93,7 +93,7 @@ extension AgentWorld {
         let sequence: UInt64
     }
 
-    /// The facts that the ledger took in, each once, with what they moved.
+    /// Returns the journal row of each fact that the ledger booked, and throws if a fact was booked twice.
     private func takenFacts() throws(Violation) -> [FactName: JournalRow] {
         var taken: [FactName: JournalRow] = [:]
         for row in cluster.state.journal {
@@ -120,7 +120,7 @@ extension AgentWorld {
         return taken
     }
 
-    /// What tills were told is what the ledger has, to the unit.
+    /// Checks that the ledger has every fact that a till got a receipt for, with exactly the same quantities.
     private func judge(
         _ agent: SimulatedAgent,
         _ taken: [FactName: JournalRow]
@@ -161,7 +161,7 @@ extension AgentWorld {
         if mustBeKnown { try checkBookStock(of: agent) }
     }
 
-    /// An agent that has told everything has the ledger's book.
+    /// Checks that a fully synced agent has the same items, offers and stock as the ledger.
     private func checkBookStock(of agent: SimulatedAgent) throws(Violation) {
         guard var core = agent.core, let locationKey = cluster.state.locationKey(agent.location),
             let mirror = core.head.mirror,
@@ -198,7 +198,7 @@ extension AgentWorld {
 }
 
 extension Fact {
-    /// The rights that it used up by item; those gained are below zero.
+    /// The allotment that this fact used for each item, which is negative for units gained.
     fileprivate var usedAllotments: [(SKU, Quantity)] {
         if case .returnAllotment(let command) = command {
             return command.lines.map { ($0.sku, $0.quantity) }
@@ -208,7 +208,7 @@ extension Fact {
 }
 
 extension Command {
-    /// The item of each line of a fact.
+    /// The SKU of each line of a fact's command.
     fileprivate var lineItems: [SKU] {
         switch self {
         case .receive(let command): command.lines.map(\.sku)

@@ -6,13 +6,13 @@ import Ledger
 struct LateCount {
     let level: LevelKey
     let agent: SimulatedAgent
-    /// The last fact that the store had made when it was counted.
+    /// The sequence of the store's last fact at the time of the count.
     let sequence: UInt64
 }
 
-/// Counts that head office books while a store's sales are still on their way.
+/// Simulates stock counts that head office books before a store's sales have reached the ledger.
 extension AgentWorld {
-    /// Counts what is really on the shelf, against the ledger's books.
+    /// Books a count of the true stock on the shelf, with the ledger's stock as the book quantity.
     func countAtHeadOffice(_ sku: SKU, at location: LocationID) {
         guard let known = cluster.agent(at: location), let key = cluster.key(sku, at: location),
             let agent = agents.first(where: { $0.instance == known.instance }),
@@ -37,7 +37,8 @@ extension AgentWorld {
         }
     }
 
-    /// Once those facts have arrived they are in the books twice, and a conflict must say so.
+    /// Checks that a conflict opens once the facts arrive that a count already included, since they are then booked
+    /// twice.
     func checkLateCounts() throws(Violation) {
         var pending: [LateCount] = []
         for count in lateCounts {

@@ -1,7 +1,7 @@
 import AgentCore
 import Ledger
 
-/// What befalls stores, and what operators do about it.
+/// The faults that happen to stores, and the operators' responses.
 extension AgentWorld {
     func strike() throws(Violation) {
         guard !isHealing else { return }
@@ -37,7 +37,7 @@ extension AgentWorld {
         statistics.cutOffs += 1
         note("\(agent.location)#\(agent.index) CUT OFF")
         agent.isCutOff = true
-        // It may take a while until the agent notices: calls that nobody answers.
+        // In half of the cases the agent isn't notified, and must detect the outage from timeouts.
         if chance.once(in: 2) {
             try disconnect(agent)
         } else {
@@ -57,7 +57,7 @@ extension AgentWorld {
         try handle([.disconnected, .connected(to: cluster.identity)], agent)
     }
 
-    /// A second machine is set up from the first one's disk, and both sell.
+    /// Starts a second agent from a copy of this agent's database, so that both sell.
     private func clone(_ agent: SimulatedAgent) {
         guard agent.head?.epoch ?? 0 > 0, agents.count < 12 else { return }
         statistics.clones += 1
@@ -68,7 +68,7 @@ extension AgentWorld {
         clone.isDuplicated = true
     }
 
-    /// The disk is replaced by an old copy of it.
+    /// Replaces the agent's database with an old backup of it.
     private func restore(_ agent: SimulatedAgent) {
         guard let old = agent.backups.last else { return }
         statistics.restores += 1
@@ -82,7 +82,7 @@ extension AgentWorld {
         schedule(.start(agent: agent.index), after: chance.span(about: plan.tillEvery))
     }
 
-    /// What was told and is in no database any more.
+    /// Forgets the receipts of facts after `sequence`, which the restored database has lost.
     private func forget(_ agent: SimulatedAgent, after sequence: UInt64) {
         for key in agent.acknowledgedFacts.keys.sorted() where key > sequence {
             agent.acknowledgedFacts[key] = nil
@@ -105,7 +105,7 @@ extension AgentWorld {
         agent.open = [:]
     }
 
-    /// An operator sets the store up anew: every database of it is thrown away.
+    /// Reprovisions the store as an operator would, abandoning all its existing databases.
     func reprovision(_ agent: SimulatedAgent) {
         guard agents.count < 14 else { return }
         statistics.reprovisions += 1
@@ -137,7 +137,7 @@ extension AgentWorld {
         feedAll()
     }
 
-    /// The ledger is lost, and begins again with what a backup had.
+    /// Takes a backup of the ledger, and sometimes first restores the ledger from the previous backup.
     private func restoreCluster() {
         defer { backup = cluster }
         guard let backup, chance.once(in: 3) else { return }

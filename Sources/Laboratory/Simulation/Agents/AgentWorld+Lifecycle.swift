@@ -2,7 +2,7 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// The lives of agents, and what they exchange with the ledger.
+/// Starts and kills agents, and carries their calls and feeds to and from the ledger.
 extension AgentWorld {
     @discardableResult
     func addAgent(
@@ -52,7 +52,7 @@ extension AgentWorld {
         )
         note("\(agent.location)#\(agent.index) STARTS")
         try connect(agent, agent.life)
-        // Tills that got no answer ask again.
+        // Tills that got no answer before the crash retry their requests.
         let waiting = agent.open.sorted { $0.key < $1.key }
         agent.open = [:]
         for (_, request) in waiting { try submit(request, at: agent) }
@@ -79,16 +79,16 @@ extension AgentWorld {
         try handle([.disconnected], agent)
     }
 
-    /// Lets the core take inputs; it may die before what it commits is durable, or just after.
+    /// Passes inputs to an agent's core, and may crash the agent just before or just after its commit.
     func handle(_ inputs: [AgentInput], _ agent: SimulatedAgent) throws(Violation) {
         guard var core = agent.core else { return }
-        // The only reference, so that rows are changed where they are.
+        // Drop this reference, so that the rows are mutated in place and not copied.
         agent.core = nil
         var effects: [AgentEffect] = []
         core.handle(inputs, at: clock(of: agent), into: &effects)
         let dies = !isHealing && plan.faults.contains(.kill) && chance.permille(4)
         if dies, chance.once(in: 2) {
-            // Before the commit: nothing of it has happened.
+            // The crash comes before the commit, so `agent.rows` keeps none of this turn's changes.
             statistics.kills += 1
             agent.core = core
             kill(agent)
@@ -120,7 +120,7 @@ extension AgentWorld {
             let due = WorldTime(
                 nanoseconds: agent.startedAt.nanoseconds + time.rawValue * 1_000_000
             )
-            // A machine doesn't wake up more than once a millisecond.
+            // A real machine doesn't wake up more than once per millisecond.
             let at = max(due, now.advanced(by: Span.milliseconds(1)))
             guard at != agent.wake else { return }
             agent.wake = at
@@ -148,7 +148,7 @@ extension AgentWorld {
         if chance.permille(plan.repeatedPermille) { schedule(event, after: delay * 5) }
     }
 
-    /// What was sent arrives, whatever has become of its sender since.
+    /// Delivers a call to the ledger, even if its sender has crashed since sending it.
     func submit(_ call: ClusterCall, _ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
         let before = cluster.state.header.position
         let answer = cluster.answer(call.payload, to: agent.location)
@@ -189,7 +189,7 @@ extension AgentWorld {
             agent.feedAfter = nil
             return try handle([.feedLost(chance.once(in: 2) ? .broken : .compacted)], agent)
         }
-        // A position that isn't there yet, or not any more.
+        // The ledger doesn't have this position, because it was restored to an earlier one.
         guard after <= cluster.state.header.position else {
             agent.feedAfter = nil
             return try handle([.feedLost(.compacted)], agent)

@@ -7,20 +7,20 @@ import NodeInterface
 struct RecallingRequest {
     var request: Request
     var levels: [LevelView]
-    /// It asks for units that were shown online while all was quiet, so it must be done.
+    /// Whether the request must succeed, because it asks for units that were shown online while the system was idle.
     ///
-    /// It has no timeout.
+    /// Such a request has no timeout.
     let mustSucceed: Bool
 }
 
-/// The node's part of a recall on demand, and the check that what is shown online can be had.
+/// Simulates the node's part in recalls, and checks that the stock shown online can be reserved.
 extension AgentWorld {
     func submit(_ command: Command, mustSucceed: Bool = false) throws(Violation) {
         let request = cluster.request(command)
         try attempt(RecallingRequest(request: request, levels: [], mustSucceed: mustSucceed))
     }
 
-    /// Tries the requests again whose levels have all changed.
+    /// Retries the waiting requests whose recalled levels have all changed.
     func resumeRecalls() throws(Violation) {
         let isReady = { [cluster] (waiting: RecallingRequest) in
             waiting.levels.allSatisfy { view in
@@ -81,7 +81,7 @@ extension AgentWorld {
         if case .reservation(let hold) = answer.outcome, !waiting.mustSucceed { checkOut(hold.id) }
     }
 
-    /// Once all is quiet and connected, online stock must equal each shelf, and customers can reserve all of it.
+    /// Checks, once all stores are idle and connected, that online stock equals each shelf and can all be reserved.
     func reserveShelves() throws(Violation) {
         hasReservedShelves = true
         var lines: [StockLine] = []
@@ -110,7 +110,7 @@ extension AgentWorld {
         }
     }
 
-    /// Compares what a node would show with the store's own book, and returns the units shown.
+    /// Compares the availability that a node would show with the store's own stock, and returns the units shown.
     private func checkShelf(_ sku: SKU, of agent: SimulatedAgent) throws(Violation) -> Quantity {
         var state = cluster.state
         guard let stock = agent.core?.stock(sku), let key = cluster.key(sku, at: agent.location),
@@ -123,7 +123,7 @@ extension AgentWorld {
             allotment: allotment.open
         )
         let shown = Availability(ItemView(item: stock.item, levels: [level]), at: agent.location)
-        // Frozen units may have been sold by a lost database, so nobody knows them to be on the shelf.
+        // A lost database may have sold the frozen units, so they don't count as being on the shelf.
         let shelf = max(0, stock.onHand - stock.unavailable - stock.reserved - allotment.frozen)
         guard shown.isConnected, shown.available == min(shelf, Availability.shownMax),
             allotment.open <= shelf

@@ -2,7 +2,7 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// What tills ask for, what they are told, and what others do with the ledger meanwhile.
+/// Generates till requests and checks their answers, and generates online orders and head office commands.
 extension AgentWorld {
     func comeToTill() throws(Violation) {
         guard requestsLeft > 0, step < 1_500_000 else { return try healFaults() }
@@ -14,7 +14,7 @@ extension AgentWorld {
         lastRequest += 1
         let request = request(at: agent)
         try submit(request, at: agent)
-        // A till that is impatient asks twice.
+        // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }
     }
 
@@ -82,7 +82,7 @@ extension AgentWorld {
         return TillRequest(id: id, command: command)
     }
 
-    /// A till is told: from now on it holds, whatever happens to the agent.
+    /// Records the answer that a till received, which must stay true whatever happens to the agent later.
     func receive(_ answer: TillAnswer, _ ticket: UInt64, _ agent: SimulatedAgent) throws(Violation)
     {
         guard let request = agent.open.removeValue(forKey: ticket) else {
@@ -114,7 +114,7 @@ extension AgentWorld {
         }
     }
 
-    /// What the row that was committed says to have moved, which is what the till was told.
+    /// Returns the change in units on hand, by item, of the committed fact behind a receipt.
     private func changes(
         of request: TillRequest,
         at agent: SimulatedAgent,
@@ -128,7 +128,7 @@ extension AgentWorld {
         return changes
     }
 
-    // MARK: - Others
+    // MARK: - Online orders and head office
 
     func orderOnline() throws(Violation) {
         guard !isHealing else { return }
@@ -155,7 +155,7 @@ extension AgentWorld {
         )
     }
 
-    /// What a customer does with a hold.
+    /// Lets the customer confirm, release or abandon a hold, at random.
     func checkOut(_ id: ReservationID) {
         if chance.once(in: 2) {
             cluster.send(.confirm(Confirm(reservation: id, order: nil)))
@@ -222,7 +222,7 @@ extension AgentWorld {
 }
 
 extension Command {
-    /// What a fact says to have come or gone, by item.
+    /// The change in units on hand that each line of a fact's command makes.
     var movedOnHand: [(sku: SKU, quantity: Quantity)] {
         switch self {
         case .receive(let command): command.lines.map { ($0.sku, $0.quantity) }

@@ -1,16 +1,14 @@
 import AgentCore
 import Ledger
 
-/// Stores with their agents, tills, and a digital channel beside them, in one thread, out of one seed.
+/// A deterministic, single-threaded simulation of stores with their agents, tills and online orders.
 ///
-/// What runs in it is what runs in production: the rules of the ledger, which take facts in and settle
-/// them, and the agents' core. The log in which the ledger's nodes agree is simulated elsewhere
-/// (``World``); here it is one sequence, whose answers come late, twice or never, and that may be
-/// restored from a backup. Agents are cut off for days, killed between any two steps, cloned, restored
-/// from old copies, run twice, and lose their disks and the time.
-///
-///     breaking ──▶ mending ──▶ done
-///     faults       everything is reachable: outboxes drain, books agree
+/// It runs the production code of the ledger's rules and of `AgentCore`. Replication is simulated separately
+/// (``World``). Here the log is one sequence, whose answers may come late, twice or never, and which may be restored
+/// from a backup. Agents are cut off for days, killed between any two steps, cloned, restored from old copies and run
+/// twice. They also lose their disks, and their clocks jump.
+/// A run has two phases. First it injects faults. Then everything becomes reachable, and the outboxes must drain until
+/// the agents and the ledger agree.
 final class AgentWorld {
     enum Event: Sendable {
         case payload(agent: Int, life: UInt64, ClusterCall)
@@ -37,7 +35,7 @@ final class AgentWorld {
     var step = 0
     var isHealing = false
     var healedAt = WorldTime.zero
-    /// Where the log was when it was last looked whether all is at rest.
+    /// The log's position at the last check for idleness.
     private var checkedAt = Position(.max)
 
     var cluster: SimulatedCluster
@@ -46,15 +44,15 @@ final class AgentWorld {
     var lastOrder = 0
     var orders: [ReservationID] = []
     var requestsLeft: Int
-    /// Requests that wait for a recall, oldest first.
+    /// The requests that wait for a recall, oldest first.
     var recalling: [RecallingRequest] = []
     /// Head office's counts that included sales which the ledger didn't have yet.
     var lateCounts: [LateCount] = []
-    /// Whether customers have tried to reserve all that is shown, at the end.
+    /// Whether the final check has started, in which customers reserve all the stock that is shown online.
     var hasReservedShelves = false
-    /// An old copy of the ledger, to be restored.
+    /// An earlier copy of the ledger, which a fault may restore.
     var backup: SimulatedCluster?
-    /// What became of promises that no fault may break.
+    /// Whether no fault or policy so far can legitimately cause overselling, so that any oversell is a violation.
     var keepsPromises: Bool
     var statistics = AgentStatistics()
     var fingerprint = RunningHash()
@@ -85,14 +83,14 @@ final class AgentWorld {
             addAgent(at: Self.store(index), takesOver: false)
         }
         if let span = plan.feedsEvery { schedule(.feeds, after: span) }
-        // A chain's agents have registered before its tills open.
+        // In a many-store run, the tills open only after the agents have had time to register.
         schedule(.till, after: plan.tillEvery + 4 * (plan.feedsEvery ?? 0))
         schedule(.online, after: plan.onlineEvery)
         schedule(.admin, after: plan.adminEvery)
         if !plan.faults.isEmpty { schedule(.fault, after: plan.faultEvery) }
     }
 
-    /// Runs to the end.
+    /// Runs the simulation to its end, and throws at the first violation.
     func run() throws(Violation) {
         while true {
             guard let (time, event) = queue.next() else {
@@ -125,7 +123,7 @@ final class AgentWorld {
             try handle([.answered(call: call, answer)], agents[agent])
         case .feed(let agent, let life): try feed(agents[agent], life)
         case .tick(let agent, let life):
-            // Another time was asked for since.
+            // Ignore the tick if the agent has requested another wake time since it was scheduled.
             guard agents[agent].lives(life), agents[agent].wake == now else { return }
             agents[agent].wake = nil
             try handle([.tick], agents[agent])
@@ -149,7 +147,7 @@ final class AgentWorld {
         queue.schedule(event, at: now.advanced(by: span))
     }
 
-    /// A line of the trace; the last ones are kept for a failure.
+    /// Adds a line to the trace, whose last lines are kept for a failure report.
     func note(_ line: @autoclosure () -> String) {
         guard sink != nil || lastLines.count < 4_000 else {
             lastLines.removeFirst(2_000)
@@ -162,7 +160,7 @@ final class AgentWorld {
 
     // MARK: - The end
 
-    /// Faults have ended: everything is reachable from now on.
+    /// Ends the fault phase, and makes every agent run and be reachable.
     func healFaults() throws(Violation) {
         isHealing = true
         healedAt = now
@@ -180,7 +178,7 @@ final class AgentWorld {
         schedule(.checkIdle, after: Span.seconds(60))
     }
 
-    /// Whether everything has come to rest; it must within a bounded time.
+    /// Returns whether the simulation has settled, and throws if that takes too long.
     private func checkIdle() throws(Violation) -> Bool {
         let busy = agents.filter { !$0.isGone && !isIdle($0) }
         checkedAt = cluster.state.header.position
@@ -208,14 +206,14 @@ final class AgentWorld {
         return false
     }
 
-    /// Whether the ledger has the agent's chain: else the agent must come to know that it hasn't.
+    /// Returns whether the ledger has this agent's chain, without which the agent must eventually freeze.
     private func isLedgers(_ head: AgentHead, _ agent: SimulatedAgent) -> Bool {
         guard let known = cluster.agent(at: agent.location) else { return false }
         return known.state == .active && known.instance == head.instance
             && known.epoch == head.epoch && known.lastHash == head.hash
     }
 
-    /// Whether another agent holds the store.
+    /// Returns whether an agent other than `instance` holds the store.
     private func isAnothers(_ location: LocationID, than instance: Reference) -> Bool {
         guard let known = cluster.agent(at: location) else { return false }
         return known.instance != instance
@@ -224,7 +222,7 @@ final class AgentWorld {
     private func isIdle(_ agent: SimulatedAgent) -> Bool {
         guard let core = agent.core else { return false }
         if core.head.frozen != nil { return true }
-        // An agent that never held the store, since another was there first, has nothing to tell.
+        // An agent that never registered, because another agent held the store first, has no facts to send.
         if core.head.epoch == 0 { return isAnothers(agent.location, than: core.head.instance) }
         guard core.head.outboxDepth == 0, let mirror = core.head.mirror,
             isLedgers(core.head, agent),
@@ -233,7 +231,7 @@ final class AgentWorld {
             mirror.position <= cluster.state.header.position,
             cluster.agent(at: agent.location)?.link.isConnected == true
         else { return false }
-        // Where many are at it, something is always on its way.
+        // With many stores the log keeps advancing, so it is enough to have reached the position of the last check.
         return mirror.position >= min(checkedAt, cluster.lastPosition(at: agent.location))
     }
 }

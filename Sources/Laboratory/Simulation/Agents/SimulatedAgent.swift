@@ -2,55 +2,55 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// A machine at a store with an agent's database, and the agent that runs on it, if it does.
+/// A simulated machine at a store, with an agent's database and, while it is running, the agent's core.
 final class SimulatedAgent {
     typealias Core = AgentCore<InMemoryAgentRows, EntryFactCodec>
 
     /// A fact for which a till has received a receipt.
     struct AcknowledgedFact {
-        /// What moved on hand, by item.
+        /// The change in units on hand, by item.
         var changes: [SKU: Quantity]
-        /// Whether the database that had it was lost before the ledger had it.
+        /// Whether the database that held the fact was lost before the fact reached the ledger.
         var isLost = false
     }
 
     let index: Int
     let location: LocationID
-    /// What was durable when the agent was last seen.
+    /// The durable rows, as of the agent's last commit.
     var rows: InMemoryAgentRows
     var core: Core?
-    /// Rises with every start: what was meant for an earlier life is lost.
+    /// The number of starts so far, so that events meant for an earlier start are dropped.
     var life: UInt64 = 0
     let takesOver: Bool
-    /// Whether it was started beside another one that holds the store.
+    /// Whether this agent was started while another agent holds the store.
     let isSecond: Bool
-    /// No message comes through.
+    /// Whether an outage blocks all of the agent's messages.
     var isCutOff = false
-    /// Whether the core was told that it is connected.
+    /// Whether messages currently pass between the agent and the cluster.
     var isReachable = false
-    /// Added to the true time for its wall clock, in microseconds.
+    /// The offset of the agent's wall clock from the true time, in microseconds.
     var wallError: Int64
     var startedAt = WorldTime.zero
     var wake: WorldTime?
-    /// Where its feed is; nil: none is followed.
+    /// The position that the agent's feed has reached, or nil if it follows none.
     var feedAfter: Position?
     var isFeeding = false
-    /// Copies of its database, to be restored.
+    /// Earlier copies of the agent's database, which a fault may restore.
     var backups: [InMemoryAgentRows] = []
-    /// Whether its database was ever copied and both copies used.
+    /// Whether the database has been cloned or restored from a backup, so that two versions of it were in use.
     var isDuplicated = false
-    /// Whether it was noticed that it is frozen.
+    /// Whether the simulation has already noticed that the agent is frozen.
     var isFrozenSeen = false
-    /// Whether the ledger went back to an old state in its time.
+    /// Whether the ledger was restored from a backup during this agent's lifetime.
     var isClusterRestored = false
-    /// It is never started again.
+    /// Whether the agent has been abandoned, and is never started again.
     var isGone = false
-    /// What tills were told, by the sequence of the fact.
+    /// The facts for which tills have receipts, by sequence.
     var acknowledgedFacts: [UInt64: AcknowledgedFact] = [:]
-    /// Tills that wait, by ticket: the request, to be repeated after a crash.
+    /// The unanswered till requests by ticket, which are retried after a crash.
     var open: [UInt64: TillRequest] = [:]
     var lastTicket: UInt64 = 0
-    /// Sales made here, that something may be brought back of.
+    /// This store's sales, from which customers may return goods.
     var sales: [(id: SaleID, sku: SKU, quantity: Quantity)] = []
 
     init(
@@ -71,7 +71,7 @@ final class SimulatedAgent {
 
     func lives(_ life: UInt64) -> Bool { core != nil && self.life == life }
 
-    /// The name of its database.
+    /// The instance id of the agent's database.
     var instance: Reference? {
         guard case .head(let head)? = rows.record(.head) else { return nil }
         return head.instance

@@ -10,20 +10,20 @@ struct SimulatedCluster {
     private static let base: UInt64 = 1_700_000_000_000_000
 
     private(set) var state = InMemoryLedgerState()
-    /// Another one after each time that it was restored.
+    /// The cluster's id, which changes with every restore.
     var identity = Reference(unchecked: "cluster-0")
     /// Whether entries are applied as in a cluster whose nodes all support recalls on demand.
     var usesStoreLinks = true
-    /// Few by default, so that copies take several pages.
+    /// The number of rows in a page, which is small by default so that a mirror's download takes several pages.
     var pageRows = 2
     private var time = Self.base
     private var requests = 0
     private let codec = EntryFactCodec()
-    /// Whose epoch of a store each is.
+    /// The instance id of the database that owns each epoch of each store.
     private(set) var owners: [EpochName: Reference] = [:]
-    /// What was told of facts: once and for all.
+    /// The result that the ledger reported for each fact, which must never change.
     private(set) var fates: [FactMark: FactFate] = [:]
-    /// Facts that were answered otherwise than before.
+    /// The facts that got a different result when they were submitted again.
     private(set) var changedFates: [FactMark] = []
 
     struct EpochName: Hashable {
@@ -68,14 +68,14 @@ struct SimulatedCluster {
 
     static func sku(_ index: Int) -> SKU { SKU(unchecked: "item-\(index)") }
 
-    /// Applies a command of somebody who isn't an agent.
+    /// Applies a command from a client other than an agent.
     @discardableResult
     mutating func send(_ command: Command) -> Outcome { apply(request(command)).outcome }
 
-    /// Gives a command an id of its own.
+    /// Wraps a command in a request with a new id.
     mutating func request(_ command: Command) -> Request {
         requests += 1
-        // Never the same, not even after an old state was restored.
+        // The time keeps ids unique even after a restore has reset the counter.
         let id = RequestID(unchecked: "centre-\(requests)-\(time)")
         return Request(id: id, actor: Actor(unchecked: "centre"), command: command)
     }
@@ -125,7 +125,7 @@ struct SimulatedCluster {
         return answer
     }
 
-    /// Makes the links again, as a node does.
+    /// Applies a submission, after recomputing its hashes as a node does.
     private mutating func take(_ submission: OutboxSubmission) -> Answer {
         let answer = apply(
             Request(
@@ -151,7 +151,7 @@ struct SimulatedCluster {
         }
     }
 
-    // MARK: - Feed and books
+    // MARK: - Feed and queries
 
     func key(_ sku: SKU, at location: LocationID) -> LevelKey? {
         guard let item = state.itemKey(sku), let locationKey = state.locationKey(location) else {
@@ -167,7 +167,7 @@ struct SimulatedCluster {
         return agent
     }
 
-    /// The rows after a position that concern a location, up to some entry.
+    /// Returns a location's feed rows from about the next `entries` journal rows, and the position that they cover.
     func rows(
         after position: Position,
         at location: LocationID,
@@ -197,7 +197,7 @@ struct SimulatedCluster {
         return (rows.filter { $0.position <= through }, through)
     }
 
-    /// The last entry that concerns a location.
+    /// Returns the position of the last log entry that concerns a location.
     func lastPosition(at location: LocationID) -> Position {
         for row in state.journal.reversed() {
             if FeedRow(row, at: location, name: name) != nil { return row.position }

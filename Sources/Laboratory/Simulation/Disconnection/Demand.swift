@@ -1,12 +1,12 @@
 package import Ledger
 
-/// One thing that a customer wants, in the order in which customers come.
+/// One customer's demand for a quantity of one item, at a given time.
 package struct Demand: Equatable, Sendable {
-    /// Where the customer asks.
+    /// The sales channel through which the customer buys.
     package enum Channel: Sendable {
         /// At the store, with the goods in hand.
         case store
-        /// Online; the store is to hand it over or send it.
+        /// Online, for the store to hand over or ship.
         case online
     }
 
@@ -14,9 +14,8 @@ package struct Demand: Equatable, Sendable {
     package var time: Int64
     package var sku: SKU
     package var quantity: Quantity
-    /// Where the customer asks.
     package var channel: Channel
-    /// The same for all lines of one invoice.
+    /// An id that is the same for all lines of one invoice.
     package var invoice: UInt64
 
     package init(time: Int64, sku: SKU, quantity: Quantity, channel: Channel, invoice: UInt64) {
@@ -30,17 +29,17 @@ package struct Demand: Equatable, Sendable {
 
 /// How a retailer keeps a store and its digital channel from selling the same unit twice.
 package enum DisconnectionStrategy: String, CaseIterable, Sendable {
-    /// It doesn't: both sell from what they believe is there.
+    /// There is no protection: both channels sell from the stock that they believe is there.
     case sharedPool
-    /// Online sells only what is above a buffer of a fifth of the week's stock.
+    /// The online channel sells only the stock above a buffer of a fifth of the week's opening stock.
     case safetyStock
-    /// The store sells what is allotted to it, and nothing else while it is cut off.
+    /// While it is offline, the store sells only its allotment.
     case allotments
-    /// The same, but a customer with the goods in hand gets them all the same.
+    /// The store has an allotment, but also sells beyond it to a customer with the goods in hand.
     case allotmentsOverdrawn
 }
 
-/// What became of the demand of some weeks.
+/// The sales, lost sales and oversold units of one or more simulated weeks.
 package struct DisconnectionOutcome: Equatable, Sendable {
     /// Units that customers wanted.
     package var wanted: Quantity = 0
@@ -52,11 +51,11 @@ package struct DisconnectionOutcome: Equatable, Sendable {
     package var lostAtStore: Quantity = 0
     /// Units that were refused online.
     package var lostOnline: Quantity = 0
-    /// Units that were promised online and had been sold at the store.
+    /// Units that were promised online although the store had already sold them.
     package var oversold: Quantity = 0
-    /// Online orders.
+    /// The number of accepted online orders.
     package var orders = 0
-    /// Of them those that had to be cancelled.
+    /// The number of accepted online orders that had to be cancelled.
     package var cancelledOrders = 0
 
     package init() {}

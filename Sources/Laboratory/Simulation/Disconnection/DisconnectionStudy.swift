@@ -1,28 +1,28 @@
 import Ledger
 
-/// What it costs a store and its digital channel that the store is cut off, by how long and by how
-/// they share their stock, on real demand.
+/// Measures on real demand what a store's outage costs, by its length and by the strategy for sharing stock with online
+/// sales.
 ///
-/// Each week of the demand stands alone: on its Monday the shelf has what two average weeks sell of each
-/// item, and once in it the store is cut off for the time in question, at another hour each week.
+/// Each week is simulated independently. On Monday, the shelf holds two average weeks' sales of each item. The store is
+/// cut off once during the week, starting at a different hour each week.
 package struct DisconnectionStudy: Sendable {
-    /// What stays with the digital channel where stock is allotted: its part of the demand.
+    /// The percentage of stock kept out of the allotment, which equals the online channel's share of the demand.
     static let onlineSharePercent: UInt8 = 40
-    /// The safety stock is the week's stock divided by it.
+    /// The safety stock is the week's opening stock divided by this number.
     static let bufferDivisor: Quantity = 5
-    /// How many average weeks' demand is on the shelf on a Monday.
+    /// The stock on the shelf on a Monday, in average weeks of demand.
     private static let weeksInStock: Quantity = 2
     private static let week: Int64 = 7 * 86_400
-    /// The Unix epoch was a Thursday.
+    /// The first Monday in seconds since the Unix epoch, which was a Thursday.
     private static let firstMonday: Int64 = 4 * 86_400
 
     private let demands: [Demand]
     private let items: [SKU]
     private let stock: [SKU: Quantity]
-    /// Whole weeks only, as ranges of `demands`.
+    /// Each calendar week's start, and its range of `demands`.
     private let weeks: [(start: Int64, demands: Range<Int>)]
 
-    /// Takes the demand of some weeks, in any order.
+    /// Prepares a study of the given demand, which may be in any order.
     package init(_ demand: [Demand]) {
         let demands = demand.sorted { $0.time < $1.time }
         var sums: [SKU: Quantity] = [:]
@@ -44,15 +44,15 @@ package struct DisconnectionStudy: Sendable {
         self.weeks = weeks
     }
 
-    /// How many weeks there are.
     package var weekCount: Int { weeks.count }
 
-    /// Plays all weeks with one strategy; `cutOff` in seconds, 0 for never, a week at most.
+    /// Simulates all weeks with one strategy and a weekly outage of `cutOff` seconds, from 0 up to a week.
     package func play(_ strategy: DisconnectionStrategy, cutOff: Int64) -> DisconnectionOutcome {
         precondition((0...Self.week).contains(cutOff), "a week stands alone")
         var sum = DisconnectionOutcome()
         for (index, week) in weeks.enumerated() {
-            // Somewhere in the opening hours of another day each week, if there is room.
+            // Start the outage during opening hours, on a different day each week, or earlier if it wouldn't fit in the
+            // week.
             let day = Int64(index % 6) * 86_400 + 9 * 3_600 + Int64(index * 37 % 8) * 3_600
             let start = week.start + min(day, Self.week - cutOff)
             let wanted = Set(demands[week.demands].map(\.sku))

@@ -1,6 +1,6 @@
 import Ledger
 
-/// The production rules over rows in memory, with one store and its agent's chain.
+/// An in-memory ledger that runs the production rules for one store, and plays that store's agent.
 struct StudyLedger {
     static let store = LocationID(unchecked: "store")
     private static let agent = Reference(unchecked: "agent")
@@ -8,7 +8,7 @@ struct StudyLedger {
     private(set) var state = InMemoryLedgerState()
     private var changes = LedgerChanges()
     private var requests: UInt64 = 0
-    /// Facts that the agent has told.
+    /// The number of facts that the agent has submitted.
     private var sequence: UInt64 = 0
     private var link = FactHash.start
     var seconds: Int64
@@ -55,7 +55,7 @@ struct StudyLedger {
         return state.level(LevelKey(location: locationKey, item: item))
     }
 
-    /// The rights that the store's agent may use.
+    /// Returns the open allotment of an item that the store's agent may sell.
     func allotment(_ sku: SKU) -> Quantity {
         guard let item = state.itemKey(sku), let locationKey = state.locationKey(Self.store) else {
             return 0
@@ -65,7 +65,7 @@ struct StudyLedger {
         return allotment.open
     }
 
-    /// Asks for rights; gives how many there are then.
+    /// Requests a grant, and returns the resulting allotment.
     mutating func grant(_ sku: SKU, _ quantity: Quantity) -> Quantity {
         if quantity > 0 {
             send(
@@ -81,7 +81,7 @@ struct StudyLedger {
         return allotment(sku)
     }
 
-    /// Tells what was sold at the store with which rights, as its agent does.
+    /// Submits the store's offline sales as facts, each with the allotment that it used.
     mutating func report(sales: [(sku: SKU, quantity: Quantity, allotment: Quantity)]) {
         report(
             sales.enumerated().map { index, sale in
@@ -117,7 +117,7 @@ struct StudyLedger {
             let (first, previous) = (sequence + 1, link)
             let facts = all[start..<min(start + LedgerLimits.factsMax, all.count)].map { fact in
                 sequence += 1
-                // The rules only compare links; any that differ do here.
+                // The rules only compare hashes, so any distinct values will do.
                 link = FactHash(words: (sequence, link.words.0 ^ sequence, 0, 1))
                 return SubmittedFact(
                     hash: link,

@@ -1,9 +1,8 @@
 import Ledger
 
-/// One week of a store and its digital channel, in which the store is cut off for a while.
+/// Simulates one week of a store and its online channel, during which the store is cut off for a while.
 ///
-/// Everything that the ledger decides is decided by the production rules: reservations, the store's
-/// rights, late facts and their conflicts.
+/// The production rules make all of the ledger's decisions: reservations, allotments, late facts and their conflicts.
 struct StudyWeek {
     private struct Order {
         let id: ReservationID
@@ -14,12 +13,12 @@ struct StudyWeek {
     private let strategy: DisconnectionStrategy
     private let cutOff: Range<Int64>
     private var ledger: StudyLedger
-    /// What stands on the shelf, whatever anybody believes.
+    /// The true stock on the shelf, whatever the ledger says.
     private var shelf: [SKU: Quantity]
     private var allotment: [SKU: Quantity] = [:]
-    /// Sold while cut off, to be told.
+    /// The offline sales that are still to be submitted.
     private var outbox: [(sku: SKU, quantity: Quantity, allotment: Quantity)] = []
-    /// Promised and not handed over.
+    /// The online orders that are confirmed and not yet handed over.
     private var open: [Order] = []
     private var lastOrder = 0
     private var isCutOff = false
@@ -69,7 +68,7 @@ struct StudyWeek {
         return outcome
     }
 
-    /// What the agent keeps at hand while it is connected is what it has when it no longer is.
+    /// Cuts the store off, first granting the allotments that a connected agent would already hold.
     private mutating func disconnect() {
         isCutOff = true
         guard strategy.isAllotted else { return }
@@ -82,7 +81,7 @@ struct StudyWeek {
         ledger.giveBack(allotment.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
         outbox = []
         allotment = [:]
-        // What a person has to do: the newest orders of what isn't there any more are cancelled.
+        // Resolve oversold items as a person would, by cancelling their newest orders.
         for index in open.indices.reversed() where ledger.level(open[index].sku).isOversold {
             let order = open[index]
             outcome.oversold += min(ledger.level(order.sku).shortfall, order.quantity)

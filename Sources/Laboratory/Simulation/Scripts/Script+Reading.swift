@@ -1,13 +1,9 @@
 import Raft
 
 extension Script {
-    /// Parses and checks a file; a script that is wrong anywhere does not run at all.
+    /// Parses and checks the content of a script file, and returns the script or its errors.
     ///
-    /// - Parameters:
-    ///   - file: Its name, for messages.
-    ///   - bytes: Its content.
-    ///   - limits: What it may ask for.
-    /// - Returns: The script, or everything that is wrong with it.
+    /// `file` is used only in messages. A script with any error does not run at all.
     package static func read(
         file: String,
         _ bytes: [UInt8],
@@ -15,7 +11,7 @@ extension Script {
     ) -> Result<Script, ScriptErrors> {
         var parser = ScriptParser(file: file, limits: limits)
         let script = parser.parse(bytes)
-        // What could not be read names nodes that would only seem to be unknown.
+        // Stop after syntax errors, because the nodes of an unparsed line would be falsely reported as unknown.
         guard parser.errors.isEmpty else { return .failure(ScriptErrors(list: parser.errors)) }
         let errors = script.scenarios.flatMap { scenario in
             var check = ScenarioCheck(scenario, file: file, limits: limits)
@@ -28,8 +24,8 @@ extension Script {
     }
 }
 
-/// Everything that is wrong with a file.
+/// The errors of one script file.
 package struct ScriptErrors: Error, Hashable, Sendable {
-    /// By line, one at least.
+    /// The errors in line order, of which there is at least one.
     package let list: [ScriptError]
 }

@@ -4,11 +4,11 @@ import Ledger
 import Node
 import NodeInterface
 
-/// What a node does around the rules: lookups, recalls, heartbeats, and marking a silent store as offline.
+/// Simulates the node's work around the rules: lookups, recalls, heartbeats, and marking a silent store as offline.
 extension ConnectedStore {
     private var limits: NodeLimits { NodeLimits() }
 
-    /// Judges what a customer is shown, and returns the units that the storefront lets them order.
+    /// Records whether the stock shown to a customer is accurate, and returns the units that they may order.
     @discardableResult
     func lookUp(_ sku: SKU) -> Quantity {
         var state = cluster.state
@@ -71,7 +71,7 @@ extension ConnectedStore {
         }
     }
 
-    /// Submits the orders again whose levels have changed.
+    /// Resubmits the waiting orders whose levels have changed.
     func resumeRecalls() {
         for index in recalling.indices.reversed() {
             let order = recalling[index]
@@ -88,7 +88,7 @@ extension ConnectedStore {
         schedule(.reserve(recalling.remove(at: index)), after: Self.commitDelay)
     }
 
-    /// Answers a heartbeat from the state, and anything else from the log.
+    /// Answers an agent's call, and like a node answers an idle agent's heartbeat without a log entry.
     func answer(_ payload: ClusterCall.Payload) -> ClusterAnswer {
         guard case .submit(let submission) = payload else {
             return cluster.answer(payload, to: Self.location)
@@ -115,7 +115,7 @@ extension ConnectedStore {
         let timeout = Span.milliseconds(Int(limits.storeSilenceMilliseconds))
         let due = lastHeartbeat.advanced(by: timeout)
         if due <= now { disconnect() }
-        // A node checks once a second. The checks that can't find anything are skipped here.
+        // A node checks once a second, but the simulation skips the checks that can't find anything.
         let wait = due > now ? due.nanoseconds - now.nanoseconds : 0
         schedule(.silenceCheck, after: wait + Span.seconds(1))
     }

@@ -2,9 +2,9 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// One day of a store that runs the production agent with its default settings, against the production rules.
+/// Simulates one day of a store, with the production agent at its default settings and the production rules.
 ///
-/// This file has the store and its link. `ConnectedStore+Node.swift` has what a node does around the rules.
+/// This file has the store and its link. `ConnectedStore+Node.swift` has the node's work around the rules.
 final class ConnectedStore {
     enum Event: Sendable {
         case visit(Int)
@@ -13,7 +13,7 @@ final class ConnectedStore {
         case toAgent(AgentInput)
         case call(ClusterCall)
         case follow(after: Position)
-        /// A request that the node has submitted commits.
+        /// The node commits the reservation for an online order.
         case reserve(OnlineOrder)
         case command(Command)
         case recallTimeout(RequestID)
@@ -24,13 +24,13 @@ final class ConnectedStore {
         let id: ReservationID
         let order: Shelves.Order
         var request: Request
-        /// The level that is being recalled for the order, as the provisional answer had it.
+        /// The level that is being recalled for the order, as the provisional answer reported it.
         var recalled: LevelView?
         var recallExpiry: WorldTime?
     }
 
     static let location = LocationID(unchecked: "store")
-    /// One way, between the store and the cluster.
+    /// The one-way latency between the store and the cluster.
     static let linkDelay = Span.milliseconds(40)
     static let commitDelay = Span.milliseconds(10)
 
@@ -41,7 +41,7 @@ final class ConnectedStore {
     var lastHeartbeat = WorldTime.zero
     var lastOrder = 0
     var recalling: [OnlineOrder] = []
-    /// Accepted orders that haven't reached the store, each with the log entry that confirmed it.
+    /// The accepted orders that haven't reached the store yet, each with the position of its confirmation.
     var confirmed: [(order: OnlineOrder, position: Position)] = []
 
     private var queue = TimedQueue<Event>()
@@ -131,7 +131,7 @@ final class ConnectedStore {
         }
     }
 
-    /// Staff pick an order as soon as the agent knows of it.
+    /// Lets staff pick each order as soon as the agent's mirror has it.
     private func pickOrders() {
         while let (online, position) = confirmed.first,
             position <= agent.head.mirror?.position ?? Position(0)

@@ -12,23 +12,22 @@ package enum ShelfPolicy: String, CaseIterable, Sendable {
 
 /// Measures how often online stock differs from the shelf.
 ///
-/// Every lookup and order names its store, and shelves are filled each morning. So each day of each store is played
-/// alone, with only the items that are wanted there, and all policies get the same visits.
+/// Every lookup and order names its store, and shelves are refilled each morning. So each day of each store is
+/// simulated independently, with only the items that customers want there, and all policies get the same visits.
 /// `Benchmarks/shelf-accuracy.md` describes the method.
 package struct ShelfAccuracyStudy: Sendable {
     package static let storeCount = 10
-    /// One trading day in this many is played.
-    ///
-    /// Most of the run time goes into the agents' heartbeats.
+    /// Only one trading day in this many is simulated, to limit the run time, most of which goes into the agents'
+    /// heartbeats.
     private static let dayStride = 20
     private static let weeksInStock: Quantity = 2
     private static let secondsPerDay: Int64 = 86_400
 
     private let days: [StoreDay]
-    /// The number of trading days that are played.
+    /// The number of trading days that are simulated.
     package let dayCount: Int
 
-    /// Takes the demand in any order.
+    /// Prepares a study of the given demand, which may be in any order.
     package init(_ demands: [Demand]) {
         let byDay = Dictionary(grouping: demands) { $0.time / Self.secondsPerDay }
             .sorted { $0.key < $1.key }
@@ -55,9 +54,7 @@ package struct ShelfAccuracyStudy: Sendable {
     /// The units on each shelf in the morning, in ascending order.
     package var openingStock: [Int] { days.flatMap { $0.stock.values.map { Int($0) } }.sorted() }
 
-    /// Plays all days.
-    ///
-    /// With outages, each store's link is down for one hour a day.
+    /// Simulates all days with one policy, where `withOutages` takes each store's link down for one hour a day.
     package func play(_ policy: ShelfPolicy, withOutages: Bool) -> ShelfAccuracy {
         var total = ShelfAccuracy()
         for var day in days {

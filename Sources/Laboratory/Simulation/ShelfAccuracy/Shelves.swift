@@ -1,35 +1,33 @@
 import Ledger
 import NodeInterface
 
-/// How online stock compared with the shelves, and what that cost.
+/// Counts how often online stock differed from the shelves, and the orders and sales that this cost.
 package struct ShelfAccuracy: Equatable, Sendable {
     package var lookups = 0
     /// Lookups that showed stock when the shelf had no free unit.
     package var shownNotThere = 0
     /// Lookups that showed no stock when the shelf had a free unit.
     package var thereNotShown = 0
-    /// Lookups of those two kinds whose answer said that the store was offline.
+    /// The wrong lookups whose answer said that the store was offline.
     package var wrongMarkedOffline = 0
-    /// Lookups whose number wasn't the number of free units, up to the most that is ever shown.
+    /// Lookups whose number differed from the shelf's free units, with both capped at the most that is ever shown.
     package var numberDiffered = 0
     /// Online orders for which the shelf had a free unit.
     package var possibleOrders = 0
-    /// Possible orders that weren't placed or were refused.
+    /// Online orders that were not placed or were refused, although the shelf had a free unit.
     package var lostOrders = 0
     package var acceptedOrders = 0
     /// Accepted orders whose units weren't all on the shelf when the store went to pick them.
     package var unfilledOrders = 0
-    /// Customers who brought free units to the till.
+    /// Purchases at the till whose units didn't belong to any accepted online order.
     package var possibleTillSales = 0
-    /// Possible sales that the till refused.
+    /// Purchases that the till refused, although their units didn't belong to any accepted online order.
     package var refusedTillSales = 0
 
     package var wrongLookups: Int { shownNotThere + thereNotShown }
 }
 
-/// A store's physical shelves, against which lookups and orders are judged.
-///
-/// It never reads the ledger.
+/// A store's physical shelves: the ground truth for judging lookups and orders, independent of the ledger.
 struct Shelves {
     struct Order: Sendable {
         let sku: SKU

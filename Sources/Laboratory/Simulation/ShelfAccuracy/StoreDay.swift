@@ -1,6 +1,6 @@
 import Ledger
 
-/// What happens at one store on one day, whatever the policy.
+/// The customer visits, opening stock and outage of one store on one day, which are the same for every policy.
 struct StoreDay: Sendable {
     struct Visit: Sendable {
         enum Kind: Sendable {
@@ -19,21 +19,21 @@ struct StoreDay: Sendable {
 
     private static let lookupsPerLine = 10
     private static let outageLength = Span.seconds(3_600)
-    /// The time before the store opens, in which an agent starts and takes its allotments.
+    /// The time before the store opens, in which its agent starts and requests its allotments.
     private static let warmUp = Span.seconds(600)
     /// The time after the store closes, in which the last orders reach it.
     private static let coolDown = Span.seconds(1_200)
 
     /// The units on each shelf in the morning.
     let stock: [SKU: Quantity]
-    /// Sorted by time.
+    /// The day's visits, sorted by time.
     let visits: [Visit]
     let end: WorldTime
     let seed: UInt64
-    /// When all messages between the store and the cluster are lost.
+    /// The interval during which all messages between the store and the cluster are lost.
     var outage: Range<WorldTime>?
 
-    /// `hours` has the times of the day's first and last invoice at any store.
+    /// Builds a store's day from its demand, where `hours` spans the day's first and last invoice at any store.
     init(_ demands: [Demand], stock: [SKU: Quantity], hours: ClosedRange<Int64>, seed: UInt64) {
         var chance = Chance(seed: seed)
         let opening = WorldTime(nanoseconds: Self.warmUp)
@@ -43,7 +43,7 @@ struct StoreDay: Sendable {
         var shelves: [SKU: Quantity] = [:]
         for demand in demands {
             shelves[demand.sku] = stock[demand.sku]
-            // The data set's times are whole minutes.
+            // The data set's times are whole minutes, so spread each visit randomly over its minute.
             let offset = Span.seconds(Int(demand.time - hours.lowerBound))
             let time = opening.advanced(by: offset + chance.span(in: 0...minute))
             let kind: Visit.Kind =

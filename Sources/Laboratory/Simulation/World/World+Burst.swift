@@ -4,19 +4,19 @@ import Replica
 
 /// A set of holds that all expire at the same moment.
 struct HoldBurst: Sendable {
-    /// From the first hold to the end of all: short enough for a run to wait for them.
+    /// The time from the first hold until all expire, which is short enough for a run to wait for them.
     static let lasts = Span.milliseconds(1_900)
 
-    /// So many are still to be asked for.
+    /// The number of holds that are still to be requested.
     var missing: Int
     let endsAt: WorldTime
 }
 
-/// Worlds whose entries end holds by small portions, and have more to end than a portion.
+/// Simulates paced expiry, with a burst of more due holds than one entry may expire.
 extension World {
     var isBurstBuilding: Bool { burst.map { $0.missing > 0 && now < $0.endsAt } ?? false }
 
-    /// The operator asks until the level is committed.
+    /// Requests the feature version for paced expiry, and repeats that until the version is committed.
     func raiseLevel() {
         guard stage == .breaking, let every = plan.burst?.raiseEvery, !checks.committed.pacesExpiry
         else { return }
@@ -26,7 +26,7 @@ extension World {
         ask(.change(change, expecting: nil))
     }
 
-    /// The crowd's holds don't count among a run's operations.
+    /// Returns the next hold of the burst for a client, which doesn't count towards the run's operations.
     func burstIntent(of number: Int) -> ClientIntent? {
         guard let planned = plan.burst, clientPool.begun >= planned.after else { return nil }
         if burst == nil {
@@ -45,17 +45,19 @@ extension World {
         return newIntent(hold, of: number)
     }
 
-    /// Requests travel for different times, so holds are due together only if the nodes stand still a moment.
+    /// Pauses all nodes briefly, so that the burst's holds are due together although their requests had different
+    /// delays.
     func stallForBurst() {
         guard stage == .breaking else { return }
         let stall = Span.milliseconds(50)
         for node in nodes { pause(node, for: stall) }
-        // Within about the first few ticks.
+        // Inject a fault during roughly the first few expiry ticks.
         let commit = 2 * plan.network.delay.upperBound + plan.disk.sync.upperBound
         schedule(.faultDuringBurst, after: stall + faults.chance.span(in: 0...2 * commit))
     }
 
-    /// Clients come back as the holds run out, so that their requests fall among the ticks.
+    /// Delays a client until the burst expires, so that its requests fall between the expiry ticks, and returns true if
+    /// it did.
     func waitsForBurst(_ number: Int) -> Bool {
         guard stage == .breaking, let burst, burst.missing == 0, now < burst.endsAt
         else { return false }

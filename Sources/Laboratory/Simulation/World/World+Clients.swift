@@ -1,13 +1,13 @@
 import Histories
 import Ledger
 
-/// The clients' side: what they want, to whom they go, and what they make of what they are told.
+/// The simulated clients: how they choose operations and nodes, and how they handle replies.
 extension World {
     var instant: HistoryInstant { HistoryInstant(nanoseconds: now.nanoseconds) }
 
     // MARK: - Beginning
 
-    /// A client turns to the next thing, or to the next attempt at the one it has.
+    /// Starts a client's next operation, or the next attempt at its current one.
     func beginOperation(of number: Int) {
         if let operation = clients[number].operation {
             if operation.outstanding.isEmpty { attempt(by: number) }
@@ -49,7 +49,7 @@ extension World {
         clientPool.isOpening = false
         wakeClients()
         if !plan.faults.isEmpty {
-            // Early, or quick clients would be done before it.
+            // Schedule the first fault early, or fast clients would finish before it.
             schedule(.fault, after: faults.chance.span(in: 0...4 * plan.clients.pauseBetween))
         }
         return true
@@ -98,7 +98,8 @@ extension World {
             actor: Actor(unchecked: "client-\(number)"),
             command: command
         )
-        // A log has both kinds, since nodes mark these only once they know the cluster's level.
+        // A real log has requests with and without this flag, since nodes set it only once they know the feature
+        // version.
         request.movesUnchangedLines = command.replacesHold && number.isMultiple(of: 2)
         return ClientIntent(request, requestedAt: now)
     }
@@ -121,13 +122,13 @@ extension World {
         schedule(.clientTimeout(attempt), after: timeout(of: number))
     }
 
-    /// Who has waited in vain waits longer the next time, so that a slow cluster isn't asked ever more.
+    /// Returns a client's timeout, which grows with its attempts so that retries don't overload a slow cluster.
     private func timeout(of number: Int) -> Nanoseconds {
         plan.clients.timeout << Nanoseconds(min(clients[number].operation?.attempts ?? 0, 6) / 2)
     }
 
     private func chooseNode() -> Int {
-        // Now and then somebody asks a machine that is no member any more, or not yet.
+        // Occasionally choose among all machines, including former and future members.
         let known = clientPool.chance.once(in: 20) ? nodes : members
         let live = known.filter { $0.phase != .lost }
         if let hint = clientPool.hint, clientPool.chance.permille(plan.clients.leaderFirstPermille),
@@ -138,7 +139,7 @@ extension World {
         return live.isEmpty ? 0 : clientPool.chance.pick(live).slot
     }
 
-    /// A node has answered, or a connection has broken.
+    /// Handles a node's reply, or a broken connection, at the client.
     func hear(_ reply: ClientReply, to attempt: Attempt) throws(Violation) {
         let number = Int(attempt.client)
         guard let operation = clients[number].operation,
@@ -168,7 +169,7 @@ extension World {
 
     func loseInterest(in attempt: Attempt) { letGo(attempt, mayBeWritten: true) }
 
-    /// An attempt came to nothing; the last one outstanding decides how it goes on.
+    /// Ends a failed attempt, and once no other attempt is outstanding either retries or gives up the operation.
     private func letGo(_ attempt: Attempt, mayBeWritten: Bool) {
         let number = Int(attempt.client)
         guard var operation = clients[number].operation,

@@ -4,7 +4,7 @@ import Node
 import Raft
 import Replica
 
-/// A machine's disk at one moment, with what the checks knew about it then.
+/// A copy of a machine's disk, with the checks' record of the node at that moment.
 struct DiskImage {
     let image: [String: [UInt8]]
     let record: NodeRecord
@@ -14,7 +14,7 @@ struct DiskImage {
     let status: Status
 }
 
-/// Disks that go back in time, and the marks by which their neighbours know (rule 27).
+/// Simulates disk rollbacks, and the watermarks with which peers detect them (rule 27).
 extension World {
     func captureDiskImage(of node: SimulatedNode) {
         guard node.copy == nil, node.isSound, let status = node.core?.raftStatus,
@@ -30,8 +30,9 @@ extension World {
         )
     }
 
-    /// Puts the copy in the disk's place, at some time after each neighbour has seen the node get beyond it: what
-    /// nobody has seen, nobody can miss.
+    /// Rolls a node's disk back to its image, at a random time after every peer has seen the node advance beyond it.
+    ///
+    /// A rollback that loses nothing that a peer has seen can't be detected.
     func rollBackDiskIfDue(_ node: SimulatedNode) {
         guard stage == .breaking, let copy = node.copy, node.chance.once(in: 20), node.isSound,
             mayLose(node), humans.pending == nil
@@ -61,7 +62,7 @@ extension World {
         node.marks = node.savedMarks
     }
 
-    /// Saves the marks, and tells them to the members that can be reached and remember no more.
+    /// Saves a node's watermarks, and sends them to each reachable member that doesn't remember higher ones.
     func shareWatermarks(_ node: SimulatedNode) {
         guard plan.faults.contains(.rewind),
             now > node.marksSavedAt.advanced(by: DiskWatermarks.interval),
@@ -83,7 +84,8 @@ extension World {
         }
     }
 
-    /// What a connection begins with; false if the node has halted over it.
+    /// Compares watermarks as a connection's handshake does, and returns false if the node halted because of a
+    /// rollback.
     func remind(_ node: SimulatedNode, by sender: SimulatedNode) throws(Violation) -> Bool {
         guard plan.faults.contains(.rewind), heedsReminders, let last = node.core?.raftStatus.last,
             node.marks.hasRolledBack(sender.marks[node.id], of: node.id, last: last.index)

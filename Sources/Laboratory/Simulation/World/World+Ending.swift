@@ -5,14 +5,14 @@ import LedgerMachine
 import Raft
 import Replica
 
-/// The way from the last fault to the end: everything is answered, and all nodes agree.
+/// The stages after the last fault, in which every request must be answered and all nodes must converge.
 extension World {
-    /// How long it may take after the faults, for as many things as are still to be asked.
+    /// The time that the cluster has to settle after the faults, which grows with the number of requests to retry.
     private var timeout: Nanoseconds {
         Span.seconds(60) + Span.milliseconds(50) * Nanoseconds(clientPool.unknown.count)
     }
 
-    /// The faults end: from here on the cluster has no excuse.
+    /// Ends all faults, after which the cluster must make progress.
     func beginHealing() {
         guard stage == .breaking else { return }
         enter(.mending)
@@ -35,7 +35,7 @@ extension World {
         trace.add(now, nil, .stage(next))
     }
 
-    /// The next stage, as soon as no client waits for anything.
+    /// Advances to the next stage if no client has an operation in progress.
     func moveOnWhenIdle() {
         guard clientPool.busy == 0 else { return }
         switch stage {
@@ -58,7 +58,7 @@ extension World {
         for client in clients { schedule(.nextOperation(client: client.number), after: 1) }
     }
 
-    /// All levels, and some reservations.
+    /// Returns linearizable reads of all levels, and of each client's recent reservations.
     private func finalReads() -> [ClientIntent] {
         var subjects: [ReadSubject] = []
         for sku in clientPool.source.skus {
@@ -94,7 +94,7 @@ extension World {
 
     // MARK: - Agreement
 
-    /// Whether one leads and all have applied everything; then the books are closed.
+    /// Runs the final checks once there is one leader and all members have applied its log, or else tries again later.
     func inspect() throws(Violation) {
         let live = members.filter { $0.phase != .lost }
         let leaders = live.filter { $0.core?.raftStatus.role == .leader }
@@ -140,7 +140,7 @@ extension World {
         options.clockRateErrorPPM = UInt64(plan.clock.driftPPM)
         options.pacesExpiry = checks.committed.pacesExpiry
         for fault in clientPool.history.check(options) {
-            // No order was found, and none was ruled out: nobody is accused for that.
+            // The search neither found an order nor ruled one out, which isn't a violation.
             guard fault.kind != .undecided else {
                 statistics.undecidedHistories += 1
                 continue

@@ -2,9 +2,9 @@ import Doubles
 import Raft
 import Replica
 
-/// What breaks.
+/// Fault injection.
 extension World {
-    /// Something breaks, and the next thing will.
+    /// Injects a fault, and schedules the next one.
     func strike() throws(Violation) {
         guard stage == .breaking else { return }
         schedule(.fault, after: faults.chance.span(about: plan.faultEvery))
@@ -43,7 +43,7 @@ extension World {
         for slot in slots { fingerprint.add(slot) }
     }
 
-    /// A node that is not lost; the leader by preference, for that is where it hurts.
+    /// Picks a node that isn't lost, with a bias towards the leader, where faults do the most harm.
     private func anyNode() -> SimulatedNode {
         let live = nodes.filter { $0.phase != .lost }
         if let leader = live.last(where: { $0.core?.raftStatus.role == .leader }),
@@ -97,7 +97,7 @@ extension World {
         endLater(kind, .cut(pairs))
     }
 
-    /// Every connection between two groups, in both directions.
+    /// Returns all links between two groups, in both directions.
     private func between(_ left: [Int], _ right: [Int]) -> [LinkPair] {
         left.flatMap { one in
             right.flatMap { [LinkPair(from: one, to: $0), LinkPair(from: $0, to: one)] }
@@ -110,7 +110,7 @@ extension World {
         }
     }
 
-    /// Half of those whose connection breaks come to know of it.
+    /// Notifies the sender of a broken connection, in half of the cases.
     private func notice(_ pair: LinkPair, within span: Nanoseconds) {
         interrupt(pair, within: span)
         let node = nodes[pair.from]
@@ -149,7 +149,7 @@ extension World {
         }
     }
 
-    /// Where a crash has most to ruin, one is likelier than chance would have it.
+    /// Makes a power cut likely during an operation that is especially vulnerable to a crash.
     func tempt(_ node: SimulatedNode) {
         guard stage == .breaking, plan.faults.contains(.powerCutAtWork), faults.chance.once(in: 3)
         else { return }
@@ -161,7 +161,7 @@ extension World {
         switch node.phase {
         case .running, .paused: crash(node, .powerCut)
         case .down where !node.isRotten:
-            // The process is dead already; what it had written and not synced may go too.
+            // The process is already down, but its unsynced writes may still be lost.
             node.disk.crash(.arbitrary(seed: node.chance.bits()))
             node.restartPoint = node.chance.pick(node.stored)
             node.hasLostPower = true
@@ -172,8 +172,8 @@ extension World {
 
     // MARK: - Clocks
 
-    /// One clock at a time is set to another time, so that a majority shows the right one; or all are
-    /// set back, and leave the ledger's time ahead.
+    /// Makes one node's wall clock wrong while a majority stays right, or sets all clocks back behind the ledger's
+    /// time.
     private func setClocks() {
         let hour = 3_600_000_000
         let range = faults.chance.pick([hour, 72 * hour])

@@ -7,24 +7,24 @@ import RaftLog
 import Replica
 import SQLiteSupport
 
-/// How a node's process ends without its will.
+/// The ways in which a node's process crashes.
 enum CrashKind: Sendable {
-    /// The process died; what it had written is in the machine's memory still.
+    /// Only the process dies, so its unsynced writes survive in the page cache.
     case kill
-    /// The machine lost power: of what was not synced, any part may be gone.
+    /// The machine loses power, so any part of its unsynced writes may be lost.
     case powerCut
 }
 
-/// The lives of a node: start, death, standstill.
+/// Starts, crashes and pauses nodes.
 extension World {
     // MARK: - Start
 
-    /// What production does when a node starts, with the same code for log, exchange and recovery.
+    /// Starts a node, with production's code for opening the log, completing a snapshot install, and recovery.
     func start(_ node: SimulatedNode) throws(Violation) {
         guard node.phase == .down else { return }
         node.starts += 1
         if node.starts > 1, faults.chance.once(in: 4) { tempt(node) }
-        // With no majority beside it, it would have to believe its clock.
+        // With fewer than three voters, no majority could outvote a wrong clock, so correct it.
         if checks.committed.configuration.voters.count < 3 { node.clock.wallStepMicroseconds = 0 }
         do {
             var log = try openLog(node)
@@ -180,7 +180,7 @@ extension World {
         node.phase = .lost
     }
 
-    // MARK: - Death
+    // MARK: - Crashes
 
     func crash(_ node: SimulatedNode, _ kind: CrashKind) {
         guard node.phase == .running || node.phase == .paused else { return }
@@ -208,7 +208,7 @@ extension World {
         schedule(.start(slot: node.slot), after: span)
     }
 
-    /// A connection to a dead process is reset; one to a machine without power is just silent.
+    /// Resets a client's connection if the process was killed, whereas a machine without power stays silent.
     private func reportCrash(_ attempt: Attempt, _ kind: CrashKind) {
         guard kind == .kill else { return }
         clientPool.reply(.connectionLost, to: attempt, at: now, &queue)
@@ -220,14 +220,14 @@ extension World {
             network.breakConnection(from: other.slot, to: slot)
             guard other.core != nil, other.chance.once(in: 2) else { continue }
             let span = other.chance.span(in: Span.microseconds(100)...Span.milliseconds(300))
-            // It finds the connection broken, and then that it can't make the next.
+            // The peer first finds its connection broken, and then fails to reconnect.
             for time in [span, 2 * span] {
                 schedule(.unreachable(other.life, peer: slot), after: time)
             }
         }
     }
 
-    /// A node stops for good reason or for none.
+    /// Handles a node that halted itself, and throws unless an injected fault justifies the halt.
     func halted(_ node: SimulatedNode, _ halt: ReplicaHalt) throws(Violation) {
         trace.add(now, node.slot, .halted(halt))
         switch halt {
@@ -241,7 +241,7 @@ extension World {
         crash(node, .kill)
     }
 
-    // MARK: - Standstill
+    // MARK: - Pauses
 
     func pause(_ node: SimulatedNode, for span: Nanoseconds) {
         guard node.phase == .running else { return }
@@ -260,7 +260,7 @@ extension World {
         for event in heldBack { queue.schedule(event, at: now) }
     }
 
-    /// What concerns a node that stands still waits until it goes on.
+    /// Returns the event, or nil after queueing it because its node is paused.
     func afterPause(_ event: WorldEvent) -> WorldEvent? {
         guard let slot = event.processSlot, nodes[slot].phase == .paused else { return event }
         nodes[slot].heldBack.append(event)

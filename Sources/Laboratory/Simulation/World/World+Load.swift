@@ -1,12 +1,12 @@
 import Raft
 import Replica
 
-/// What production's loop and transport do under load, where they go by the clock and here by chance.
+/// Simulates the behaviour of production's loop and transport under load, choosing at random what timing decides there.
 extension World {
-    /// Whether requests wait for more, apply rests, or a peer's socket is crowded, in this turn.
+    /// Decides at random whether a node behaves as if overloaded now, for example by batching or by pausing apply.
     func isStrained(_ node: SimulatedNode) -> Bool { plan.isLoaded && node.chance.once(in: 3) }
 
-    /// Some messages are taken for long ones, of which a piece is seen before all is there.
+    /// Treats some messages as large ones, whose first bytes the receiver sees before the whole message arrives.
     func announce(_ kind: Parcel.Kind, from: Int, to: Int, by arrival: WorldTime) {
         guard plan.isLoaded, nodes[to].chance.once(in: 16) else { return }
         let span = nodes[to].chance.span(in: 0...arrival.nanoseconds - now.nanoseconds)
@@ -18,7 +18,7 @@ extension World {
         stepCore(node, .arriving(from: nodes[peer].id, isOfConsensus: kind == .raft))
     }
 
-    /// The side that receives may notice a broken connection too.
+    /// Sometimes notifies the receiving side of a broken connection too.
     func interrupt(_ pair: LinkPair, within span: Nanoseconds) {
         guard plan.isLoaded, faults.chance.once(in: 2) else { return }
         let event = WorldEvent.interrupted(nodes[pair.to].life, peer: pair.from)

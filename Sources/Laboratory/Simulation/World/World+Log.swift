@@ -4,17 +4,16 @@ import Raft
 import RaftLog
 import Replica
 
-/// What the writer of a node's log does: groups, syncs, compaction, and a new beginning after a
-/// state from elsewhere.
+/// Simulates a node's log writer: group commits, syncs, compaction, and the reset after a snapshot install.
 extension World {
-    /// Begins with what is queued, unless the writer is at work.
+    /// Starts to write the queued commands, unless the writer is busy.
     func writeLog(_ node: SimulatedNode) {
         guard !node.isWriting, node.nextCommand < node.commands.count else { return }
         node.isWriting = true
         schedule(.logWrite(node.life), after: node.chance.span(in: plan.disk.write))
     }
 
-    /// Writes one group into the page cache, or does one other command.
+    /// Writes one group of batches to the page cache, or performs one other log command.
     func logWrite(_ life: Life) throws(Violation) {
         guard let node = node(life), let log = node.log else { return }
         do throws(LogError) {
@@ -34,7 +33,7 @@ extension World {
     private func perform(_ node: SimulatedNode, _ log: LogStorage) throws(LogError) {
         node.groupStart = node.nextCommand
         guard node.nextCommand < node.commands.count else {
-            // Only a log that has failed is called without work: it says so again.
+            // The writer runs without work only after the log has failed, and this call throws that failure again.
             return try log.settle()
         }
         switch node.commands[node.nextCommand] {
@@ -117,7 +116,7 @@ extension World {
         stepCore(node, .compacted(through: index))
     }
 
-    /// An error that ended all writing: the power went, or the disk failed and the node must halt.
+    /// Handles a fatal log error, which means either a power cut or a disk failure that must halt the node.
     private func logBroke(_ node: SimulatedNode, _ error: LogError) throws(Violation) {
         trace.add(now, node.slot, .logError(error))
         if node.disk.hasLostPower {
@@ -135,7 +134,7 @@ extension World {
         schedule(.logFailed(node.life, tickets.first ?? 0), after: Span.microseconds(10))
     }
 
-    /// Idle for a while: time to make the synced mark durable.
+    /// Makes the log's synced mark durable once the writer has been idle for a while.
     func settleLogIfIdle(_ node: SimulatedNode) {
         guard let log = node.log, !node.isWriting, log.isUnsettled, log.failure == nil,
             now >= node.idleSince.advanced(by: Span.milliseconds(100))

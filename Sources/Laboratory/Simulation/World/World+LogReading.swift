@@ -2,7 +2,7 @@ import Raft
 import RaftLog
 import Replica
 
-/// Entries out of a node's log, for lagging peers and for its own state machine.
+/// Reads entries from a node's log, for lagging peers and for the node's own state machine.
 extension World {
     func readLog(_ node: SimulatedNode) {
         let span = Span.microseconds(10)...Span.microseconds(400)
@@ -35,7 +35,7 @@ extension World {
         stepCore(node, .entriesToApply(entries))
     }
 
-    /// Entries out of the log; nil when the node had to stop over them.
+    /// Reads a range of entries, or returns nil if a read error halted the node.
     private func read(
         _ node: SimulatedNode,
         _ range: ClosedRange<LogIndex>,

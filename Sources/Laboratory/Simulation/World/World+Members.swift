@@ -2,25 +2,25 @@ import Ledger
 import Raft
 import Replica
 
-/// An operator who changes members and leadership at bad moments, and replaces what is lost.
+/// The state of a simulated operator, who changes members and leadership at random times and replaces lost nodes.
 struct Operator: Sendable {
-    /// The request that waits for its result, and where.
+    /// The operator's request in flight, and the process that is handling it.
     var pending: (life: Life, token: AdminToken)?
     var lastToken: UInt64 = 0
 }
 
 extension World {
-    /// So many machines at most, in a whole run.
+    /// The maximum number of machines in a whole run.
     private static let machinesMax = 14
 
-    /// Whoever is in the latest committed configuration.
+    /// The nodes in the latest committed configuration.
     var members: [SimulatedNode] {
         nodes.filter { checks.committed.configuration.isMember($0.id) }
     }
 
-    // MARK: - Asking
+    // MARK: - Operator requests
 
-    /// The operator does something, and will again.
+    /// Performs one action of the operator, and schedules the next.
     func act() {
         guard stage == .breaking, let membership = plan.membership else { return }
         schedule(.operatorActs, after: faults.chance.span(about: membership.every))
@@ -32,7 +32,8 @@ extension World {
     }
 
     private func changeMembers() {
-        // A new member would remember nothing of a disk that has gone back.
+        // Don't change members while a disk rollback is undetected, because a new member has no watermarks to detect
+        // it.
         guard !members.contains(where: { $0.forgotten != nil && $0.phase != .lost }),
             let change = randomChange()
         else { return }
@@ -59,7 +60,7 @@ extension World {
         stepCore(node, .administer(token, request, deadline: deadline))
     }
 
-    /// What the operator is told.
+    /// Handles a node's reply to the operator's request.
     func answerOperator(_ node: SimulatedNode) {
         for (token, result) in node.effects.admin where humans.pending?.token == token {
             humans.pending = nil
@@ -79,7 +80,7 @@ extension World {
         if humans.pending?.life == life { humans.pending = nil }
     }
 
-    // MARK: - What to change
+    // MARK: - Choosing a change
 
     private func randomChange() -> MembershipChange? {
         let configuration = checks.committed.configuration
@@ -96,7 +97,7 @@ extension World {
             return ofLearner(faults.chance.pick(configuration.learners))
         }
         if configuration.members.count < 6, faults.chance.once(in: 3) { return adding() }
-        // As long as a voter's disk is not sound, no sound one goes.
+        // While any voter's disk is damaged, don't remove a healthy voter.
         guard unsound.isEmpty, !configuration.voters.isEmpty else { return nil }
         let voter = faults.chance.pick(configuration.voters)
         switch faults.chance.below(3) {
@@ -141,15 +142,16 @@ extension World {
         return "\(node):\(isWrong ? faults.chance.number(in: 7001...7002) : 7000)"
     }
 
-    /// Whether a node's messages to a peer are lost because its configuration has a wrong address.
+    /// Returns whether a node's messages to a peer are lost because its configuration has a wrong address.
     ///
-    /// Like every other fault this ends with the breaking stage, after which no operator acts.
+    /// Like every other fault, this one ends with the `breaking` stage, because no operator corrects addresses after
+    /// it.
     func dialsWrongAddress(_ node: SimulatedNode, of peer: NodeID) -> Bool {
         stage == .breaking && plan.membership?.makesTypos == true
             && node.core?.raftStatus.configuration.configuration.hasTypo(peer) == true
     }
 
-    /// A machine that waits to be added: one that is there already, or a new one.
+    /// Returns a machine that can be added to the cluster: an existing spare, or else a new one.
     private func spare() -> NodeID? {
         let configuration = checks.committed.configuration
         if let waiting = nodes.first(where: {
@@ -176,15 +178,15 @@ extension World {
         return id
     }
 
-    // MARK: - What may be lost
+    // MARK: - Tolerable losses
 
     var configurationsInForce: [Configuration] {
         [checks.committed.configuration]
             + nodes.compactMap { $0.record.issued.configurations.last?.configuration }
     }
 
-    /// Whether a node's disk may go without taking the cluster with it: in each configuration that
-    /// is in force anywhere, a majority of voters stays sound.
+    /// Returns whether every configuration in force would keep a healthy majority of voters if this node's disk were
+    /// lost.
     func mayLose(_ node: SimulatedNode) -> Bool {
         let sound = nodes.filter { $0.isSound && $0.slot != node.slot }
         return configurationsInForce.allSatisfy { configuration in
@@ -194,7 +196,7 @@ extension World {
         }
     }
 
-    /// Whether so many voters are lost that nothing can commit any more, which no program can mend.
+    /// Whether so many voters are lost that nothing can commit again, which no software could prevent.
     var isHopeless: Bool {
         let configuration = checks.committed.configuration
         return [configuration.voters, configuration.outgoing].contains { voters in
@@ -207,7 +209,7 @@ extension World {
 }
 
 extension Configuration {
-    /// Whether the member's recorded address is not the one at which a simulated node listens.
+    /// Returns whether a member's recorded address differs from the one on which the simulated node listens.
     func hasTypo(_ member: NodeID) -> Bool {
         address(of: member).map { !$0.hasSuffix(":7000") } ?? false
     }

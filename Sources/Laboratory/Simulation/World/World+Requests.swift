@@ -4,13 +4,13 @@ import LedgerMachine
 import Raft
 import Replica
 
-/// A node's side of clients: what production's loop does with requests and reads.
+/// Simulates how production's node loop handles clients' writes and reads.
 extension World {
-    /// An attempt reaches its node, or finds nobody there.
+    /// Delivers a client's attempt to its node, which may be down.
     func arrive(_ attempt: Attempt, _ intent: ClientIntent) throws(Violation) {
         let node = nodes[Int(attempt.slot)]
         guard node.core != nil else {
-            // A machine that is up refuses the connection, one without power is silent.
+            // A machine that is up refuses the connection, whereas one without power stays silent.
             if node.chance.once(in: 2) { sendReply(.notApplied, attempt) }
             return
         }
@@ -32,7 +32,7 @@ extension World {
         }
         checks.attempts.handedIn(call.intent)
         node.writes.gather(call, entry)
-        // The others wait for the next command or tick.
+        // Under load, the command waits to be submitted with the next command or at the next tick.
         if !isStrained(node) { submitGathered(node) }
     }
 
@@ -98,7 +98,7 @@ extension World {
         stepCore(node, .read(ticket, requirement, deadline: deadline))
     }
 
-    /// The age that the node claims for its state.
+    /// Returns the staleness bound that the node reports for its state.
     private func age(of node: SimulatedNode) -> Nanoseconds? {
         guard let core = node.core, !core.isSoleAuthority else { return 0 }
         return core.completeAsOf.map { node.clock.reading(at: now).nanoseconds(since: $0) }
@@ -144,7 +144,7 @@ extension World {
     }
 
     private func answerRead(_ call: ClientCall, _ node: SimulatedNode) throws(Violation) {
-        // While the state is being exchanged there is none to be read.
+        // The state can't be read while a snapshot is being installed.
         guard node.pendingInstall == nil else {
             sendReply(.readRefused, call.attempt)
             return
@@ -152,7 +152,7 @@ extension World {
         guard case .read(let subject, let promise) = call.intent.content, let core = node.core
         else { return }
         let position = Position(core.appliedIndex.rawValue)
-        // A node that decides alone is never older than itself.
+        // A node that is the only voter is never stale.
         let completeAsOf =
             core.isSoleAuthority ? now : core.completeAsOf.map { node.clock.trueTime(of: $0) }
         try checks.read(
@@ -172,7 +172,7 @@ extension World {
 }
 
 extension SimulatedLedgerState {
-    /// What a read of the state finds.
+    /// Returns the value that a read of `subject` finds in this state.
     fileprivate func value(of subject: ReadSubject) -> ReadValue {
         switch subject {
         case .level(let sku, let place):

@@ -2,10 +2,9 @@ import Doubles
 import Node
 import Replica
 
-/// Bits that turn over on a disk, in what had been written and synced.
+/// Simulates bit rot in data that was written and synced.
 extension World {
-    /// Damages a log, as long as a majority of logs stays sound: what is lost elsewhere can't be
-    /// brought back by any program.
+    /// Corrupts one node's log, but only if a majority stays healthy, since no software could recover from more.
     func rot() {
         let sound = nodes.filter { $0.isSound && mayLose($0) }
         guard !sound.isEmpty else { return }
@@ -17,7 +16,7 @@ extension World {
         statistics.bitFlips += 1
     }
 
-    /// Damages a state, as long as a majority stays sound.
+    /// Damages a node's database, but only if a majority stays healthy.
     func rotState(of node: SimulatedNode) {
         guard node.phase == .running, node.isSound, mayLose(node) else { return }
         note(.stateRot, [node.slot])
@@ -25,7 +24,7 @@ extension World {
         statistics.statesDamaged += 1
     }
 
-    /// Damage is found after a while, and again in each life.
+    /// Lets the scrubber find a damaged database after a random delay, and again after each restart.
     func scrub(_ node: SimulatedNode) {
         guard node.isStateDamaged, node.core?.damage == nil, node.core?.isInstalling == false,
             node.chance.once(in: 5)
@@ -34,10 +33,10 @@ extension World {
         remove(node.snapshotCache.removeAll(), node)
     }
 
-    /// Flips a bit where something was written.
+    /// Flips a random bit in the written part of a node's log.
     ///
-    /// The newest segment is spared unless the proof of what was synced is sure to be there: a power
-    /// cut may take that proof back, and then a damaged last write looks like one that was torn.
+    /// The newest segment is spared unless its synced mark is certain to be durable. A power cut may lose that mark,
+    /// and then a damaged last write looks like a torn one.
     private func damage(_ node: SimulatedNode) -> Bool {
         let isProven = node.phase == .down && !node.hasLostPower
         let image = node.disk.image()

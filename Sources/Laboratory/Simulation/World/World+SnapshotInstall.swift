@@ -7,10 +7,9 @@ import RaftLog
 import Replica
 import SQLiteSupport
 
-/// The exchange of a node's state for one that was brought to it, with production's code, and what a
-/// start makes of one that a crash interrupted.
+/// Installs snapshots with production's code, and completes at a restart the installs that a crash interrupted.
 extension World {
-    /// The log's writer is about to exchange the files: what follows the old state is let go.
+    /// Prepares a snapshot install by dropping the old state's unwritten transactions and cached snapshots.
     func beginInstall(_ batch: PersistBatch, _ node: SimulatedNode) {
         guard let install = batch.install else { return }
         node.pendingInstall = PendingInstall(ticket: batch.ticket, last: install.last)
@@ -18,7 +17,7 @@ extension World {
         remove(node.snapshotCache.removeAll(), node)
     }
 
-    /// What the log's writer does before it writes such a batch.
+    /// Replaces the database's files with the snapshot, as the log writer does before it writes an install batch.
     func installFiles(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
         guard let files = node.installFiles else { return }
         try files.replaceFiles(install)
@@ -32,7 +31,7 @@ extension World {
         trace.add(now, node.slot, .exchanged(install))
     }
 
-    /// What it does after the batch is durable.
+    /// Finishes a snapshot install, as the log writer does once the install batch is durable.
     func settleInstall(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
         guard let files = node.installFiles else { return }
         try files.settle(install)
@@ -42,7 +41,7 @@ extension World {
         schedule(.snapshotInstalled(node.life, reopened.last), after: span)
     }
 
-    /// The loop gets the new state; writes that became durable meanwhile are told only now.
+    /// Gives the core the installed state, and only then reports the writes that became durable in the meantime.
     func snapshotInstalled(_ life: Life, _ last: LogPosition) throws(Violation) {
         guard let node = node(life), let pendingInstall = node.pendingInstall,
             pendingInstall.last == last
@@ -62,9 +61,8 @@ extension World {
 
     // MARK: - On start
 
-    /// Completes what a crash interrupted; the log must be opened again then.
-    ///
-    /// - Returns: Whether something was completed.
+    /// Completes a snapshot install that a crash interrupted.
+    /// - Returns: Whether there was one, in which case the log must be reopened.
     func completeInstall(_ node: SimulatedNode, _ log: LogStorage) throws -> Bool {
         let completion = try SnapshotInstaller.complete(node.directory, node.disk, log) {
             [disk = node.disk] path throws(DatabaseError) in try StateFile.verify(disk, path)
@@ -80,15 +78,16 @@ extension World {
         }
     }
 
-    /// Finds out whose file the database is, and makes one where there is none.
+    /// Opens the database file and detects whether it is a newly installed snapshot, or creates the file if it is
+    /// missing.
     func openState(_ node: SimulatedNode) throws {
         let path = node.directory.database
         if let found = try StateFile.read(node.disk, path) {
             if found.point.position != node.base {
-                // The exchange had come so far before the crash that it is the new one's.
+                // The install had already replaced the file before the crash, so start from the snapshot.
                 node.base = found.point.position
                 node.restartPoint = found.point
-                // Nor does a power cut before this start has come to its end bring back the old one's.
+                // A power cut during this start must not bring the old database's transactions back either.
                 node.stored = [found.point]
             }
         } else {
@@ -98,7 +97,7 @@ extension World {
         try checkCompanion(node)
     }
 
-    /// SQLite's write-ahead log of one database beside another would ruin it.
+    /// Checks that the database isn't paired with another database's write-ahead log, which would corrupt it in SQLite.
     private func checkCompanion(_ node: SimulatedNode) throws {
         let path = node.directory.database + "-wal"
         let mine = Array("of \(node.base.rawValue)".utf8)
@@ -115,7 +114,7 @@ extension World {
         try write(mine, to: path, node)
     }
 
-    /// A file that is whole or empty after a crash: it is written once and named durably before.
+    /// Writes a file atomically, by syncing a draft and renaming it.
     private func write(_ bytes: [UInt8], to path: String, _ node: SimulatedNode) throws {
         let draft = DataDirectory.draft(of: path)
         let file = try node.disk.open(draft, create: true)

@@ -5,7 +5,7 @@ import Raft
 import RaftLog
 import Replica
 
-/// States on their way between nodes, with production's code for copies and incoming files.
+/// Simulates snapshot transfers between nodes, with production's code for the snapshot cache and incoming files.
 extension World {
     func moveStates(_ node: SimulatedNode) {
         for peer in node.effects.takeSnapshots { takeSnapshot(node, for: peer) }
@@ -20,7 +20,7 @@ extension World {
         }
     }
 
-    /// What comes in is written by one thread, in the order in which it was asked for.
+    /// Returns the delay of an incoming snapshot's next file operation, which one thread performs in order.
     private func incomingTime(_ node: SimulatedNode) -> Nanoseconds {
         let done = max(after(fileTime(node)), node.incomingUntil)
         node.incomingUntil = done
@@ -31,9 +31,9 @@ extension World {
         node.chance.span(in: Span.microseconds(20)...Span.milliseconds(3)) + node.syncDelay / 4
     }
 
-    // MARK: - The side that has it
+    // MARK: - Sending snapshots
 
-    /// A copy is offered that is young enough, or one is made.
+    /// Offers a peer a cached snapshot that is recent enough, or else starts to take a new one.
     private func takeSnapshot(_ node: SimulatedNode, for peer: NodeID) {
         guard let base = node.core?.oldestUsefulSnapshot(for: peer) else { return }
         let reading = node.clock.reading(at: now)
@@ -54,7 +54,7 @@ extension World {
         schedule(.snapshotTaken(node.life, path: path), after: span)
     }
 
-    /// The copy is of what is written by now.
+    /// Completes a snapshot of the last transaction that the node has written.
     func snapshotTaken(_ life: Life, at path: String) throws(Violation) {
         guard let node = node(life), node.snapshotCache.inProgress?.path == path else { return }
         let reading = node.clock.reading(at: now)
@@ -81,7 +81,7 @@ extension World {
         }
     }
 
-    /// Writes a copy's file; nil if the disk can't take it.
+    /// Writes a snapshot file, or returns nil if the disk fails.
     private func write(
         _ point: PersistedPoint,
         to path: String,
@@ -128,7 +128,7 @@ extension World {
         stepCore(node, .chunkRead(peer: read.peer, read.position, chunk))
     }
 
-    /// Drops copies that nobody uses any more.
+    /// Removes the cached snapshots that are unused.
     func tidySnapshots(_ node: SimulatedNode) {
         guard node.core != nil else { return }
         let reading = node.clock.reading(at: now)
@@ -143,7 +143,7 @@ extension World {
         for path in paths { try? node.disk.remove(path) }
     }
 
-    // MARK: - The side that lacks it
+    // MARK: - Receiving snapshots
 
     func fetchBegun(_ life: Life, _ fetch: SnapshotFetch) {
         guard let node = node(life), let incoming = node.incoming else { return }

@@ -5,8 +5,8 @@ import Raft
 import RaftLog
 import Replica
 
-/// A state machine's disk: transactions that follow behind apply, checkpoints, and what of the log
-/// they make needless.
+/// Simulates a node's database: transactions that lag behind apply, checkpoints, and the log compaction that they
+/// allow.
 extension World {
     func sealIfDue(_ node: SimulatedNode) throws(Violation) {
         guard let entries = node.core?.unsealedEntries, node.pendingInstall == nil else { return }
@@ -24,7 +24,7 @@ extension World {
         reportBacklog(node)
     }
 
-    /// Some states are kept and looked through, whosever they are.
+    /// Keeps and audits a node's state if a new milestone is due, whichever node reaches it first.
     private func keepMilestone(_ node: SimulatedNode) throws(Violation) {
         guard let position = node.core?.machine.state.header.position,
             checks.milestones.isWanted(at: position), let state = node.core?.machine.state
@@ -40,7 +40,7 @@ extension World {
         schedule(.stateWrite(node.life), after: span)
     }
 
-    /// Looks once a tick whether the state machine's disk takes anything.
+    /// Notifies the core, at a tick, when the database's disk becomes blocked or unblocked.
     func watchState(_ node: SimulatedNode) {
         guard node.isStateStuck != node.isReportedStuck else { return }
         node.isReportedStuck.toggle()
@@ -48,10 +48,10 @@ extension World {
         writeState(node)
     }
 
-    /// A transaction is in the state machine's files: a power cut may still take it.
+    /// Completes a database write, which a power cut can still lose until the next checkpoint.
     func stateWritten(_ life: Life) {
         guard let node = node(life) else { return }
-        // Transactions that wait are written together, up to a few.
+        // Up to four waiting transactions are written together.
         let count = min(node.unwritten.count, node.chance.number(in: 1...4))
         node.stored.append(contentsOf: node.unwritten.prefix(count))
         node.unwritten.removeFirst(count)
@@ -77,7 +77,7 @@ extension World {
         node.core?.step(.backlog(backlog), now: reading)
     }
 
-    /// Lets go of log that neither this node nor a live peer needs, and of more at the bound of bytes.
+    /// Compacts the entries that neither this node nor a live peer needs, and more if the log exceeds its size limit.
     private func compactLog(_ node: SimulatedNode) {
         guard let compaction = plan.compaction, let log = node.log, node.pendingInstall == nil,
             let checkpoint = node.stored.first, checkpoint.position > Position(0),

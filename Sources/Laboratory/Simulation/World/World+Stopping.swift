@@ -4,9 +4,9 @@ import Raft
 import RaftLog
 import Replica
 
-/// The end of a process as its owner wishes it.
+/// The graceful shutdown of a node.
 extension World {
-    /// Stops a node in good order: what is queued reaches its disks first.
+    /// Stops a random node gracefully, after writing everything that is queued for its log and its database.
     func stopInOrder() {
         let running = nodes.filter { $0.phase == .running }
         guard !running.isEmpty else { return }
@@ -24,7 +24,7 @@ extension World {
         crash(node, .kill)
     }
 
-    /// Writes what is queued for the log and closes it; false if it could not.
+    /// Writes the queued batches and closes the log, and returns false if that fails.
     private func finishLog(_ node: SimulatedNode) -> Bool {
         guard let log = node.log else { return false }
         do throws(LogError) {

@@ -4,7 +4,7 @@ import Raft
 import RaftLog
 import Replica
 
-/// A node's loop: inputs are taken in at once, and worked on together in a turn.
+/// Simulates a node's loop, which passes each input to the core at once and then processes them together in a turn.
 extension World {
     func stepCore(_ node: SimulatedNode, _ input: ReplicaInput) {
         handOverTicks(node)
@@ -40,8 +40,7 @@ extension World {
         try turn(node)
     }
 
-    /// With leases, ticks follow the node's clock, and those that were missed come before anything
-    /// else (rule 15).
+    /// With leases, passes the core all ticks that its clock has counted, before any other input (rule 15).
     private func handOverTicks(_ node: SimulatedNode) {
         guard plan.lease != nil, node.core != nil else { return }
         let ticks = node.clock.ticks(of: plan.clock.tick, at: now)
@@ -51,13 +50,13 @@ extension World {
         }
     }
 
-    /// What production's loop does in its turn, in the same order.
+    /// Runs one turn, with the same steps in the same order as production's loop.
     private func turn(_ node: SimulatedNode) throws(Violation) {
         node.isTurnScheduled = false
         node.effects.removeAll()
-        // In every eighth world a turn has time for one entry.
+        // For one seed in eight, a turn has time to apply only one entry.
         let isSlow = options.seed % 8 == 3
-        // In every other one a node knows at once that a peer can't be reached; elsewhere it speaks into the void.
+        // For even seeds, a node knows immediately that a peer is unreachable. Otherwise it keeps sending.
         let isWarned = options.seed % 2 == 0
         let reading = node.clock.reading(at: now)
         node.core?.replicate(
@@ -171,7 +170,8 @@ extension World {
         }
     }
 
-    /// A transport tells it once for each connection; the level is raised only when all members have.
+    /// Reports the sender's protocol version as a new connection does, which all members must do before a feature
+    /// upgrade.
     private func greet(_ node: SimulatedNode, by sender: SimulatedNode) {
         let input = ReplicaInput.peerConnected(sender.id, version: PeerMessage.versions.upperBound)
         node.core?.step(input, now: node.clock.reading(at: now))
@@ -217,7 +217,7 @@ extension World {
 }
 
 extension ReplicaCore<LedgerMachine<SimulatedLedgerState>> {
-    /// The digests after each entry that was applied since the last call.
+    /// Returns the digest after each entry that was applied since the last call.
     mutating func takeDigestMarks() -> [DigestMark] {
         machine.state.mark()
         return machine.state.takeMarks()

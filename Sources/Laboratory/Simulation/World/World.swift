@@ -1,27 +1,26 @@
 import Ledger
 import Raft
 
-/// A whole cluster with its network, disks, clocks and clients in one thread, out of one seed.
+/// A deterministic, single-threaded simulation of a whole cluster with its network, disks, clocks and clients.
 ///
-/// What runs in it is what runs in production: ``ReplicaCore`` with the consensus core inside, the
-/// log's store and its recovery, the codecs, the rules of stock. Simulated are only the edges. Time is
-/// a number, chance comes from the seed, and nothing depends on the order of a dictionary: the same
-/// seed gives the same run, bit by bit, in every process.
+/// It runs the production code of ``ReplicaCore`` with its Raft core, the log's storage and recovery, the codecs, and
+/// the ledger's rules. Only the outside world is simulated. Time is a number, randomness comes from the seed, and
+/// nothing depends on the order of a dictionary, so the same seed gives exactly the same run in every process.
 ///
 ///     breaking ──▶ mending ──▶ asking ──▶ reading ──▶ settling ──▶ done
-///     faults       what is     again what  all of     until all
-///     and load     under way   stayed      the books  nodes agree
+///     faults       requests    retry the  read all    nodes
+///     and load     finish      unknown    levels      converge
 final class World {
     enum Stage: Int, Sendable {
-        /// Clients work and faults strike.
+        /// Clients send requests while faults are injected.
         case breaking
-        /// Faults have ended; what is under way must come to its end.
+        /// The faults have ended, and the requests in flight must finish.
         case mending
-        /// What stayed unknown is asked again.
+        /// The requests whose outcome is unknown are retried.
         case asking
-        /// All of the books are read.
+        /// All stock levels and the recent reservations are read.
         case reading
-        /// The nodes come to agree.
+        /// The nodes converge on the same state.
         case settling
         case done
     }
@@ -32,7 +31,7 @@ final class World {
 
     var now = WorldTime.zero
     var queue = EventQueue()
-    /// Counts events.
+    /// The number of events processed so far.
     var step = 0
     var stage = Stage.breaking
     var healedAt = WorldTime.zero
@@ -44,18 +43,18 @@ final class World {
     var clientPool: ClientPool
     var faults: FaultSchedule
     var humans = Operator()
-    /// Nil until its first hold.
+    /// The burst of holds, or nil until its first hold is requested.
     var burst: HoldBurst?
-    /// By how much the wall clocks of all nodes were set, at once.
+    /// An offset that a fault has applied to the wall clocks of all nodes together.
     var commonStepMicroseconds: Int64 = 0
 
-    /// False only to show that the checks would notice.
+    /// Whether nodes halt when a peer's watermarks show a disk rollback, which a test turns off to exercise the checks.
     var heedsReminders = true
 
     var checks: Checks
     var statistics = RunStatistics()
     var trace: Trace
-    /// Everything that happened, in one number.
+    /// A running hash of everything that has happened.
     var fingerprint = RunningHash()
     var scratch: [UInt8] = []
 
@@ -125,7 +124,7 @@ final class World {
 
     // MARK: - Running
 
-    /// Runs to the end.
+    /// Runs the simulation to its end, and throws at the first violation.
     func run() throws(Violation) {
         while stage != .done {
             guard let (time, event) = queue.next() else {
@@ -180,7 +179,7 @@ final class World {
         }
     }
 
-    /// Every event is part of the run's fingerprint.
+    /// Adds an event to the run's fingerprint.
     private func note(_ event: WorldEvent) {
         fingerprint.add(now.nanoseconds)
         fingerprint.add(event.code)
@@ -192,7 +191,7 @@ final class World {
         queue.schedule(event, at: after(span))
     }
 
-    /// The node of a life that still lasts.
+    /// Returns the node of `life`, or nil if that run of its process has ended.
     func node(_ life: Life) -> SimulatedNode? {
         let node = nodes[Int(life.slot)]
         return node.lives(life) ? node : nil

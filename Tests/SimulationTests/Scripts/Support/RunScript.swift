@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// What came of a script.
+/// The output and the tally of a finished script run.
 struct EndedRun {
     var printed: [String]
     var shown: [String]
@@ -19,13 +19,13 @@ func runScript(
     return EndedRun(printed: lines.all, shown: runner.shown, tally: runner.tally)
 }
 
-/// Runs a text; nil if it is no script.
+/// Runs a script's text, or returns nil if it is invalid.
 func runText(_ text: String, isTraced: Bool = false) -> EndedRun? {
     guard case .success(let script) = Script.read(file: "x", Array(text.utf8)) else { return nil }
     return runScript(script, isTraced: isTraced)
 }
 
-/// What is wrong with a text, as it would be printed.
+/// Returns the errors in a script's text, as they would be printed.
 func complaints(_ text: String) -> [String] {
     guard case .failure(let errors) = Script.read(file: "x", Array(text.utf8)) else { return [] }
     return errors.list.map(\.description)

@@ -1,7 +1,7 @@
 import Foundation
 import Simulation
 
-/// The scripts in the folder beside this one.
+/// The script files in the Scenarios folder.
 enum ScenarioFiles {
     static let folder = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().appending(path: "Scenarios")

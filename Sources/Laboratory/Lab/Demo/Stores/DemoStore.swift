@@ -6,21 +6,20 @@ import LedgerClient
 import ProcessSupport
 import Server
 
-/// A store with an agent of its own: a process beside its tills, that reaches the nodes by a line which
-/// can be cut.
+/// A store whose agent runs as a child process, and reaches the nodes through a `Relay` that the demo can cut.
 final class DemoStore: Sendable {
     let location: LocationID
-    /// Where its tills ask.
+    /// The address of the agent's HTTP API for tills.
     let http: NodeAddress
     let relay: Relay
     let salesLog = StoreSalesLog()
-    /// What the agent prints.
+    /// The path of the agent's log file.
     let log: String
     private let agent: ChildProcess
 
     private static let stopTimeout = Duration.seconds(5)
     private static let startTimeout = Duration.seconds(30)
-    /// So soon does an agent notice that nobody answers; a person watches.
+    /// The agent's timeout for calls to the cluster, which is short so that a viewer soon sees it go offline.
     private static let timeout = "2s"
 
     private init(
@@ -37,7 +36,7 @@ final class DemoStore: Sendable {
         self.agent = agent
     }
 
-    /// Starts the agent of a store that the cluster knows.
+    /// Starts the agent of a store that already exists in the catalogue.
     static func start(at location: LocationID, of cluster: LocalCluster) async throws -> DemoStore {
         let relay = try Relay(to: cluster.rpcAddresses)
         try await relay.open()
@@ -60,7 +59,7 @@ final class DemoStore: Sendable {
 
     var isRunning: Bool { agent.isRunning }
 
-    /// What the agent says of itself; nil when it doesn't answer.
+    /// Fetches the agent's status, or returns nil if it doesn't answer.
     func status() async -> AgentReport? {
         guard let answer = try? await HTTPExchange(address: http).get("/v1/status"),
             answer.status == 200
@@ -68,7 +67,7 @@ final class DemoStore: Sendable {
         return try? JSONDecoder().decode(AgentReport.self, from: Data(answer.body))
     }
 
-    /// Waits until the agent may sell without asking.
+    /// Waits until the agent is connected and has an allotment to sell from.
     func waitForAllotment() async throws {
         let deadline = ContinuousClock.now + Self.startTimeout
         while ContinuousClock.now < deadline, isRunning {
@@ -82,7 +81,7 @@ final class DemoStore: Sendable {
         throw CommandFailure("the agent of \(location) has no rights; it said:\(last)")
     }
 
-    /// Ends the agent and its line.
+    /// Stops the agent and its relay.
     func stop() async {
         await agent.stop(within: Self.stopTimeout)
         await relay.cut()
@@ -93,7 +92,7 @@ final class DemoStore: Sendable {
 struct DemoStores: Sendable {
     let stores: [DemoStore]
 
-    /// Starts the agents of some stores; ends those that run when one doesn't start.
+    /// Starts an agent for each location, and stops them all if one fails to start.
     static func start(
         at locations: [LocationID],
         of cluster: LocalCluster,
@@ -117,7 +116,7 @@ struct DemoStores: Sendable {
         return DemoStores(stores: stores)
     }
 
-    /// So many percent of the shelf stay out of the agent's rights, for those who order.
+    /// Keeps `share` percent of a store's stock out of its agent's allotment, for online orders.
     private static func setOnlineShare(
         _ share: UInt8,
         at location: LocationID,
@@ -145,7 +144,7 @@ struct DemoStores: Sendable {
 }
 
 extension EstoqueClient {
-    /// Lists come from a node's database, which is behind what was acknowledged unless they ask for this.
+    /// Returns the latest position, which list queries must wait for because a node's database lags behind its answers.
     func newestPosition() async throws(EstoqueError) -> Position {
         guard let sku = DemoCatalogue.products.first?.sku else { return Position(0) }
         return try await item(sku, .linearizable, timeout: .seconds(20)).position

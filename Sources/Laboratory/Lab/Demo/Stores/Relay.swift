@@ -4,10 +4,9 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// The line between a store and the nodes: TCP connections that are passed on, until it is cut.
+/// A TCP proxy between a store and the nodes, which the demo can cut to simulate an outage.
 ///
-/// Whoever is given its addresses in place of the nodes' can be cut off without anybody else
-/// noticing.
+/// Cutting it affects only the clients that use its addresses instead of the nodes' own.
 final class Relay: Sendable {
     private struct State {
         var listeners: [any Channel] = []
@@ -15,15 +14,15 @@ final class Relay: Sendable {
         var isOpen = false
     }
 
-    /// Where it listens, for each node in turn.
+    /// The addresses on which the relay listens, one for each node.
     let addresses: [NodeAddress]
     private let nodes: [NodeAddress]
     private let state = Mutex(State())
 
-    /// More than one agent ever needs.
+    /// The maximum number of connections, which is more than one agent ever needs.
     private static let connectionsMax = 64
 
-    /// A line to some nodes that is still cut.
+    /// Creates a relay to `nodes`, which stays closed until `open()` is called.
     init(to nodes: [NodeAddress]) throws {
         self.nodes = nodes
         addresses = try FreePorts.take(nodes.count).map {
@@ -31,7 +30,7 @@ final class Relay: Sendable {
         }
     }
 
-    /// Connects.
+    /// Starts to accept and forward connections.
     func open() async throws {
         let isNew = state.withLock { state in
             defer { state.isOpen = true }
@@ -48,7 +47,7 @@ final class Relay: Sendable {
         }
     }
 
-    /// Cuts: what is connected is torn down, and nobody can connect.
+    /// Closes all connections, and stops accepting new ones.
     func cut() async {
         let channels = state.withLock { state in
             defer { state = State() }
@@ -77,7 +76,7 @@ final class Relay: Sendable {
             return near.eventLoop.makeFailedFuture(error)
         }
         let end = NIOLoopBound(farEnd, eventLoop: near.eventLoop)
-        // On the same loop, so that the two ends need no lock.
+        // Both ends use the same event loop, so they need no lock.
         return ClientBootstrap(group: near.eventLoop)
             .channelOption(.autoRead, value: false)
             .channelInitializer { far in
@@ -89,17 +88,17 @@ final class Relay: Sendable {
     }
 }
 
-/// One end of a connection that is passed on: what it reads, the other writes.
+/// One end of a proxied connection, which passes everything that it reads to the other end.
 private final class RelayEnd: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
     private weak var other: RelayEnd?
     private var context: ChannelHandlerContext?
-    /// It would read, but the other end has enough to write.
+    /// Whether reading is paused because the other end isn't writable (backpressure).
     private var isHeldUp = false
 
-    /// The two ends of one connection.
+    /// Creates the two ends of one connection.
     static func pair() -> (RelayEnd, RelayEnd) {
         let (near, far) = (RelayEnd(), RelayEnd())
         near.other = far
@@ -111,7 +110,7 @@ private final class RelayEnd: ChannelInboundHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) { self.context = nil }
 
-    /// Nothing is read before both ends are there.
+    /// Starts reading once both ends are connected.
     func channelActive(context: ChannelHandlerContext) {
         if let there = other?.context {
             if there.channel.isActive {
@@ -119,7 +118,7 @@ private final class RelayEnd: ChannelInboundHandler {
                 context.read()
             }
         } else {
-            // It was cut meanwhile.
+            // The other end was closed in the meantime.
             context.close(promise: nil)
         }
         context.fireChannelActive()

@@ -4,16 +4,16 @@ import LedgerClient
 import ProcessSupport
 import Server
 
-/// The check of the agents at the end: what they told their tills is what the ledger took in, once.
+/// The demo's final audit of the agents, which checks that the ledger has every sale on a receipt exactly once.
 struct StoreCheck: Sendable {
     let cluster: LocalCluster
     let stores: [DemoStore]
 
     private static let limit = Duration.seconds(60)
-    /// How long a sale is asked for again before there is no answer.
+    /// How long a sale is retried before it counts as unanswered.
     private static let timeout = Duration.seconds(10)
 
-    /// Waits until everything is told, and compares.
+    /// Waits until the agents have sent all their facts, and then compares their sales with the ledger.
     func run() async -> [DemoCheck.Finding] {
         let client = cluster.client()
         let facts = await checkFacts(client)
@@ -24,7 +24,7 @@ struct StoreCheck: Sendable {
 
     // MARK: Sales
 
-    /// Every sale again, at its till: the same receipt; and the ledger has it as the receipt says.
+    /// Retries each recorded sale at its agent, and checks that the receipt is the same and matches the ledger.
     private func checkSales(_ client: EstoqueClient) async -> DemoCheck.Finding {
         var problems: [String] = []
         var (count, resent) = (0, 0)
@@ -58,7 +58,7 @@ struct StoreCheck: Sendable {
                 }
                 return nil
             } catch {
-                // A connection may break; that is no answer, and a till would ask once more.
+                // A broken connection is not an answer, so retry as a till would.
                 guard ContinuousClock.now < deadline else {
                     return "sale \(sold.receipt.sale) got no answer again: \(error)"
                 }
@@ -111,7 +111,7 @@ struct StoreCheck: Sendable {
         return finding
     }
 
-    /// Waits until the ledger has every fact; gives how many those are.
+    /// Waits until the ledger has all of a store's facts, and returns their number.
     private func waitUntilSynced(
         _ store: DemoStore,
         _ client: EstoqueClient,

@@ -4,27 +4,27 @@ import ProcessSupport
 /// Disconnects a store for a while, during which it sells from its allotment.
 struct StoreOutageFault: Sendable {
     let store: DemoStore
-    /// The store's place on the scoreboard.
+    /// The store's index in `Score.stores`.
     let index: Int
     let scoreboard: Scoreboard
-    /// When it happens.
+    /// The time from the shops' opening until the outage.
     let delay: Duration
-    /// For how long.
+    /// The duration of the outage.
     let length: Duration
 
-    /// What it was like.
+    /// The store's sales during the outage, and the time that it took to recover.
     struct Outcome: Sendable {
         var score: StoreScore
         var length: Duration
-        /// What the agent had to tell when it was connected again.
+        /// The number of facts in the agent's outbox when it reconnected.
         var outboxDepth = 0
-        /// Until it had told everything; nil if it never did.
+        /// The time from reconnecting until those facts were acknowledged, or nil if they never were.
         var syncTime: Duration?
     }
 
     private static let limit = Duration.seconds(60)
 
-    /// Waits for the time, and does it; nil if it was over before.
+    /// Waits for `delay` and injects the outage, or returns nil if the demo ends first.
     func run() async -> Outcome? {
         guard await !scoreboard.pause(for: delay) else { return nil }
         await store.relay.cut()
@@ -59,7 +59,7 @@ struct StoreOutageFault: Sendable {
             "\(store.location) is connected again: \(outcome.score.meanwhileText), "
                 + "\(DemoText.number(outcome.outboxDepth)) in the outbox"
         )
-        // The tills go on, so that it is the facts of the cut that are waited for.
+        // The tills keep selling, so wait only for the facts that exist now, not for an empty outbox.
         guard let last = await store.status()?.sequence else { return }
         let deadline = ContinuousClock.now + Self.limit
         while ContinuousClock.now < deadline {
@@ -84,7 +84,7 @@ struct DemoAgentMonitor: Sendable {
     let stores: [DemoStore]
     let scoreboard: Scoreboard
 
-    /// Watches until it is cancelled.
+    /// Polls the agents until the task is cancelled.
     func run() async {
         var missing: Set<Int> = []
         while !Task.isCancelled {

@@ -3,10 +3,10 @@ import Synchronization
 
 /// The tills' own record of the sales that they made through a store's agent.
 final class StoreSalesLog: Sendable {
-    /// A sale that the agent told them was done.
+    /// A sale that the agent confirmed.
     struct Sold: Sendable {
         var key: String
-        /// What was asked, to ask it again.
+        /// The JSON body of the request, kept for a retry.
         var request: String
         var receipt: StoreReceipt
         var body: [UInt8]
@@ -19,17 +19,17 @@ final class StoreSalesLog: Sendable {
 
     private let state: Mutex<State>
 
-    /// Complaints beyond these say nothing new.
+    /// The maximum number of unanswered sales to report.
     private static let problemsMax = 10
 
-    /// - Parameter salesMax: More sales than these are sampled, so that a long demonstration doesn't grow.
+    /// Creates an empty log that keeps a sample of at most `salesMax` sales, so that a long demo uses bounded memory.
     init(salesMax: Int = 2_000) {
         state = Mutex(State(sales: ReservoirSample(max: salesMax)))
     }
 
     func record(_ sold: Sold) { state.withLock { $0.sales.note(sold) } }
 
-    /// Nobody knows what became of a sale, or why it wasn't taken.
+    /// Records a sale that got neither a receipt nor a refusal for lack of stock.
     func recordUnanswered(_ key: String, _ reason: String) {
         state.withLock { state in
             guard state.unanswered.count < Self.problemsMax else { return }
@@ -37,14 +37,14 @@ final class StoreSalesLog: Sendable {
         }
     }
 
-    /// The sales, or a fair sample of them.
+    /// The confirmed sales, or a uniform sample of them.
     var sales: [Sold] { state.withLock { $0.sales.elements } }
-    /// How many sales were told as done.
+    /// The number of confirmed sales.
     var count: Int { state.withLock { $0.sales.count } }
     var unanswered: [String] { state.withLock { $0.unanswered } }
 }
 
-/// What an agent answers to a sale that is done.
+/// An agent's JSON answer to a successful sale.
 struct StoreReceipt: Decodable, Equatable, Sendable {
     struct Line: Decodable, Equatable, Sendable {
         let sku: String
@@ -53,9 +53,9 @@ struct StoreReceipt: Decodable, Equatable, Sendable {
     }
 
     let epoch: UInt32
-    /// The place of the sale among the facts that the agent tells.
+    /// The sequence of the sale's fact in the agent's chain.
     let sequence: UInt64
-    /// The number on the receipt.
+    /// The id of the sale.
     let sale: String
     let lines: [Line]
 }

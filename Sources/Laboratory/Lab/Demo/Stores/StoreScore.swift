@@ -1,17 +1,17 @@
 import Ledger
 
-/// How it goes at a store with an agent.
+/// The demo's counters for a store with an agent.
 struct StoreScore: Equatable, Sendable {
     let location: LocationID
-    /// When its line was cut; nil: it is connected.
+    /// The time at which the store was disconnected, or nil while it is connected.
     var cutOffSince: Duration?
-    /// Facts that the agent wrote down, and that the ledger isn't known to have.
+    /// The number of the agent's facts that the ledger hasn't acknowledged.
     var outboxDepth = 0
     var sold = 0
-    /// Those of them that were begun and done while the line was cut.
+    /// The number of successful sales that began while the store was disconnected.
     var soldMeanwhile = 0
     var refused = 0
-    /// Those that were begun while the line was cut: beyond the rights.
+    /// The number of sales that began while the store was disconnected, and were refused for exceeding the allotment.
     var refusedMeanwhile = 0
 
     init(_ location: LocationID) { self.location = location }
@@ -26,12 +26,12 @@ struct StoreScore: Equatable, Sendable {
         if isCutOff { refusedMeanwhile += 1 }
     }
 
-    /// For people.
+    /// A one-line summary for the demo's screen.
     var text: String {
         guard let cutOffSince else {
             return "\(location) \(DemoText.number(sold)) sold, \(outboxText)"
         }
-        // Short, so that it fits on a line of a terminal.
+        // Keep this short, so that it fits on one line of a terminal.
         return "\(location) cut off since \(DemoText.clock(cutOffSince)): "
             + "\(DemoText.number(soldMeanwhile)) sold, "
             + "\(DemoText.number(refusedMeanwhile)) refused, \(outboxText)"

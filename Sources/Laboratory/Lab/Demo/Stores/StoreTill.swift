@@ -5,19 +5,19 @@ import NIOCore
 import ProcessSupport
 import Server
 
-/// A till at a store with an agent: it sells by the agent alone, connected or not.
+/// A till that sells only through its store's agent, whether the store is online or not.
 struct StoreTill: Sendable {
     let store: DemoStore
-    /// The store's place on the scoreboard.
+    /// The store's index in `Score.stores`.
     let index: Int
     let records: DemoRecords
     let scoreboard: Scoreboard
-    /// Between customers, at most.
+    /// The longest pause between two customers.
     let pauseMax: Duration
 
-    /// How long the till asks for an answer before it writes down that there is none.
+    /// How long the till retries a sale before it records the sale as unanswered.
     private static let timeout = Duration.seconds(30)
-    /// So many pieces somebody buys for a party: more than an agent usually has rights to.
+    /// The quantity that a customer buys for a party, which is usually more than the agent's allotment.
     private static let party: Quantity = 80
 
     /// Serves customers until the shop closes.
@@ -38,7 +38,7 @@ struct StoreTill: Sendable {
         }
     }
 
-    /// Asks until there is an answer.
+    /// Submits a sale, and retries it until it is answered or `timeout` has passed.
     private func sell(_ lines: [ItemLine]) async {
         let key = RequestID.mint().text
         let request = Self.request(lines)
@@ -58,7 +58,7 @@ struct StoreTill: Sendable {
                     return
                 case .other(let text):
                     reason = text
-                    // Only what is the agent's state of the moment is worth another question.
+                    // Only a 5xx status is temporary and worth a retry.
                     if answer.status < 500 { return store.salesLog.recordUnanswered(key, text) }
                 }
             } catch {
@@ -96,10 +96,10 @@ struct StoreTill: Sendable {
         return "{\"lines\":[\(lines.joined(separator: ","))]}"
     }
 
-    /// What an answer means.
+    /// The classification of the agent's answer to a sale.
     private enum Verdict {
         case sold(StoreReceipt)
-        /// There isn't so much, or there are no rights to it.
+        /// The store has too little stock, or too small an allotment.
         case refused
         case other(String)
 

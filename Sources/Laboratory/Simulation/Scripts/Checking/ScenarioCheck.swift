@@ -1,14 +1,14 @@
 import Raft
 
-/// Finds what is wrong with a scenario before it runs: names that nobody has, a set-up that comes too
-/// late or contradicts itself.
+/// Checks a scenario before it runs, for unknown names and for set-up lines that come too late or contradict each
+/// other.
 struct ScenarioCheck {
     private let scenario: Script.Scenario
     private let file: String
     private let limits: ScriptLimits
     private var found: [ScriptError] = []
     private var foundation = ScriptFoundation()
-    /// The last line that says something of a node's disk, or of the settings (under nil).
+    /// The last line that describes each node's disk, or under the key nil the last line that changes a setting.
     private var saidAt: [NodeID?: Int] = [:]
     private var hasNodes = false
     private var hasStepped = false
@@ -21,9 +21,9 @@ struct ScenarioCheck {
         self.limits = limits
     }
 
-    /// Everything that is wrong, by line.
+    /// Returns all errors, in line order.
     mutating func errors() -> [ScriptError] {
-        // A disk may be described before its node is named.
+        // Declare the nodes first, because a disk may be described before its node is named.
         for line in scenario.lines {
             if case .setup(let setup) = line.command { declare(setup, line) }
         }

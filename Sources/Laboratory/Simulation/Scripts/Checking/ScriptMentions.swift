@@ -1,12 +1,12 @@
 import Raft
 
-/// What a command mentions, for checking that there is such a thing.
+/// The nodes and labels that a script command mentions, so that their existence can be checked.
 struct ScriptMentions {
     var nodes: [ScriptNodes] = []
-    /// A label that the command gives.
+    /// The proposal label that the command defines.
     var newProposal: String?
     var newRead: String?
-    /// A label that it relies on.
+    /// The proposal label that the command refers to.
     var proposal: String?
     var read: String?
 

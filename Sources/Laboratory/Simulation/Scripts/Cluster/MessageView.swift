@@ -1,6 +1,6 @@
 import Raft
 
-/// A message as scripts see it: its kind, and those fields that the language knows.
+/// A Raft message as scripts see it: its kind, and the fields that the script language knows.
 struct MessageView: Hashable {
     let kind: ScriptMessageKind
     private let fields: [ScriptField: ScriptValue]
@@ -57,7 +57,7 @@ struct MessageView: Hashable {
 }
 
 extension MessageView: CustomStringConvertible {
-    /// The kind, then every field with its value, always in the same order.
+    /// The kind followed by every field and its value, in a fixed order.
     var description: String {
         let said = ScriptField.allCases.compactMap { field in
             fields[field].map { "\(field.rawValue)=\($0)" }

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptCluster {
-    /// Ticks each node once and delivers everything after each, turn by turn, until all agree.
+    /// Repeatedly ticks each node and delivers all messages, until the nodes agree or `turnsMax` turns have passed.
     mutating func converge(turnsMax: Int) throws(ScriptFault) {
         var turns = 0
         while turns < turnsMax {
@@ -16,9 +16,9 @@ extension ScriptCluster {
         throw ScriptFault("not converged: \(found)")
     }
 
-    /// Why the nodes do not agree; nil if they do.
+    /// Returns the reason why the nodes have not converged, or nil if they have.
     ///
-    /// Only those named are looked at; if nil, all that run and all of the leader's configuration.
+    /// It compares the nodes in `slots`, or by default all members of the leader's configuration.
     func disagreement(among slots: [Int]? = nil) -> String? {
         let leaders = (slots ?? Array(nodes.indices)).filter { nodes[$0].isLeader }
         guard leaders.count <= 1 else {

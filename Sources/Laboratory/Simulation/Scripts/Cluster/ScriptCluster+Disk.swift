@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptCluster {
-    /// Does one of the commands for disks, state machines and lives.
+    /// Performs a step that concerns disks, state machines, crashes or restarts.
     mutating func performOnDisk(_ step: ScriptStep) throws(ScriptFault) {
         switch step {
         case .mode(let mode, let isManual, let nodes):
@@ -23,7 +23,8 @@ extension ScriptCluster {
         }
     }
 
-    /// What works by itself again first does what has waited.
+    /// Switches persisting or applying between manual and automatic, and runs the waiting work when it becomes
+    /// automatic.
     private mutating func set(_ mode: ScriptMode, isManual: Bool, _ slot: Int) {
         move(slot) { node, report in
             switch mode {

@@ -1,6 +1,6 @@
 import Raft
 
-/// Messages that nobody sent, completed with what the script does not say.
+/// Builds the messages that a script injects, with defaults for the fields that it omits.
 extension ScriptCluster {
     func packet(_ madeUp: ScriptMadeUp, from sender: NodeID, to slot: Int) -> ScriptPacket {
         let receiver = nodes[slot]
@@ -14,7 +14,7 @@ extension ScriptCluster {
         return ScriptPacket(envelope: envelope, state: state)
     }
 
-    /// The receiver's own; but a granted pre-vote speaks of the term that was asked for.
+    /// Returns the receiver's term, or for a granted pre-vote the next term, which the receiver asked about.
     private func defaultTerm(of message: Message, _ receiver: ScriptNode) -> Term {
         if case .preVoteReply(let reply) = message, reply.isGranted {
             return receiver.status.term.next
@@ -39,14 +39,14 @@ extension ScriptCluster {
         case .append: return (.append(append(madeUp)), nil)
         case .appendReply: return (.appendReply(appendReply(madeUp, sender, receiver)), nil)
         case .heartbeat:
-            // Of the first round, so that it is answered.
+            // Use the first heartbeat round, so that the receiver replies.
             let commit = LogIndex(madeUp.number(.commit) ?? 0)
             return (.heartbeat(Heartbeat(commit: commit, sequence: 1)), nil)
         case .heartbeatReply:
-            // Of no round, so that it confirms no read.
+            // Round 0 doesn't exist, so this reply confirms no read.
             return (.heartbeatReply(HeartbeatReply(sequence: 0, applied: 0)), nil)
         case .timeoutNow:
-            // An order that names no position is meant for the log as it is.
+            // Without a position, the message names the end of the receiver's log.
             let named = madeUp.position(.last) ?? receiver.status.last
             return (.timeoutNow(TimeoutNow(last: named)), nil)
         case .snapshot:
@@ -56,7 +56,8 @@ extension ScriptCluster {
         }
     }
 
-    /// Entries that some log has had are those; others depend on their position only.
+    /// Builds an injected append, which reuses entries that some log has held and otherwise derives them from their
+    /// position.
     private func append(_ madeUp: ScriptMadeUp) -> Append {
         let previous = madeUp.position(.prev) ?? .zero
         var entries: [Entry] = []
@@ -69,8 +70,9 @@ extension ScriptCluster {
         return Append(previous: previous, commit: commit, entries: entries)
     }
 
-    /// Says yes if `match` is given and nothing else said; a refusal is, unless `prev` says another
-    /// one, of the append that the receiver sent last.
+    /// Builds an injected append reply, which accepts if the script gives `match` without `ok=no`.
+    ///
+    /// A rejection refers to the receiver's last append, unless `prev` names another.
     private func appendReply(
         _ madeUp: ScriptMadeUp,
         _ sender: NodeID,
@@ -91,8 +93,9 @@ extension ScriptCluster {
         )
     }
 
-    /// A state that nobody has: its configuration is the one that the sender, if it has any, or else
-    /// the receiver knows at that position.
+    /// Builds the state for an injected snapshot.
+    ///
+    /// Its configuration is the sender's at that position if the sender has one, and otherwise the receiver's.
     private func state(
         at position: LogPosition,
         of sender: NodeID,

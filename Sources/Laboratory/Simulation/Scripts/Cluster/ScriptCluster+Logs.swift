@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptCluster {
-    /// Looks at logs and how far they are settled; of a node that is down, at what is durable.
+    /// Checks an expectation about logs, commit or applied indexes, using the durable state of a node that is down.
     func checkLogs(
         _ expectation: ScriptExpectation
     ) throws(ScriptFault) -> ScriptVerdict {
@@ -40,7 +40,7 @@ extension ScriptCluster {
         }
     }
 
-    /// Logs are the same if they end alike and agree wherever both have entries.
+    /// Checks that the logs end at the same position, and agree wherever both have entries.
     private func checkSameLog(_ slots: [Int]) -> ScriptVerdict {
         let found = slots.map { "\(names[$0]) \(nodes[$0].logText)" }.joined(separator: ", ")
         guard let first = slots.first.map({ nodes[$0] }) else { return ScriptVerdict(true, found) }
@@ -83,7 +83,7 @@ extension MemberLists: CustomStringConvertible {
         next = configuration.learnersNext
     }
 
-    /// Each part that is not empty, as a script writes it.
+    /// The non-empty parts of the configuration, in script syntax.
     var description: String {
         let parts = [("outgoing", outgoing), ("learners", learners), ("next", next)]
         let others = parts.filter { !$0.1.isEmpty }
@@ -94,14 +94,14 @@ extension MemberLists: CustomStringConvertible {
 }
 
 extension ScriptNode {
-    /// The log as a script writes it.
+    /// The node's log in script syntax.
     var logText: String {
         let snapshot = status.snapshot
         let start = snapshot == .zero ? ["log"] : ["log after \(snapshot)"]
         return (start + logTerms.map(\.description)).joined(separator: " ")
     }
 
-    /// A text is a command's; nil is a no-op.
+    /// Checks that the entry at `index` is a command with the payload `text`, or a no-op if `text` is nil.
     func check(at index: LogIndex, _ text: String?) -> ScriptVerdict {
         guard index > status.snapshot.index, index <= status.last.index,
             let entry = entry(at: index)

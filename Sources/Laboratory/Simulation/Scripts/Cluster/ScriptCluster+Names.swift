@@ -1,8 +1,8 @@
 import Raft
 
-/// From what a script names to the places of nodes and links.
+/// Resolves a script's references to nodes and links into indexes.
 extension ScriptCluster {
-    /// The nodes meant, each once, in the order of the set-up.
+    /// Returns the indexes of the named nodes, without duplicates and in set-up order.
     func slots(_ nodes: [ScriptNodes]) throws(ScriptFault) -> [Int] {
         var found: Set<Int> = []
         for item in nodes {
@@ -15,7 +15,7 @@ extension ScriptCluster {
         return found.sorted()
     }
 
-    /// The one node meant.
+    /// Returns the index of a single node.
     func slot(of node: ScriptNodes) throws(ScriptFault) -> Int {
         switch node {
         case .all: throw ScriptFault("all are more than one node")
@@ -40,7 +40,7 @@ extension ScriptCluster {
         return leader
     }
 
-    /// The links meant, each once, by sender, then receiver; all of them if none is named.
+    /// Returns the named links, or all links if none is named, ordered by sender and then by receiver.
     func links(_ links: [ScriptLinks]) throws(ScriptFault) -> [ScriptNetwork.Link] {
         guard !links.isEmpty else { return network.links }
         var found: Set<ScriptNetwork.Link> = []

@@ -2,7 +2,7 @@ import Bytes
 import Raft
 
 extension ScriptCluster {
-    /// Does one of the commands that deliver, lose, reorder, cut and heal.
+    /// Performs a step that delivers, drops or reorders messages, or cuts or heals links.
     mutating func performOnNetwork(_ step: ScriptStep) throws(ScriptFault) {
         switch step {
         case .deliver(let links, let limit):
@@ -44,7 +44,7 @@ extension ScriptCluster {
         }
     }
 
-    /// Fisher and Yates's shuffle of each queue, all from one generator.
+    /// Shuffles each link's queue by Fisher–Yates, using one generator for all.
     private mutating func shuffle(_ links: [ScriptNetwork.Link], seed: UInt64) {
         var random = SplitMix64(seed: seed)
         for link in links {
@@ -56,14 +56,14 @@ extension ScriptCluster {
         }
     }
 
-    /// Cuts or heals every link of some nodes.
+    /// Cuts or heals every link to or from the given nodes.
     private mutating func setCut(_ value: Bool, around slots: [Int]) {
         for link in network.links where slots.contains(link.from) || slots.contains(link.to) {
             network.setCut(link, value)
         }
     }
 
-    /// Cuts exactly the links between groups; who is in none is in one with all others in none.
+    /// Cuts exactly the links between different groups, where all unlisted nodes form one further group.
     private mutating func partition(_ groups: [[ScriptNodes]]) throws(ScriptFault) {
         var groupOf = Array(repeating: -1, count: names.count)
         for (number, group) in groups.enumerated() {

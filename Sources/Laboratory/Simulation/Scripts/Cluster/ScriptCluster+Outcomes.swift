@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptCluster {
-    /// Looks at what nodes answered.
+    /// Checks an expectation about the outcome of a request, a proposal or a read.
     func checkOutcomes(
         _ expectation: ScriptExpectation
     ) throws(ScriptFault) -> ScriptVerdict {
@@ -47,7 +47,7 @@ extension ScriptCluster {
         }
     }
 
-    /// The node's answer; if it crashed before it had given one, what others know.
+    /// Returns a proposal's outcome as its node reported it, or as the cluster decided it if that node crashed first.
     private func outcome(of proposal: ScriptRequests.Proposal) -> ScriptRequests.Proposal.Outcome {
         guard proposal.outcome == .pending, let position = proposal.position,
             nodes[proposal.node].starts != proposal.start || nodes[proposal.node].life == .down,

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptCluster {
-    /// Asks a node; one that does not run refuses everything.
+    /// Submits a request to a node, which refuses everything if it isn't running.
     mutating func submit(_ slot: Int, _ request: ScriptRequest) throws(ScriptFault) {
         let token = requests.nextToken()
         let input = try self.input(for: request, token: token, slot)

@@ -1,15 +1,15 @@
 import Raft
 
-/// A world under a hand: nodes, links, and what was asked; nothing moves by itself.
+/// A scripted Raft cluster: its nodes, links and requests, none of which advances without a script command.
 struct ScriptCluster {
     let foundation: ScriptFoundation
-    /// In the order of the set-up, which is the order of everything.
+    /// The node names in set-up order, which is also the order in which commands visit the nodes.
     let names: [NodeID]
     private(set) var nodes: [ScriptNode]
     var network: ScriptNetwork
     var requests = ScriptRequests()
     private(set) var invariants = ScriptInvariants()
-    /// Inputs and effects in words, until somebody takes them; nil if nobody reads them.
+    /// The trace lines that haven't been printed yet, or nil if tracing is off.
     var trace: [String]?
 
     init(_ foundation: ScriptFoundation, isTraced: Bool) throws(RestoreError) {
@@ -24,20 +24,20 @@ struct ScriptCluster {
 
     func slot(of name: NodeID) -> Int? { names.firstIndex(of: name) }
 
-    /// The place of the running leader of the highest term.
+    /// The index of the running leader with the highest term.
     var leader: Int? {
         nodes.indices.filter { nodes[$0].isLeader }
             .max { nodes[$0].status.term < nodes[$1].status.term }
     }
 
-    // MARK: - Moving a node
+    // MARK: - Stepping a node
 
-    /// Lets a node do something, then sends what it says and checks what it is.
+    /// Runs an action on a node, then sends its messages and checks the invariants.
     mutating func move(
         _ slot: Int,
         _ body: (inout ScriptNode, inout ScriptNodeReport) -> Void
     ) {
-        // Once a promise is broken the scenario has failed, and everything stays as it is.
+        // After a violation the scenario has failed, so the state is left unchanged for the report.
         guard invariants.violation == nil else { return }
         let before = nodes[slot].status
         var report = ScriptNodeReport()
@@ -60,7 +60,7 @@ struct ScriptCluster {
 
     // MARK: - Messages
 
-    /// Delivers what is queued now, at most so many messages a link.
+    /// Delivers the messages that are queued now, at most `limit` for each link.
     mutating func deliver(_ links: [ScriptNetwork.Link], limit: Int = .max) {
         let counts = links.map { min(limit, network.queue($0).count) }
         for (link, count) in zip(links, counts) where count > 0 {
@@ -70,7 +70,7 @@ struct ScriptCluster {
         }
     }
 
-    /// Delivers until nothing is queued; false if that does not end.
+    /// Delivers messages until none is queued, and returns false if they still flow after 1,000 rounds.
     mutating func stabilize() -> Bool {
         let links = network.links
         for _ in 0..<1000 {
@@ -80,13 +80,13 @@ struct ScriptCluster {
         return network.isQuiet
     }
 
-    /// Hands a node a message that nobody sent.
+    /// Delivers a message that the script made up.
     mutating func inject(_ packet: ScriptPacket, to slot: Int) {
         invariants.believe(packet.envelope.message)
         move(slot) { $0.receive(packet, &$1) }
     }
 
-    // MARK: - Lives
+    // MARK: - Crashes and restarts
 
     mutating func crash(_ slot: Int) {
         guard nodes[slot].life != .down else { return }

@@ -1,14 +1,14 @@
 import Raft
 
-/// A node's log store: what is durable, and the writes that wait for it.
+/// A scripted node's log storage: its durable state, and the writes that are still pending.
 struct ScriptDisk {
     private(set) var hardState: HardState
-    /// The log begins after it.
+    /// The position after which the log begins.
     private(set) var snapshot: LogPosition
     private(set) var entries: [Entry]
-    /// By rising ticket.
+    /// The pending writes, in ticket order.
     private(set) var waiting: [PersistBatch] = []
-    /// A write that no log store could do; only a broken core issues one.
+    /// A description of an impossible write, which only a broken core would issue.
     private(set) var fault: String?
 
     init(hardState: HardState, snapshot: LogPosition, entries: [Entry]) {
@@ -24,7 +24,7 @@ struct ScriptDisk {
         return entries[snapshot.index.next.distance(to: index)]
     }
 
-    /// The term at an index, the snapshot's included.
+    /// Returns the term at an index, which may be the snapshot's index.
     func term(at index: LogIndex) -> Term? {
         index == snapshot.index ? snapshot.term : entry(at: index)?.term
     }

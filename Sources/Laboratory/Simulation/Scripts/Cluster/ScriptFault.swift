@@ -1,4 +1,4 @@
-/// A command could not be done, or what it led to must not be: the scenario ends there.
+/// A failure that ends a scenario: a command was impossible, or an expectation or an invariant didn't hold.
 struct ScriptFault: Error, Hashable {
     let message: String
 

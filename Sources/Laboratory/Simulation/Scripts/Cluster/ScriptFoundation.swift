@@ -1,6 +1,6 @@
 import Raft
 
-/// What the set-up says: the nodes, and what each finds on its disk at the start.
+/// The result of a scenario's set-up lines: the nodes, and the initial contents of their disks.
 struct ScriptFoundation {
     private struct Disk {
         var snapshot = LogPosition.zero
@@ -10,7 +10,7 @@ struct ScriptFoundation {
         var applied: LogIndex?
     }
 
-    /// A mistake that every core makes, in debug builds.
+    /// A known bug to switch on in every core, in debug builds.
     private let knownBug: KnownBug?
     private(set) var voters: [NodeID] = []
     private(set) var learners: [NodeID] = []
@@ -20,7 +20,7 @@ struct ScriptFoundation {
 
     init(knownBug: KnownBug? = nil) { self.knownBug = knownBug }
 
-    /// Every node, in the order in which all commands go through them.
+    /// All nodes, in the order in which commands visit them.
     var names: [NodeID] { voters + learners + spares }
 
     var electionTicks: Int { settings[.election] ?? 10 }
@@ -49,7 +49,7 @@ struct ScriptFoundation {
         for name in nodes.flatMap(resolve) { body(&disks[name, default: Disk()]) }
     }
 
-    /// Here `all` are those of the first configuration: a spare begins with nothing.
+    /// Resolves nodes in a set-up line, where `all` excludes spares because they start empty.
     private func resolve(_ nodes: ScriptNodes) -> [NodeID] {
         switch nodes {
         case .all: voters + learners
@@ -58,9 +58,9 @@ struct ScriptFoundation {
         }
     }
 
-    // MARK: - What cannot be
+    // MARK: - Contradictions
 
-    /// What contradicts itself in a node's disk, if anything does.
+    /// Returns a description of any contradiction in a node's initial disk.
     func fault(of name: NodeID) -> String? {
         let disk = disks[name] ?? Disk()
         guard (disk.snapshot.index == 0) == (disk.snapshot.term == 0) else {
@@ -82,7 +82,7 @@ struct ScriptFoundation {
         return nil
     }
 
-    /// What contradicts itself in the settings, if anything does.
+    /// A description of any contradiction in the settings.
     var fault: String? {
         electionTicks > heartbeatTicks
             ? nil : "the election timeout must be longer than the heartbeat interval"
@@ -90,7 +90,7 @@ struct ScriptFoundation {
 
     // MARK: - Nodes
 
-    /// The configuration that the cluster begins with: given, not logged.
+    /// The cluster's initial configuration, which is given to the nodes directly and isn't in the log.
     var configuration: Configuration {
         Configuration(voters: voters, learners: learners) ?? .empty
     }
@@ -131,7 +131,7 @@ struct ScriptFoundation {
         return configuration
     }
 
-    /// An entry that nobody made: what it carries depends on its position only.
+    /// Returns a synthetic entry whose payload depends only on its position.
     static func entry(_ position: LogPosition) -> Entry {
         Entry(
             term: position.term,

@@ -1,43 +1,43 @@
 import Raft
 
-/// What Raft promises, checked after each step of each node.
+/// Checks Raft's safety properties after each step of each node.
 ///
-/// What the set-up says is believed: entries that it makes, and that they are applied. Once a
-/// message was made up, nothing follows any more from who holds what, so what rests on that is no
-/// longer checked in the scenario; one leader a term, logs that match and numbers that never fall are.
+/// The entries and applied indexes of the set-up are trusted. Once a message has been injected, the checks that depend
+/// on which node holds which entry are skipped. The checks for one leader per term, log matching and monotonic counters
+/// always run.
 struct ScriptInvariants {
-    /// What an entry was when it was first seen, with the term of the entry before it.
+    /// An entry's content when it was first seen, with the term of the entry before it.
     private struct Origin: Hashable {
         let previous: Term?
         let kind: EntryKind
         let payload: [UInt8]
     }
 
-    /// A committed entry, and a term by which it had committed.
+    /// A committed entry, and a term in which it was known to be committed.
     ///
-    /// Leaders of that term and later ones have it; one of an earlier term may not know it, even if it
-    /// comes to lead only now.
+    /// Leaders of that term and later terms must have the entry. A leader of an earlier term may lack it, even if it is
+    /// elected afterwards.
     private struct Commit {
         let entry: Entry
         let term: Term
     }
 
-    /// The first promise that was broken.
+    /// The first invariant violation, if any.
     private(set) var violation: String?
-    /// Whether a message was made up in this scenario.
+    /// Whether a message has been injected in this scenario.
     private(set) var hasMadeUp = false
-    /// What some node knew to be committed.
+    /// The entries that some node has known to be committed.
     private var committed: [LogIndex: Commit] = [:]
     private var leaders: [Term: NodeID] = [:]
     private var votes: [NodeID: [Term: NodeID]] = [:]
     private var durableTerms: [NodeID: Term] = [:]
-    /// By position; several, if the set-up says so.
+    /// The entries seen at each position, of which there may be several if the set-up says so.
     private var origins: [LogPosition: Set<Origin>] = [:]
     private var believed: Set<LogPosition> = []
 
-    // MARK: - What is believed
+    // MARK: - Trusted input
 
-    /// Takes a node's first state as it is.
+    /// Trusts a node's initial state without checking it.
     mutating func believe(_ node: ScriptNode) {
         var previous: Term? = node.disk.snapshot.term
         for entry in node.disk.entries {
@@ -48,7 +48,7 @@ struct ScriptInvariants {
         noteVote(of: node)
     }
 
-    /// Takes a made-up message as if somebody had sent it.
+    /// Trusts an injected message as if a node had sent it.
     mutating func believe(_ message: Message) {
         hasMadeUp = true
         guard case .append(let append) = message else { return }
@@ -66,7 +66,7 @@ struct ScriptInvariants {
         )
     }
 
-    /// An entry that was seen at the position.
+    /// Returns the entry seen at a position, if exactly one has been seen.
     func entry(at position: LogPosition) -> Entry? {
         guard let found = origins[position], found.count == 1, let origin = found.first else {
             return nil
@@ -79,14 +79,14 @@ struct ScriptInvariants {
         )
     }
 
-    /// Whether some node knew the position to be committed.
+    /// Returns whether some node has known the position to be committed.
     func isCommitted(_ position: LogPosition) -> Bool {
         committed[position.index]?.entry.term == position.term
     }
 
-    // MARK: - What is checked
+    // MARK: - Checks
 
-    /// Looks at everything that a node's step may have changed.
+    /// Checks every invariant that a node's step may have broken.
     mutating func check(
         _ before: Status,
         _ node: ScriptNode,
@@ -104,19 +104,19 @@ struct ScriptInvariants {
         }
     }
 
-    /// A restart may let nothing fall that was durable.
+    /// Checks that a restart has not lowered the node's durable term or changed its vote.
     mutating func checkStart(_ node: ScriptNode) {
         checkNumbers(node.status, node.status, node)
     }
 
     private mutating func fail(_ message: String) { violation = violation ?? message }
 
-    /// Logs match wherever index and term do: the same entry, and the same term before it.
+    /// Checks log matching: entries with the same index and term must be identical and follow the same term.
     private mutating func checkMatching(_ batch: PersistBatch, _ node: ScriptNode) {
         var previous = batch.entries.first.flatMap { node.core.term(at: $0.index.previous) }
         for entry in batch.entries {
             defer { previous = entry.term }
-            // Nothing is known of what a log does not reach.
+            // Skip an entry whose predecessor's term is unknown.
             guard let previous else { continue }
             let origin = Origin(previous: previous, kind: entry.kind, payload: entry.payload)
             let known = origins[entry.position]
@@ -151,7 +151,7 @@ struct ScriptInvariants {
         noteVote(of: node)
     }
 
-    /// Only a durable vote binds; what is said of a vote waits for the disk.
+    /// Checks that a node votes only once per term, counting only durable votes because replies wait for the disk.
     private mutating func noteVote(of node: ScriptNode) {
         let durable = node.disk.hardState
         guard let vote = durable.vote else { return }
@@ -161,8 +161,9 @@ struct ScriptInvariants {
         votes[node.id, default: [:]][durable.term] = vote
     }
 
-    /// No two nodes commit different entries; what a leader commits is durable on a quorum, and known
-    /// to every leader of a later term.
+    /// Checks that no two nodes commit different entries at one index.
+    ///
+    /// An entry that a leader commits must also be durable on a quorum, and present in every leader of a later term.
     private mutating func checkCommit(
         _ before: Status,
         _ status: Status,
@@ -170,7 +171,7 @@ struct ScriptInvariants {
         _ nodes: [ScriptNode]
     ) {
         guard status.commitIndex > before.commitIndex, !hasMadeUp else { return }
-        // What came as a snapshot is no entry any more.
+        // Skip the indexes that arrived in a snapshot, which have no entries.
         let low = max(before.commitIndex, status.snapshot.index).next
         for index in low..<max(low, status.commitIndex.next) {
             guard let entry = node.entry(at: index) else { continue }
@@ -211,7 +212,7 @@ struct ScriptInvariants {
         }
     }
 
-    /// One leader a term, which has every committed entry.
+    /// Checks that a term has only one leader, and that the leader has every committed entry.
     private mutating func checkLeader(_ status: Status, _ node: ScriptNode) {
         if let known = leaders[status.term] {
             if known != node.id {
@@ -230,7 +231,7 @@ struct ScriptInvariants {
         entry.index > node.status.snapshot.index && node.core.term(at: entry.index) != entry.term
     }
 
-    /// One change of members at a time: whoever makes one knows the one before it to be committed.
+    /// Checks that a leader appends a membership change only after the previous one has committed.
     private mutating func checkConfigurations(_ written: [PersistBatch], _ node: ScriptNode) {
         let status = node.status
         let made = written.flatMap(\.entries).filter {

@@ -1,12 +1,12 @@
 import Raft
 
-/// A state machine that remembers what it applied, and so can also be an earlier one of itself.
+/// A state machine that remembers the entries that it applied, so that it can be rewound to an earlier index.
 struct ScriptMachine: Hashable {
-    /// What came in one piece, from a snapshot or the set-up.
+    /// The position of the initial state, which came from a snapshot or from the set-up.
     let base: LogPosition
-    /// What was applied after it.
+    /// The entries applied after `base`.
     private(set) var entries: [Entry] = []
-    /// The configurations in force at the base and after it, by rising index.
+    /// The configurations in force at `base` and after it, in index order.
     private(set) var configurations: [LoggedConfiguration]
 
     init(base: LogPosition, configuration: LoggedConfiguration) {
@@ -14,13 +14,13 @@ struct ScriptMachine: Hashable {
         configurations = [configuration]
     }
 
-    /// How far the log is applied.
+    /// The position of the last applied entry.
     var position: LogPosition { entries.last?.position ?? base }
 
-    /// The configuration in force at the position.
+    /// The configuration in force at the last applied entry.
     var configuration: LoggedConfiguration { configurations[configurations.count - 1] }
 
-    /// The configuration in force at an index.
+    /// Returns the configuration in force at an index.
     func configuration(at index: LogIndex) -> LoggedConfiguration {
         configurations.last { $0.index <= index } ?? configurations[0]
     }
@@ -35,7 +35,7 @@ struct ScriptMachine: Hashable {
         )
     }
 
-    /// The state at an earlier index; nil before the base and after the position.
+    /// Returns the state as of an earlier index, or nil if the index is before `base` or after `position`.
     func rewound(to index: LogIndex) -> ScriptMachine? {
         guard index >= base.index, index <= position.index else { return nil }
         var earlier = self

@@ -1,6 +1,6 @@
 import Raft
 
-/// The links between nodes, each a queue, first in first out; nodes are known by their places.
+/// The links between scripted nodes, each a FIFO queue, with nodes identified by index.
 struct ScriptNetwork {
     /// A directed link.
     struct Link: Hashable {
@@ -11,7 +11,7 @@ struct ScriptNetwork {
     private let count: Int
     private var queues: [[ScriptPacket]]
     private var isCut: [Bool]
-    /// How often each message was sent over each link, lost ones included.
+    /// For each link, how often each message was sent, including those that were lost.
     private var sent: [[MessageView: Int]]
 
     init(count: Int) {
@@ -21,7 +21,7 @@ struct ScriptNetwork {
         sent = Array(repeating: [:], count: count * count)
     }
 
-    /// Every link, by sender, then receiver.
+    /// All links, ordered by sender and then by receiver.
     var links: [Link] {
         (0..<count).flatMap { from in
             (0..<count).filter { $0 != from }.map { Link(from: from, to: $0) }
@@ -42,19 +42,19 @@ struct ScriptNetwork {
         sent[slot(link)].reduce(0) { $0 + (pattern.matches($1.key) ? $1.value : 0) }
     }
 
-    /// Takes the first messages out of a queue.
+    /// Removes and returns up to `limit` messages from the front of a link's queue.
     mutating func take(_ limit: Int, from link: Link) -> [ScriptPacket] {
         let taken = Array(queues[slot(link)].prefix(limit))
         queues[slot(link)].removeFirst(taken.count)
         return taken
     }
 
-    /// Moves, repeats or loses queued messages.
+    /// Lets `body` reorder, duplicate or drop the queued messages of a link.
     mutating func rearrange(_ link: Link, _ body: (inout [ScriptPacket]) -> Void) {
         body(&queues[slot(link)])
     }
 
-    /// What is on its way to a node is lost.
+    /// Drops all messages in flight to a node.
     mutating func lose(to node: Int) {
         for from in 0..<count { queues[from * count + node] = [] }
     }

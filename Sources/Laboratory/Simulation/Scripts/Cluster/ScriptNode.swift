@@ -1,41 +1,41 @@
 import Raft
 
-/// A production core with a disk and a state machine in memory, moved by hand.
+/// A production `RaftCore` with an in-memory disk and state machine, driven by a script.
 struct ScriptNode {
-    /// Whether its process is there.
+    /// Whether the node's process is running.
     enum Life: Hashable {
         case running
         case down
-        /// Stopped by itself, for a proof was broken or its disk failed.
+        /// The node stopped itself, because it detected a safety violation or its disk failed.
         case halted(FatalViolation)
     }
 
-    /// So often may what follows by itself lead to more; only a broken core goes on for ever.
+    /// The maximum rounds of effects that trigger further inputs, which only a broken core would reach.
     private static let roundsMax = 1000
 
     let id: NodeID
     private let settings: RaftConfiguration
-    /// Of a node that is down: what it would start from.
+    /// The node's core, or for a node that is down, the core that a restart would create.
     private(set) var core: RaftCore
     private(set) var life = Life.running
-    /// How many times it has started.
+    /// The number of times that the node has started.
     private(set) var starts = 1
     private(set) var disk: ScriptDisk
     private(set) var machine: ScriptMachine
     var isPersistManual = false
     var isApplyManual = false
 
-    /// Messages that wait for a write, in the order in which the core made them.
+    /// The messages that wait for a write to become durable, in the order in which the core produced them.
     private var deferred: [DeferredEnvelope] = []
-    /// Committed, and not yet applied.
+    /// The entries that are committed but not yet applied.
     private var unapplied: [Entry] = []
-    /// States that came here with the offers of them.
+    /// The snapshot states that arrived with the offer being handled, by position.
     private var arrived: [LogPosition: ScriptMachine] = [:]
-    /// States that this node offered.
+    /// The snapshot states that this node has offered, by position.
     private var offered: [LogPosition: ScriptMachine] = [:]
-    /// The state to which a crash falls back while an exchange is not durable.
+    /// The state to which a crash reverts while a snapshot install is not yet durable.
     private var fallback: ScriptMachine?
-    /// So far the state machine is stored, which is no further than the log (rule 29).
+    /// The index up to which the state machine is durable, which never exceeds the durable log (rule 29).
     private var persisted: LogIndex
 
     init(
@@ -58,15 +58,15 @@ struct ScriptNode {
     var isRunning: Bool { life == .running }
     var status: Status { core.status }
     var isLeader: Bool { isRunning && core.status.role == .leader }
-    /// Whether the state machine's contents are being exchanged.
+    /// Whether a snapshot install is in progress.
     private var isInstalling: Bool { fallback != nil }
 
-    /// An entry of the log in memory, durable or not.
+    /// Returns the log entry at an index, whether or not it is durable.
     func entry(at index: LogIndex) -> Entry? { core.entry(at: index) ?? disk.entry(at: index) }
 
     // MARK: - Steps
 
-    /// Steps inputs, and what follows from them by itself.
+    /// Passes inputs to the core, and then all inputs that its effects trigger automatically.
     mutating func run(_ inputs: [Input], _ report: inout ScriptNodeReport) {
         var queue = inputs
         var rounds = 0
@@ -91,7 +91,7 @@ struct ScriptNode {
         }
     }
 
-    /// Takes a message, and the state that came with it.
+    /// Delivers a message to the core, together with any snapshot state that it carries.
     mutating func receive(_ packet: ScriptPacket, _ report: inout ScriptNodeReport) {
         if case .snapshot(let offer) = packet.envelope.message, let state = packet.state {
             arrived[offer.last] = state
@@ -100,7 +100,7 @@ struct ScriptNode {
         arrived = [:]
     }
 
-    /// Completes so many of the writes that wait now, one after the other.
+    /// Completes up to `limit` of the pending writes, oldest first.
     mutating func persist(_ limit: Int, _ report: inout ScriptNodeReport) {
         for _ in 0..<min(limit, disk.waiting.count) {
             guard isRunning, let ticket = completeWrite(&report) else { return }
@@ -113,9 +113,9 @@ struct ScriptNode {
         run([.storageFailed(oldest.ticket)], &report)
     }
 
-    /// Applies what waits, all of it or up to an index.
+    /// Applies the committed entries up to an index, or all of them if `through` is nil.
     ///
-    /// An index that is applied already can only be meant as a number of entries.
+    /// An index that is already applied is interpreted as a number of entries.
     mutating func apply(_ through: LogIndex?, _ report: inout ScriptNodeReport) {
         var taken = unapplied
         if let through, through > machine.position.index {
@@ -129,7 +129,7 @@ struct ScriptNode {
         run([.applied(through: last.index)], &report)
     }
 
-    /// Drops the log up to an index that is stored.
+    /// Compacts the log up to `index`, but no further than the state machine is durable.
     mutating func compact(through index: LogIndex, _ report: inout ScriptNodeReport) {
         let through = min(index, persisted)
         guard isRunning, !isInstalling, through > disk.snapshot.index else { return }
@@ -137,7 +137,7 @@ struct ScriptNode {
         run([.compacted(through: through)], &report)
     }
 
-    // MARK: - Lives
+    // MARK: - Crashes and restarts
 
     mutating func crash() {
         guard life != .down else { return }
@@ -149,12 +149,11 @@ struct ScriptNode {
         machine = fallback ?? machine
         machine = machine.rewound(to: persisted) ?? machine
         fallback = nil
-        // What it would start from is there to be looked at; if it could not start, that is told
-        // when it shall.
+        // Restore now so that expectations can inspect the durable state. A failure is reported at the restart.
         try? restore()
     }
 
-    /// Starts from what is durable, with the state machine where it is, or at an index.
+    /// Restarts from the durable state, with the state machine at its durable index or at `index`.
     mutating func restart(applied index: LogIndex?) throws(ScriptFault) {
         crash()
         if let index {
@@ -219,7 +218,7 @@ struct ScriptNode {
         disk.enqueue(effects.persist)
         var following: [Input] = effects.load.map { .entriesLoaded(load($0)) }
         for peer in effects.takeSnapshots { following.append(takeSnapshot(for: peer)) }
-        // All of what was asked for came with the offer, or it can't be had.
+        // A snapshot's whole state arrives with its offer, so a fetch succeeds or fails immediately.
         following += effects.fetches.map { fetch in
             arrived[fetch.last] == nil
                 ? .snapshotFetchFailed(fetch.last) : .snapshotFetched(fetch.last)
@@ -241,7 +240,7 @@ struct ScriptNode {
         return [.applied(through: last.index)]
     }
 
-    /// Makes the oldest write durable, and lets go what waited for it.
+    /// Makes the oldest write durable, and sends the messages that waited for it.
     private mutating func completeWrite(_ report: inout ScriptNodeReport) -> Ticket? {
         guard let batch = disk.completeOldest() else { return nil }
         if batch.install != nil { fallback = nil }
@@ -250,7 +249,7 @@ struct ScriptNode {
         return batch.ticket
     }
 
-    /// From here on the state is the snapshot's, but a crash would still find the old one.
+    /// Switches to the snapshot's state, and keeps the old state in case of a crash before the install is durable.
     private mutating func beginInstall(_ install: SnapshotInstall?) {
         guard let install, let state = arrived[install.last] else { return }
         fallback = fallback ?? machine

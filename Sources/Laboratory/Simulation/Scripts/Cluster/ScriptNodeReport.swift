@@ -1,6 +1,6 @@
 import Raft
 
-/// What came of a node's step.
+/// The messages, writes, events and outcomes that a node's step produced.
 struct ScriptNodeReport {
     var packets: [ScriptPacket] = []
     var written: [PersistBatch] = []
@@ -9,8 +9,8 @@ struct ScriptNodeReport {
     var reads: [ReadOutcome] = []
     var transfers: [TransferOutcome] = []
     var memberships: [MembershipOutcome] = []
-    /// What no sound core does.
+    /// A description of behaviour that no correct core would show.
     var fault: String?
-    /// Inputs and effects in words; nil unless somebody wants to read them.
+    /// The trace of inputs and effects, or nil if tracing is off.
     var trace: [String]?
 }

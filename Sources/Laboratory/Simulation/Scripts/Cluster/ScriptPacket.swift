@@ -1,6 +1,6 @@
 import Raft
 
-/// A message on its way; a snapshot has the state with it, which a transport would carry beside it.
+/// A message in flight, together with the state if it offers a snapshot, which a real transport would send separately.
 struct ScriptPacket {
     let envelope: Envelope
     var state: ScriptMachine?

@@ -1,8 +1,8 @@
 import Raft
 
-/// What was asked of nodes, and what they answered.
+/// The requests that a script has made to nodes, and their outcomes.
 struct ScriptRequests {
-    /// A proposal by its label.
+    /// A labelled proposal.
     struct Proposal {
         enum Outcome: Hashable {
             case pending
@@ -11,14 +11,14 @@ struct ScriptRequests {
             case committed
         }
 
-        /// The place of the node that took it, and how often that had started.
+        /// The index of the node that received the proposal, whose start count at that time is `start`.
         let node: Int
         let start: Int
         var position: LogPosition?
         var outcome = Outcome.pending
     }
 
-    /// A linearizable read by its label.
+    /// A labelled linearizable read.
     struct Read {
         enum Outcome: Hashable {
             case pending
@@ -28,19 +28,19 @@ struct ScriptRequests {
 
         let node: Int
         let start: Int
-        /// Confirmed, and served once it is applied.
+        /// The confirmed read index, which the node must apply before it serves the read.
         var index: LogIndex?
         var outcome = Outcome.pending
     }
 
-    /// What became of the last request at once.
+    /// The immediate result of the last request.
     enum Last: Hashable {
         case accepted
         case refused(String)
     }
 
     private(set) var last: Last?
-    /// Whether the last request is being made: only what is answered now is answered at once.
+    /// Whether a request is being submitted, so that a failure counts as its immediate result.
     private var isRequesting = false
     private(set) var proposals: [String: Proposal] = [:]
     private(set) var reads: [String: Read] = [:]
@@ -53,7 +53,7 @@ struct ScriptRequests {
         return tokens
     }
 
-    /// A request begins, accepted unless the node says otherwise before it ends.
+    /// Starts a request, which counts as accepted unless the node refuses it before `end()`.
     mutating func begin() {
         last = .accepted
         isRequesting = true
@@ -75,7 +75,7 @@ struct ScriptRequests {
         reads[label] = Read(node: node, start: start)
     }
 
-    /// Nobody was there to take it.
+    /// Marks a proposal as refused because its node isn't running.
     mutating func refuse(proposal token: ProposalToken) {
         guard let label = proposalLabels[token] else { return }
         proposals[label]?.outcome = .refused
@@ -86,7 +86,7 @@ struct ScriptRequests {
         reads[label]?.outcome = .failed
     }
 
-    // MARK: - What nodes answer
+    // MARK: - Outcomes
 
     mutating func note(_ report: ScriptNodeReport, of node: ScriptNode, at slot: Int) {
         for outcome in report.proposals { note(outcome) }
@@ -107,7 +107,7 @@ struct ScriptRequests {
         settleReads(node, slot)
     }
 
-    /// A read is served by a state that has applied what was confirmed.
+    /// Marks the reads as served whose read index the node has applied.
     private mutating func settleReads(_ node: ScriptNode, _ slot: Int) {
         for label in reads.keys {
             guard let read = reads[label], read.outcome == .pending, read.node == slot,
@@ -136,18 +136,18 @@ struct ScriptRequests {
         case .confirmed(let index):
             if let label { reads[label]?.index = index }
         case .failed(let reason):
-            // A read that fails later was accepted all the same.
+            // A read that fails later still counts as accepted at submission.
             if isRequesting { answer(.refused("\(reason)")) }
             if let label { reads[label]?.outcome = .failed }
         }
     }
 
-    /// A leader answers what has committed; one that loses its place says that the rest is unknown.
+    /// Marks a node's pending proposals as committed, or as unknown if the node has lost its leadership.
     private mutating func settle(_ events: [Event], _ node: ScriptNode, _ slot: Int) {
         let loss = events.lazy.compactMap { event in
             if case .leadershipLost(_, let reason) = event { reason } else { nil }
         }.first
-        // Only a removed leader learns of commits in the very step in which it goes.
+        // Only a removed leader learns of commits in the same step in which it steps down.
         let learns = loss == nil || loss == .removed
         for label in proposals.keys {
             guard let proposal = proposals[label], proposal.outcome == .pending,

@@ -1,6 +1,6 @@
 import Raft
 
-/// Inputs and effects in words, for `--trace`.
+/// Formats a core's inputs and effects for `--trace`.
 enum ScriptTrace {
     static func lines(_ id: NodeID, _ inputs: [Input], _ effects: Effects) -> [String] {
         inputs.map { "\(id) < \(words($0))" } + words(effects).map { "\(id) > \($0)" }
@@ -90,7 +90,7 @@ enum ScriptTrace {
 }
 
 extension FatalViolation {
-    /// Why a node stopped, in one word.
+    /// The script keyword for the reason why a node halted.
     var keyword: String {
         switch self {
         case .storageFailed: "storage-failed"

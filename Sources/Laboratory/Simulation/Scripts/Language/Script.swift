@@ -2,26 +2,25 @@ import Raft
 
 /// A file of scenarios, parsed and checked.
 package struct Script: Sendable {
-    /// The file, as it was named.
+    /// The file's name as the user gave it.
     package var file: String
-    /// What is in it.
     var scenarios: [Scenario]
 
-    /// A world of its own, and what is done to it.
+    /// An independent cluster and the commands that are run on it.
     struct Scenario {
         var title: String?
         var lines: [Line]
     }
 
-    /// One command with its place, for whoever must be told about it.
+    /// One command, with its line number and text for error messages.
     struct Line {
         let number: Int
-        /// As it was written, without a comment.
+        /// The line as it was written, without its comment.
         let text: String
         let command: Command
     }
 
-    /// What a line may say.
+    /// The kinds of command that a line can hold.
     enum Command {
         case setup(ScriptSetup)
         case step(ScriptStep)
@@ -31,7 +30,7 @@ package struct Script: Sendable {
     }
 }
 
-/// What `show` prints.
+/// The subject of a `show` command.
 enum ScriptShow: Hashable {
     case nodes([ScriptNodes])
     case network

@@ -1,13 +1,12 @@
-/// A script is wrong: nothing of it runs.
+/// An error in a script, which prevents the whole script from running.
 package struct ScriptError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// The file, as it was named.
+    /// The file's name as the user gave it.
     package var file: String
-    /// The line, from 1.
+    /// The line number, counted from 1.
     package var line: Int
-    /// What is wrong there.
     package var message: String
 
-    /// Written `FILE:LINE: MESSAGE`, as compilers do.
+    /// The error in the compilers' format, `FILE:LINE: MESSAGE`.
     package var description: String { "\(file):\(line): \(message)" }
 }
 

@@ -1,6 +1,6 @@
 import Raft
 
-/// What is looked at, and what it should be.
+/// The condition of an `expect` command.
 enum ScriptExpectation {
     case role([ScriptNodes], Role)
     case leader(Leader)
@@ -31,7 +31,7 @@ enum ScriptExpectation {
         case anybody
     }
 
-    /// The parts of a configuration, each a set.
+    /// The expected members of each part of a configuration, in any order.
     struct Members {
         var voters: [ScriptNodes] = []
         var outgoing: [ScriptNodes] = []
@@ -54,7 +54,7 @@ enum ScriptExpectation {
 }
 
 extension Role {
-    /// The role as scripts call it.
+    /// The role's keyword in scripts.
     var keyword: String {
         switch self {
         case .follower: "follower"

@@ -29,7 +29,8 @@ enum ScriptKeywords {
     private static let tables = ["quorum confchange from joint votes simple leave error"]
     private static let connectives = ["all none any as at to yes no"]
 
-    /// A lower-case letter, then letters, digits and `-`, and no word of the language.
+    /// Validates a name, which starts with a lower-case letter, continues with letters, digits and `-`, and isn't a
+    /// keyword.
     static func name(_ text: String) throws(ScriptLineError) -> NodeID {
         guard let first = text.utf8.first, (0x61...0x7A).contains(first) else {
             throw ScriptLineError("\"\(text)\" is no name: names start with a lower-case letter")

@@ -1,8 +1,8 @@
-/// Cuts a line into tokens; spaces, and everything after a `#` outside strings, mean nothing.
+/// Splits a line into tokens, ignoring spaces and any comment that starts with a `#` outside a string.
 struct ScriptLexer {
     private let bytes: [UInt8]
     private var slot = 0
-    /// Where the comment starts, or the line ends.
+    /// The offset at which the comment starts, or else at which the line ends.
     private(set) var end: Int
 
     init(_ bytes: [UInt8]) {
@@ -78,7 +78,7 @@ struct ScriptLexer {
         return String(decoding: bytes[start..<slot], as: UTF8.self)
     }
 
-    /// A `-` belongs to a word, but not the one of an arrow.
+    /// Returns whether a byte continues a word, which a `-` does unless it starts the arrow `->`.
     private func isInWord(at slot: Int) -> Bool {
         let byte = bytes[slot]
         guard byte == UInt8(ascii: "-") else { return Self.isLetter(byte) || Self.isDigit(byte) }

@@ -1,8 +1,8 @@
 import Raft
 
-/// The kinds of messages, by the names that scripts use.
+/// The kinds of Raft message, by their names in scripts.
 ///
-/// A snapshot is answered by an `append-reply`: it says the same, how far the logs agree.
+/// A snapshot's reply appears as an `append-reply`, because both say how far the logs match.
 enum ScriptMessageKind: String, CaseIterable {
     case vote = "vote"
     case voteReply = "vote-reply"
@@ -15,7 +15,7 @@ enum ScriptMessageKind: String, CaseIterable {
     case timeoutNow = "timeout-now"
     case snapshot = "snapshot"
 
-    /// The fields that may be named with it.
+    /// The fields that a script may name for this kind of message.
     var fields: [ScriptField] {
         switch self {
         case .vote, .preVote: [.term, .last, .forced]
@@ -42,17 +42,17 @@ enum ScriptField: String, CaseIterable {
     case forced = "forced"
 }
 
-/// What a field holds.
+/// The value of a message field.
 enum ScriptValue: Hashable {
     case number(UInt64)
     case position(LogPosition)
-    /// Terms of entries.
+    /// The terms of a list of entries.
     case terms([Term])
     case flag(Bool)
 }
 
 extension ScriptValue: CustomStringConvertible {
-    /// The value as a script writes it.
+    /// The value in script syntax.
     var description: String {
         switch self {
         case .number(let value): String(value)
@@ -63,7 +63,7 @@ extension ScriptValue: CustomStringConvertible {
     }
 }
 
-/// One field as a script compares it.
+/// A condition on one field of a message.
 struct ScriptFieldMatch: Hashable {
     let field: ScriptField
     let bound: ScriptBound
@@ -77,7 +77,7 @@ struct ScriptFieldMatch: Hashable {
     }
 }
 
-/// Some messages, told by their kind and fields.
+/// A pattern that matches messages by their kind and fields.
 struct ScriptMessagePattern: Hashable {
     let kind: ScriptMessageKind
     let fields: [ScriptFieldMatch]

@@ -1,20 +1,20 @@
 import Raft
 
-/// How a script points at nodes.
+/// A script's reference to one or more nodes.
 enum ScriptNodes: Hashable {
     /// Every node of the scenario.
     case all
-    /// The leader of the highest term.
+    /// The running leader with the highest term.
     case leader
-    /// This one.
+    /// The node with this name.
     case named(NodeID)
 }
 
-/// How a script points at directed links; `*` is any node.
+/// A script's reference to directed links, where `*` stands for any node.
 struct ScriptLinks: Hashable {
     let from: ScriptEndpoint
     let to: ScriptEndpoint
-    /// Whether the other direction is meant too.
+    /// Whether the reference includes the opposite direction.
     let isBothWays: Bool
 }
 
@@ -25,7 +25,7 @@ enum ScriptEndpoint: Hashable {
     case named(NodeID)
 }
 
-/// A number that is expected, perhaps as a bound.
+/// An expected number, which may be exact or a bound.
 struct ScriptNumber: Hashable {
     let bound: ScriptBound
     let value: UInt64
@@ -39,7 +39,7 @@ struct ScriptNumber: Hashable {
     }
 }
 
-/// What an expected number is.
+/// Whether an expected number is exact, a minimum or a maximum.
 enum ScriptBound: Hashable {
     case exactly
     case atLeast

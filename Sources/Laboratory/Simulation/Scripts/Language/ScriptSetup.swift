@@ -1,10 +1,10 @@
 import Raft
 
-/// What is so before the first step.
+/// A command that describes the cluster before the first step.
 enum ScriptSetup {
-    /// The first configuration.
+    /// The voters and learners of the initial configuration.
     case nodes([NodeID], learners: [NodeID])
-    /// Nodes of no configuration.
+    /// Nodes that exist but are not members yet.
     case spare([NodeID])
     case log([ScriptNodes], after: LogPosition, terms: [Term])
     case term([ScriptNodes], Term)

@@ -1,15 +1,15 @@
 import Raft
 
-/// What moves the world.
+/// A command that advances the scenario.
 enum ScriptStep {
-    // time
+    // Time.
     case tick([ScriptNodes], Int)
     case heartbeat([ScriptNodes])
     case timeout([ScriptNodes])
     case campaign([ScriptNodes])
     case lapse([ScriptNodes])
 
-    // network
+    // The network.
     case deliver([ScriptLinks], limit: Int)
     case stabilize
     case converge(turnsMax: Int)
@@ -22,29 +22,29 @@ enum ScriptStep {
     case partition([[ScriptNodes]])
     case heal([ScriptLinks], [ScriptNodes])
 
-    // disk and state machine
+    // Disks and state machines.
     case mode(ScriptMode, isManual: Bool, [ScriptNodes])
     case deliverMode(isManual: Bool)
     case persist([ScriptNodes], limit: Int)
     case persistFail([ScriptNodes])
-    /// Up to an index; if that is applied already, so many entries; all if nil.
+    /// Applies all entries, or those up to an index, or that many entries if the index is already applied.
     case apply([ScriptNodes], LogIndex?)
     case crash([ScriptNodes])
     case restart([ScriptNodes], applied: LogIndex?)
     case compact([ScriptNodes], through: LogIndex)
 
-    // what is asked and made up
+    // Requests and injected messages.
     case request(ScriptNodes, ScriptRequest)
     case inject(from: ScriptNodes, to: ScriptNodes, ScriptMadeUp)
 }
 
-/// What works by itself, or waits for a hand.
+/// An activity of a node that is either automatic or controlled by the script.
 enum ScriptMode {
     case persist
     case apply
 }
 
-/// What a client or an admin asks of a node.
+/// A request from a client or an administrator to a node.
 enum ScriptRequest {
     case propose(String, label: String?)
     case read(label: String?)
@@ -52,7 +52,7 @@ enum ScriptRequest {
     case change(ScriptChange)
 }
 
-/// A change of members; nodes may be named by role until it is made.
+/// A membership change, whose node references (such as `leader`) are resolved when it runs.
 enum ScriptChange {
     case add(ScriptNodes)
     case remove(ScriptNodes)
@@ -62,7 +62,7 @@ enum ScriptChange {
     case exactly(voters: [ScriptNodes], learners: [ScriptNodes])
 }
 
-/// A message that nobody sent.
+/// A message that the script injects, which no node sent.
 struct ScriptMadeUp {
     let kind: ScriptMessageKind
     let values: [ScriptField: ScriptValue]

@@ -1,10 +1,10 @@
 import Raft
 
-/// A line of a table: a pure function, what goes in, what should come out.
+/// A table-driven test line, which gives the inputs and the expected result of a pure function.
 enum ScriptTable {
-    /// What is committed, given what each voter holds.
+    /// The expected commit index, given each voter's match index.
     case commit(voters: [UInt64], joint: [UInt64], match: [UInt64?], UInt64)
-    /// How an election stands, given each voter's answer.
+    /// The expected election result, given each voter's vote.
     case vote(voters: [UInt64], joint: [UInt64], votes: [Bool?], ElectionKeyword)
     case change(Configuration, Change, [ConfigurationEdit], MembersOrError)
 
@@ -26,7 +26,7 @@ enum ScriptTable {
     }
 }
 
-/// A configuration as tables write it.
+/// A configuration as table lines write it, with numeric node ids.
 struct TableMembers: Hashable {
     var voters: Set<UInt64> = []
     var outgoing: Set<UInt64> = []

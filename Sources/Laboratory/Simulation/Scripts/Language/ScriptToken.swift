@@ -1,10 +1,10 @@
-/// The smallest parts of a line.
+/// A token of a script line.
 enum ScriptToken: Hashable {
-    /// A letter, then letters, digits and `-`.
+    /// A letter followed by letters, digits and `-`.
     case word(String)
     /// Decimal digits.
     case number(UInt64)
-    /// What stood between quotation marks.
+    /// The text between quotation marks.
     case string(String)
     /// One of `-> <-> >= <= = ( ) , | * @ _`.
     case sign(Sign)
@@ -26,7 +26,7 @@ enum ScriptToken: Hashable {
 }
 
 extension ScriptToken: CustomStringConvertible {
-    /// The token as it may be written.
+    /// The token in script syntax.
     var description: String {
         switch self {
         case .word(let text): text
@@ -36,7 +36,7 @@ extension ScriptToken: CustomStringConvertible {
         }
     }
 
-    /// A text between quotation marks, as a script writes it.
+    /// Quotes and escapes a text in script syntax.
     static func quoted(_ text: String) -> String {
         let inside = text.map { character in
             switch character {

@@ -11,7 +11,7 @@ extension ScriptParser {
         return kind
     }
 
-    /// Whether a field comes next: a word with a comparison behind it.
+    /// Returns whether a field comes next, which is a word followed by a comparison sign.
     static func isAtField(_ reader: TokenReader) -> Bool {
         guard case .word? = reader.peek(), case .sign(let sign)? = reader.peek(1) else {
             return false
@@ -19,7 +19,7 @@ extension ScriptParser {
         return sign == .equals || sign == .atLeast || sign == .atMost
     }
 
-    /// `FIELD=VALUE`; numbers may be bounds, `FIELD>=VALUE`.
+    /// Parses `FIELD=VALUE`, or for a number also `FIELD>=VALUE` and `FIELD<=VALUE`.
     static func fieldMatch(
         of kind: ScriptMessageKind,
         _ reader: inout TokenReader

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptParser {
-    /// A request, or a message that nobody sent; nil if the word is neither.
+    /// Parses a request or an injected message, or returns nil if `word` starts neither.
     static func request(
         _ word: String,
         _ reader: inout TokenReader

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptParser {
-    /// A command that says what is so before the first step; nil if the word is none.
+    /// Parses a set-up command, or returns nil if `word` doesn't start one.
     static func setup(
         _ word: String,
         _ reader: inout TokenReader
@@ -38,7 +38,7 @@ extension ScriptParser {
         }
     }
 
-    /// `TERM…`, or `after 5@2 TERM…`.
+    /// Parses a log, written as `TERM…` or as `after 5@2 TERM…`.
     static func logContent(
         _ reader: inout TokenReader
     ) throws(ScriptLineError) -> (after: LogPosition, terms: [Term]) {

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptParser {
-    /// A command that moves the world; nil if the word is none.
+    /// Parses a step, or returns nil if `word` doesn't start one.
     static func step(
         _ word: String,
         _ reader: inout TokenReader

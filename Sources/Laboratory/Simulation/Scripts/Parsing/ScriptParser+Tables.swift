@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptParser {
-    /// `quorum commit voters=… joint=… match=… -> N`, or `quorum vote … votes=… -> WORD`.
+    /// Parses `quorum commit voters=… joint=… match=… -> N`, or `quorum vote … votes=… -> WORD`.
     static func quorum(_ reader: inout TokenReader) throws(ScriptLineError) -> ScriptTable {
         let isCommit = reader.take("commit")
         if !isCommit { try reader.require("vote") }
@@ -30,7 +30,7 @@ extension ScriptParser {
         return .commit(voters: voters, joint: joint, match: match, result)
     }
 
-    /// `confchange from voters=… apply simple|joint|leave CHANGE… -> voters=… | error`.
+    /// Parses `confchange from voters=… apply simple|joint|leave CHANGE… -> voters=… | error`.
     static func configurationChange(
         _ reader: inout TokenReader
     ) throws(ScriptLineError) -> ScriptTable {

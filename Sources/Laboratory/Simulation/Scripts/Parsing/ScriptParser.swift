@@ -1,6 +1,6 @@
 import Raft
 
-/// Turns the bytes of a file into scenarios; every wrong line is told, not only the first.
+/// Parses the bytes of a file into scenarios, and reports every invalid line rather than only the first.
 struct ScriptParser {
     let file: String
     let limits: ScriptLimits
@@ -17,7 +17,7 @@ struct ScriptParser {
             reportError("a script has at most \(limits.fileBytesMax) bytes", line: 1)
             return Script(file: file, scenarios: [])
         }
-        // Some editors put a mark at the beginning that says nothing.
+        // Skip the byte order mark that some editors write.
         let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
         let content = bytes.starts(with: mark) ? bytes[mark.count...] : bytes[...]
         let lines = content.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)

@@ -1,6 +1,6 @@
 import Raft
 
-/// Takes a line's tokens one after the other.
+/// Reads a line's tokens in order.
 struct TokenReader {
     private let tokens: [ScriptToken]
     private var slot = 0
@@ -23,7 +23,7 @@ struct TokenReader {
         return token
     }
 
-    /// Ends a command: anything more is too much.
+    /// Throws if any token remains after the command.
     func end() throws(ScriptLineError) {
         guard let token = peek() else { return }
         throw ScriptLineError("unexpected \(token)")
@@ -37,7 +37,7 @@ struct TokenReader {
         return text
     }
 
-    /// Takes the word if it is the next one.
+    /// Consumes `word` if it is the next token, and returns whether it did.
     mutating func take(_ word: String) -> Bool {
         guard peek() == .word(word) else { return false }
         slot += 1
@@ -64,7 +64,7 @@ struct TokenReader {
         return text
     }
 
-    /// Something else stands where this should.
+    /// Returns the error for a next token that isn't the expected `what`.
     func missing(_ what: String) -> ScriptLineError {
         guard let token = peek() else { return ScriptLineError("expected \(what) at the end") }
         return ScriptLineError("expected \(what) instead of \(token)")
@@ -91,7 +91,7 @@ struct TokenReader {
         return value
     }
 
-    /// A count at the end of a command; everything if there is none.
+    /// Reads an optional count at the end of a command, which by default is unlimited.
     mutating func count(
         _ what: String,
         max: UInt64? = nil,
@@ -100,7 +100,7 @@ struct TokenReader {
         isAtEnd ? other : Int(try number(what, max: max))
     }
 
-    /// A number that is expected, perhaps as a bound.
+    /// Reads an expected number, which may be preceded by `>=` or `<=`.
     mutating func expectedNumber(_ what: String) throws(ScriptLineError) -> ScriptNumber {
         let bound: ScriptBound =
             if take(.atLeast) { .atLeast } else if take(.atMost) { .atMost } else { .exactly }
@@ -119,7 +119,7 @@ struct TokenReader {
         return LogPosition(index: LogIndex(index), term: Term(try number("a term")))
     }
 
-    /// What stands between parentheses, with commas between.
+    /// Reads a comma-separated list in parentheses.
     mutating func set<Item>(
         _ item: (inout TokenReader) throws(ScriptLineError) -> Item
     ) throws(ScriptLineError) -> [Item] {
@@ -133,7 +133,7 @@ struct TokenReader {
 
     // MARK: - Nodes and links
 
-    /// Node by node, as long as the next word points at any; stops before the words given.
+    /// Reads node references for as long as words follow, and stops before any of `stops`.
     mutating func nodes(before stops: String...) throws(ScriptLineError) -> [ScriptNodes] {
         var found: [ScriptNodes] = []
         while case .word(let text)? = peek(), !stops.contains(text) {
@@ -142,7 +142,7 @@ struct TokenReader {
         return found
     }
 
-    /// One node at least.
+    /// Reads one or more node references, and stops before any of `stops`.
     mutating func someNodes(before stops: [String] = []) throws(ScriptLineError) -> [ScriptNodes] {
         var found: [ScriptNodes] = []
         while case .word(let text)? = peek(), !stops.contains(text) {
@@ -152,7 +152,7 @@ struct TokenReader {
         return found
     }
 
-    /// All nodes up to the line's last word, which is left; one at least.
+    /// Reads one or more node references, and leaves the line's last token unread.
     mutating func nodesBeforeLastWord() throws(ScriptLineError) -> [ScriptNodes] {
         var found: [ScriptNodes] = []
         while slot + 1 < tokens.count { found.append(try anyNodes()) }
@@ -164,7 +164,7 @@ struct TokenReader {
         take("all") ? .all : try node()
     }
 
-    /// Exactly one node.
+    /// Reads a reference to exactly one node.
     mutating func node() throws(ScriptLineError) -> ScriptNodes {
         take("leader") ? .leader : .named(try name("a node"))
     }
@@ -174,7 +174,7 @@ struct TokenReader {
         return try ScriptKeywords.name(text)
     }
 
-    /// Whether a link comes next: an arrow follows one token.
+    /// Whether a link comes next, which starts with `*` or with a token followed by an arrow.
     var isAtLink: Bool {
         peek() == .sign(.star) || peek(1) == .sign(.to) || peek(1) == .sign(.both)
     }

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScenarioRun {
-    /// Looks whether an expectation holds now.
+    /// Evaluates an expectation against the cluster's current state.
     func check(
         at expectation: ScriptExpectation,
         in cluster: ScriptCluster
@@ -32,7 +32,7 @@ extension ScenarioRun {
 }
 
 extension ScriptCluster {
-    /// Looks at each node meant.
+    /// Evaluates `body` for each of the named nodes, and combines the verdicts.
     func each(
         _ nodes: [ScriptNodes],
         _ body: (ScriptNode) throws(ScriptFault) -> ScriptVerdict
@@ -43,7 +43,7 @@ extension ScriptCluster {
         }
     }
 
-    /// Looks at each node meant that runs; one that doesn't is none of what is asked.
+    /// Evaluates `body` for each of the named nodes, where a node that isn't running always fails.
     private func eachRunning(
         _ nodes: [ScriptNodes],
         _ body: (Status) throws(ScriptFault) -> ScriptVerdict
@@ -120,7 +120,7 @@ extension ScriptCluster {
 }
 
 extension ScriptNode {
-    /// Whether it lives, in a word.
+    /// The script keyword for whether the node is running, down or halted.
     var lifeKeyword: String {
         switch life {
         case .running: "running"

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScenarioRun {
-    /// Does a step, and what is delivered by itself after it; fails if a promise was broken.
+    /// Performs a step and any automatic deliveries after it, and throws if an invariant was violated.
     mutating func take(
         _ step: ScriptStep,
         in cluster: inout ScriptCluster
@@ -54,7 +54,7 @@ extension ScenarioRun {
 }
 
 extension ScenarioRun {
-    /// With automatic delivery each single tick is a step of its own.
+    /// Ticks nodes `count` times, and with automatic delivery also delivers all messages after each tick.
     private func tick(
         _ slots: [Int],
         _ count: Int,
@@ -74,14 +74,14 @@ extension ScenarioRun {
 }
 
 extension ScriptCluster {
-    /// Moves the clocks of nodes tick by tick, each node once before any node a second time.
+    /// Ticks nodes `count` times in rounds, so that each node ticks once before any ticks again.
     mutating func tick(_ slots: [Int], _ count: Int) {
         for _ in 0..<count where invariants.violation == nil {
             for slot in slots { input(slot, .tick) }
         }
     }
 
-    /// Lets the long timer fire; a leader ticks until it must have noticed that nobody answers.
+    /// Fires a node's election timeout, or ticks a leader until its quorum check must have run.
     mutating func timeOut(_ slot: Int) {
         if nodes[slot].isLeader {
             tick([slot], 2 * foundation.electionTicks)
@@ -90,7 +90,7 @@ extension ScriptCluster {
         }
     }
 
-    /// Starts a real election; a leader refuses, as it would refuse a request.
+    /// Starts an election without a pre-vote, which counts as a refused request if the node already leads.
     mutating func campaign(_ slot: Int) {
         if nodes[slot].isLeader { requests.answer(.refused("\(names[slot]) leads")) }
         input(slot, .manual(.campaign))

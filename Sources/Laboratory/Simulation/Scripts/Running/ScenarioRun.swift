@@ -1,6 +1,6 @@
 import Raft
 
-/// One scenario on its way, from its set-up to its first failure or its end.
+/// Runs one scenario, from its set-up to its first failure or its end.
 struct ScenarioRun {
     private let scenario: Script.Scenario
     private let isTraced: Bool
@@ -8,7 +8,7 @@ struct ScenarioRun {
     private var foundation: ScriptFoundation
     private var madeCluster: ScriptCluster?
     private var hasStepped = false
-    /// Whether everything is delivered after each step.
+    /// Whether messages wait for a `deliver` command, instead of being delivered after each step.
     var isDeliveryManual = true
     private(set) var expectations = 0
 
@@ -24,7 +24,7 @@ struct ScenarioRun {
         self.emit = emit
     }
 
-    /// Runs to the end, or to the first failure.
+    /// Runs the scenario, and returns its first failure or nil.
     mutating func run(file: String) -> ScriptFailure? {
         for line in scenario.lines {
             if isTraced { emit(.traceLine("\(file):\(line.number): \(line.text)")) }
@@ -42,7 +42,7 @@ struct ScenarioRun {
         switch command {
         case .setup(let setup):
             foundation.take(setup)
-            // A world that was only looked at is made anew.
+            // A cluster that was built only for `expect` or `show` is rebuilt with the new set-up.
             if !hasStepped { madeCluster = nil }
         case .step(let step):
             hasStepped = true
@@ -63,7 +63,7 @@ struct ScenarioRun {
         }
     }
 
-    /// Works on the world, which is made when it is first needed.
+    /// Runs `body` on the cluster, which is built when it is first needed.
     private mutating func change(
         _ body: (inout ScenarioRun, inout ScriptCluster) throws(ScriptFault) -> Void
     ) throws(ScriptFault) {

@@ -1,8 +1,8 @@
-/// How a scenario ended early: which command failed, what was found instead, and how everything stood.
+/// A scenario's failure: the command that failed, what was found instead, and the cluster's state.
 struct ScriptFailure {
     let line: Script.Line
     let found: String
-    /// What `show all` and `show network` print.
+    /// The output of `show all` and `show network` at the time of the failure.
     let view: [String]
 
     func lines(file: String) -> [String] {

@@ -1,7 +1,7 @@
 /// A line that a run prints.
 enum ScriptOutput {
-    /// Printed by `show`, and compared with the golden file.
+    /// A line of a `show` command, which is compared with the golden file.
     case shown(String)
-    /// Printed for people: traces, failures.
+    /// A line of the trace, which is only printed.
     case traceLine(String)
 }

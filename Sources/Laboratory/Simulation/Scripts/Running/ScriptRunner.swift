@@ -1,18 +1,18 @@
 package import Raft
 
-/// Runs checked scripts, one scenario after the other, each to its first failure.
+/// Runs the scenarios of checked scripts in order, each until its first failure.
 package struct ScriptRunner {
     private let isTraced: Bool
     private let knownBug: KnownBug?
     private let print: (String) -> Void
     /// Every line that `show` printed.
     package private(set) var shown: [String] = []
-    /// What was run, and how it went.
+    /// The counts of scenarios, expectations and failures so far.
     package private(set) var tally = ScriptTally()
 
-    /// A runner that hands over line by line what it prints.
+    /// Creates a runner that passes each line of its output to `print`.
     ///
-    /// With a known bug, which scripts should then find, the cores make that mistake.
+    /// `knownBug` switches a bug on in every core, to test that the scripts find it.
     package init(
         isTraced: Bool = false,
         knownBug: KnownBug? = nil,
@@ -46,7 +46,7 @@ package struct ScriptRunner {
         }
     }
 
-    /// Compares what was shown with what once was; a difference is a failure.
+    /// Compares the output of `show` with a golden file, and counts a difference as a failure.
     package mutating func compare(with golden: ScriptGolden) {
         guard let difference = golden.difference(from: shown) else { return }
         print(difference)
@@ -54,21 +54,20 @@ package struct ScriptRunner {
     }
 }
 
-/// Gathers what a scenario shows.
+/// Collects the lines that a scenario's `show` commands print.
 private final class ShownLines {
     var lines: [String] = []
 }
 
-/// What was run, and how it went.
+/// The counts of scenarios, expectations and failures in a run.
 package struct ScriptTally: Hashable, Sendable, CustomStringConvertible {
-    /// Worlds.
     package var scenarios = 0
-    /// Expectations and lines of tables that were looked at.
+    /// The number of expectations and table lines that were checked.
     package var expectations = 0
-    /// Scenarios that failed, and golden files that differ.
+    /// The number of failed scenarios, plus the golden files that differ.
     package var failures = 0
 
-    /// The last line of a run.
+    /// The summary line that ends a run's output.
     package var description: String {
         "\(scenarios) scenarios, \(expectations) expectations, \(failures) failures"
     }

@@ -1,7 +1,7 @@
 import Raft
 
 extension ScriptTable {
-    /// What came out instead of what should; nil if it is the same.
+    /// The actual result if it differs from the expected one, or nil if they are equal.
     var difference: String? {
         switch self {
         case .commit(let voters, let joint, let match, let wanted):
@@ -23,7 +23,7 @@ extension ScriptTable {
         }
     }
 
-    /// The values belong to the ids of `voters`, then to those of `joint` that are not among them.
+    /// Assigns values to ids: first to those of `voters`, then to those of `joint` that aren't in `voters`.
     private static func values<Value>(
         _ values: [Value],
         of voters: [UInt64],
@@ -73,7 +73,7 @@ extension TableMembers: CustomStringConvertible {
         next = ids(configuration.learnersNext)
     }
 
-    /// Each part that is not empty, as a table writes it.
+    /// The non-empty parts of the configuration, in the syntax of table lines.
     var description: String {
         let others = [("outgoing", outgoing), ("learners", learners), ("next", next)]
         return ([("voters", voters)] + others.filter { !$0.1.isEmpty })

@@ -8,7 +8,7 @@ struct ScriptVerdict {
         self.found = found
     }
 
-    /// All of them hold; what was found is said of each.
+    /// Combines the verdicts of all items into one that holds only if all do, and that lists every finding.
     static func all<Item>(
         _ items: [Item],
         _ body: (Item) throws(ScriptFault) -> ScriptVerdict

@@ -1,12 +1,12 @@
 import Raft
 
-/// What `show` prints.
+/// Formats the output of `show` commands.
 enum ScriptView {
     static func nodes(_ cluster: ScriptCluster, _ slots: [Int]) -> [String] {
         slots.map { line(cluster.nodes[$0]) }
     }
 
-    /// One line a message, by sender, then receiver, the oldest first.
+    /// Returns one line for each queued message, ordered by sender, receiver and age.
     static func network(_ cluster: ScriptCluster) -> [String] {
         cluster.network.links.flatMap { link in
             cluster.network.queue(link).map { packet in
@@ -55,7 +55,7 @@ enum ScriptView {
 }
 
 extension ScriptNode {
-    /// The terms of the log in memory, after its snapshot.
+    /// The terms of the log's entries after its snapshot.
     var logTerms: [Term] {
         var terms: [Term] = []
         var index = status.snapshot.index.next

@@ -1,19 +1,19 @@
 import Ledger
 
-/// Which positions had been acknowledged to clients by when.
+/// Records, over time, the highest log position that has been acknowledged to any client.
 struct AckTimeline: Sendable {
     private var steps: [(time: WorldTime, position: Position)] = []
 
     /// The highest position acknowledged so far.
     var highest: Position { steps.last?.position ?? Position(0) }
 
-    /// A client was answered; times never fall.
+    /// Records an acknowledgement, whose time must not be earlier than the previous one's.
     mutating func acknowledge(_ position: Position, at time: WorldTime) {
         guard position > highest else { return }
         steps.append((time, position))
     }
 
-    /// The highest position that had been acknowledged before a moment.
+    /// Returns the highest position that had been acknowledged before `time`.
     func highest(before time: WorldTime) -> Position {
         var low = 0
         var high = steps.count

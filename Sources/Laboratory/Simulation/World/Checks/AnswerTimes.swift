@@ -1,10 +1,11 @@
 import Ledger
 
-/// The earliest and the latest time in any answer: the ledger's time passes no faster than the world's.
+/// Checks from the log times in answers that the ledger's time passes no faster than true time.
 ///
-/// A leap ends holds and forgets answers, but shows only if somebody asks for one of them again.
+/// A leap would expire holds and remembered answers early, which other checks notice only if a client asks for one
+/// again.
 struct AnswerTimes: Sendable {
-    /// What clocks may differ by while they agree.
+    /// The tolerance for the offset between clocks that count as agreeing.
     private static let slack = Span.seconds(10)
 
     private var earliest = UInt64.max
@@ -13,7 +14,7 @@ struct AnswerTimes: Sendable {
     mutating func note(_ time: LogTime, at now: WorldTime) throws(Violation) {
         earliest = min(earliest, time.microseconds)
         latest = max(latest, time.microseconds)
-        // A clock that drifts stays below twice the pace.
+        // Even a drifting clock runs at less than twice the true rate.
         guard latest - earliest <= (2 * now.nanoseconds + Self.slack) / 1_000 else {
             throw Violation(
                 .noLeap,

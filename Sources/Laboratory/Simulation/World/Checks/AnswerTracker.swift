@@ -3,7 +3,7 @@ import Ledger
 /// Records the answer to each request, to check that it is never lost and never changes.
 struct AnswerTracker: Sendable {
     private var answers: [RequestID: Answer] = [:]
-    /// In the order in which they were given for the first time.
+    /// The request ids, in the order in which they were first answered.
     private(set) var ids: [RequestID] = []
 
     func isKnown(_ id: RequestID) -> Bool { answers[id] != nil }
@@ -21,7 +21,7 @@ struct AnswerTracker: Sendable {
         }
     }
 
-    /// At the end, all of them are in the ledger as they were given.
+    /// Checks at the end of a run that the ledger remembers every answer exactly as it was given.
     func check(_ state: SimulatedLedgerState) throws(Violation) {
         for id in ids {
             let remembered = state.rememberedAnswer(id)?.answer

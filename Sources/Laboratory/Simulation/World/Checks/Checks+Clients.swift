@@ -2,9 +2,9 @@ import Histories
 import Ledger
 import Raft
 
-/// What clients are told, and what the ledger says of itself.
+/// The checks of the answers that clients receive, and of the ledger's own invariants.
 extension Checks {
-    /// A client gets an answer: the same as ever, and after all that was known before it asked.
+    /// Checks that an answer equals any earlier one, and follows everything acknowledged before its request.
     mutating func answered(
         _ intent: ClientIntent,
         _ answer: Answer,
@@ -33,7 +33,7 @@ extension Checks {
         acknowledged.acknowledge(position, at: now)
     }
 
-    /// A read shows what it promised, and is no older than it claims.
+    /// Checks that a read meets its consistency level and its reported staleness bound.
     func read(
         _ position: Position,
         _ promise: ReadPromise,
@@ -65,7 +65,7 @@ extension Checks {
         }
     }
 
-    /// The whole ledger, row by row: costs time, so only now and then.
+    /// Audits every row of a ledger, which is slow and so is done only occasionally.
     func audit(_ state: SimulatedLedgerState, of node: SimulatedNode) throws(Violation) {
         if let first = LedgerAudit.check(state.rows).first {
             throw Violation(.ledger, "on \(node.id): \(first)")

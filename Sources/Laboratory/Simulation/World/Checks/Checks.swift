@@ -4,10 +4,10 @@ import Raft
 import RaftLog
 import Replica
 
-/// Everything that must hold after every step, and what is known from the steps before.
+/// The invariants that are checked after every step of the cluster simulation, with the history that they need.
 ///
-/// Only what a step changed is looked at: a whole comparison of all nodes each time would be as
-/// sharp, and a thousand times slower.
+/// Only what a step changed is examined. Comparing all nodes in full would find the same bugs, a thousand times more
+/// slowly.
 struct Checks {
     private(set) var registry = LogRegistry()
     private(set) var committed: CommittedLog
@@ -25,14 +25,14 @@ struct Checks {
         holds = HoldTracker(driftPPM: driftPPM)
     }
 
-    // MARK: - What a node writes
+    // MARK: - Writes
 
     mutating func issued(_ batch: PersistBatch, by node: SimulatedNode) throws(Violation) {
         try checkConfigurations(in: batch, of: node)
         try node.record.issue(batch, &registry, committed)
     }
 
-    /// A leader changes members only when the last change has committed (rule 8).
+    /// Checks that a leader changes members only after the previous change has committed (rule 8).
     private func checkConfigurations(
         in batch: PersistBatch,
         of node: SimulatedNode
@@ -64,9 +64,8 @@ struct Checks {
         node.record.becameDurable(through: ticket)
     }
 
-    /// A node found its log again.
-    ///
-    /// - Returns: How many writes were lost that had been issued and never reported as durable.
+    /// Checks the log that a node recovered at its start.
+    /// - Returns: The number of writes that were lost, all of which were issued but never reported as durable.
     mutating func recovered(_ node: SimulatedNode, _ log: LogStorage) throws(Violation) -> Int {
         let found = log.recovered
         var hash = committed.trail.hash(at: found.base.index)
@@ -96,9 +95,9 @@ struct Checks {
         )
     }
 
-    // MARK: - What a node says
+    // MARK: - Messages
 
-    /// Votes and acknowledgements leave only when what they promise is durable.
+    /// Checks that a node sends a vote or an acknowledgement only after making it durable.
     func sends(_ envelope: Envelope, _ node: SimulatedNode) throws(Violation) {
         switch envelope.message {
         case .voteReply(let reply) where reply.isGranted:
@@ -135,7 +134,7 @@ struct Checks {
         try node.record.voted(for: candidate, in: term)
     }
 
-    // MARK: - Where a node stands
+    // MARK: - Status after a turn
 
     mutating func turnEnded(
         _ node: SimulatedNode,
@@ -187,13 +186,13 @@ struct Checks {
         node.record.applied = status.appliedIndex
     }
 
-    /// The first to know of a commit is a leader, and then it is on the disks of a quorum already.
+    /// Checks that the first node to commit an entry is a leader, and that a quorum already has the entry on disk.
     private func checkQuorum(
         _ node: SimulatedNode,
         _ status: Status,
         _ nodes: [SimulatedNode]
     ) throws(Violation) {
-        // One that is removed may have stepped down in the very step.
+        // A leader that was removed may have stepped down in this same step.
         guard status.role == .leader || leaders[status.term] == node.id else {
             throw Violation(.durableQuorum, "\(node.id) commits first and does not lead")
         }
@@ -210,7 +209,7 @@ struct Checks {
             ($0.forgotten ?? $0.record.durable.log).hash(at: index) == hash
         }.map(\.id)
         var deciders = [status.configuration.configuration]
-        // One that the leader appended later in the same turn had no say yet.
+        // A configuration that the leader appended later in the same turn didn't decide this commit.
         if status.configuration.index > index, let before = node.record.configuration {
             deciders.append(before)
         }

@@ -1,13 +1,13 @@
 import Ledger
 import Raft
 
-/// The one log that the cluster has committed, as far as any node has known it to be.
+/// The cluster's committed log, up to the highest index that any node has known to be committed.
 struct CommittedLog: Sendable {
     private(set) var trail = LogTrail()
     private(set) var entries: [Entry] = []
-    /// In which term each entry became known as committed for the first time.
+    /// For each entry, the term in which it was first known to be committed.
     private var committedIn: [Term] = []
-    /// The configurations in it, but for the one that the cluster began with.
+    /// The committed configurations, not including the bootstrap configuration.
     private(set) var configurations: [LoggedConfiguration] = []
     private let bootstrapConfiguration: Configuration
 
@@ -15,7 +15,7 @@ struct CommittedLog: Sendable {
         self.bootstrapConfiguration = bootstrapConfiguration
     }
 
-    /// The latest configuration.
+    /// The latest committed configuration.
     var configuration: Configuration {
         configurations.last?.configuration ?? bootstrapConfiguration
     }
@@ -25,9 +25,8 @@ struct CommittedLog: Sendable {
 
     var lastIndex: LogIndex { trail.lastIndex }
 
-    /// A node's log is committed up to an index.
-    ///
-    /// - Returns: Whether that was news.
+    /// Checks a node's committed prefix against this log, and extends this log if the node has committed more.
+    /// - Returns: Whether this log grew.
     mutating func extend(
         through index: LogIndex,
         of log: LogTrail,
@@ -54,14 +53,15 @@ struct CommittedLog: Sendable {
         return true
     }
 
-    /// Below its level a member may run a program that can't read a paced entry.
+    /// Checks that no paced entry is committed below the feature version for it, where a member may be unable to read
+    /// it.
     private func checkPace(of entry: Entry) throws(Violation) {
         guard !pacesExpiry, (try? LedgerEntry.decode(entry.payload.span.bytes))?.pacesExpiry == true
         else { return }
         throw Violation(.levels, "\(entry.index) is paced at level \(configuration.level)")
     }
 
-    /// Two configurations in a row must have a voter in common in any two of their majorities.
+    /// Checks a configuration change, in which any majorities of the old and the new configuration must overlap.
     private mutating func change(to entry: Entry) throws(Violation) {
         guard let logged = LoggedConfiguration(entry) else {
             throw Violation(.oneChange, "the configuration at \(entry.index) can't be read")
@@ -109,9 +109,9 @@ struct CommittedLog: Sendable {
         return entries.indices.contains(offset) ? entries[offset] : nil
     }
 
-    /// A new leader must have everything that was committed in earlier terms.
+    /// Checks that a new leader has every entry that was committed in earlier terms.
     func check(leader log: LogTrail, of term: Term) throws(Violation) {
-        // Terms of commitment never fall along the log.
+        // A binary search works because `committedIn` never decreases.
         var low = 0
         var high = committedIn.count
         while low < high {

@@ -1,6 +1,6 @@
 import Ledger
 
-/// The digest of the ledger after each entry, as the first node that got there had it.
+/// The ledger's digest after each entry, as computed by the first node that applied the entry.
 struct DigestTable: Sendable {
     private var digests: [UInt64?] = []
 

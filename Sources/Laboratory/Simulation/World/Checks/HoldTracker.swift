@@ -2,7 +2,7 @@ import Ledger
 
 /// Checks how long holds last, measured from the client's request to the end of the hold.
 struct HoldTracker: Sendable {
-    /// One version of a hold: each change begins another.
+    /// Identifies one version of a hold, since each change to a hold starts a new lifetime.
     private struct Key: Hashable {
         var id: ReservationID
         var version: UInt64
@@ -14,13 +14,12 @@ struct HoldTracker: Sendable {
         var lasts: Nanoseconds
     }
 
-    /// How much earlier or later than promised a hold may end, whatever it was to last: elections, and
-    /// what clocks may differ by while they agree.
+    /// How much earlier or later than promised a hold may end, to allow for elections and clock offsets.
     private static let slack = Span.seconds(10)
-    /// Holds that are waited for at the end of a run.
+    /// The longest lifetime of a hold whose expiry a run waits for at its end.
     private static let shortMax = Span.seconds(2)
 
-    /// By how much monotonic clocks run fast or slow, in parts per million.
+    /// The maximum drift of the monotonic clocks, in parts per million.
     private let driftPPM: UInt64
     private var promises: [Key: Promise] = [:]
     private var ended: [Key: WorldTime] = [:]
@@ -28,7 +27,7 @@ struct HoldTracker: Sendable {
 
     init(driftPPM: Int) { self.driftPPM = UInt64(driftPPM) }
 
-    /// A client was told of a hold.
+    /// Records the lifetime that an answer promised for a hold.
     mutating func answered(
         _ intent: ClientIntent,
         _ answer: Answer,
@@ -43,7 +42,7 @@ struct HoldTracker: Sendable {
         if let end = ended[key] { try check(key, endedAt: end) }
     }
 
-    /// A node was the first to see that a hold has expired, or one of the next.
+    /// Records that a node saw a hold expire, and checks the hold's lifetime if this is the first such report.
     mutating func expired(_ hold: Reservation, at now: WorldTime) throws(Violation) {
         let key = Key(id: hold.id, version: hold.version - 1)
         guard ended[key] == nil else { return }
@@ -54,7 +53,7 @@ struct HoldTracker: Sendable {
     private func check(_ key: Key, endedAt end: WorldTime) throws(Violation) {
         guard let promise = promises[key] else { return }
         let lasted = end.nanoseconds - promise.requestedAt.nanoseconds
-        // Peers that can't be reached are judged by what they told when they could.
+        // The clock of an unreachable peer is estimated from its last reply, so drift can accumulate over the run.
         let drift = 2 * end.nanoseconds / 1_000_000 * driftPPM
         guard lasted + Self.slack + drift >= promise.lasts else {
             throw Violation(
@@ -65,7 +64,7 @@ struct HoldTracker: Sendable {
         }
     }
 
-    /// Whether a short hold has yet to end; it must, soon after the faults have.
+    /// Returns whether a short hold has yet to expire, and throws if one is overdue after the faults have ended.
     func isWaiting(
         for state: SimulatedLedgerState,
         healedAt: WorldTime,

@@ -1,10 +1,9 @@
 import Raft
 
-/// Every entry that any node ever had, with a hash of the whole log up to it.
+/// Every entry that any node ever had, with a hash of the whole log up to that entry.
 ///
-/// Two logs with an entry of equal index and term must be equal up to there (the paper's log
-/// matching property), so there is one hash for each (index, term), and it is enough to look at an
-/// entry once, when a node appends it.
+/// Raft's log matching property says that two logs with an entry of the same index and term are equal up to there. So
+/// each (index, term) has one hash, and it is enough to check an entry once, when a node appends it.
 struct LogRegistry: Sendable {
     private struct Known: Sendable {
         let term: Term
@@ -12,16 +11,12 @@ struct LogRegistry: Sendable {
         let entry: Entry
     }
 
-    /// By index, less one; each with the few terms that were ever there.
+    /// For each index (starting at 1), the entries of all terms that were ever there.
     private var places: [[Known]] = []
 
-    /// Takes note of an entry on some node.
+    /// Records an entry that a node appended after a log with the hash `previous`, and returns the new log's hash.
     ///
-    /// - Parameters:
-    ///   - entry: What was appended.
-    ///   - previous: The hash of that node's log before it.
-    /// - Returns: The hash of the log with it.
-    /// - Throws: `Violation` if another log has the same place with another past.
+    /// Throws if another log has the same index and term with a different history.
     mutating func note(_ entry: Entry, after previous: UInt64) throws(Violation) -> UInt64 {
         var hash = RunningHash(previous)
         hash.add(entry.term.rawValue)
@@ -39,7 +34,7 @@ struct LogRegistry: Sendable {
         return hash.value
     }
 
-    /// The entry at an index that ends a log with this hash.
+    /// Returns the entry at `index` of the log that has this hash there.
     func entry(at index: LogIndex, hash: UInt64) -> Entry? {
         let offset = Int(index.rawValue) - 1
         guard places.indices.contains(offset) else { return nil }

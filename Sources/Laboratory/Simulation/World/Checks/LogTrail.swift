@@ -1,6 +1,6 @@
 import Raft
 
-/// A log as hashes: one for each index, of everything up to there.
+/// A log represented by one hash per index, which covers all entries up to that index.
 struct LogTrail: Sendable, Equatable {
     /// The hash of an empty log.
     static let origin: UInt64 = 0x1234_5678_9ABC_DEF0
@@ -13,7 +13,7 @@ struct LogTrail: Sendable, Equatable {
     var lastTerm: Term { terms.last ?? 0 }
     var lastHash: UInt64 { hashes.last ?? Self.origin }
 
-    /// The hash of the log up to an index; nil beyond its end.
+    /// Returns the hash of the log up to an index, or nil beyond the log's end.
     func hash(at index: LogIndex) -> UInt64? {
         guard index > 0 else { return Self.origin }
         return index <= lastIndex ? hashes[Int(index.rawValue) - 1] : nil
@@ -36,7 +36,7 @@ struct LogTrail: Sendable, Equatable {
         terms.removeSubrange(retainedCount...)
     }
 
-    /// Takes over another log's beginning up to an index, and ends there.
+    /// Replaces this log with another log's prefix up to `index`.
     mutating func replace(with other: LogTrail, through index: LogIndex) {
         self = other
         truncate(from: index.next)

@@ -1,27 +1,26 @@
 import Ledger
 import Raft
 
-/// Copies of the ledger at some positions, from which any later one is found by applying the
-/// committed log.
+/// Snapshots of the ledger at some positions, from which any other state is rebuilt by applying the committed log.
 struct Milestones {
     private var snapshots: [(position: Position, state: SimulatedLedgerState)] = []
     private let distance: UInt64 = 512
 
     init() { snapshots.append((Position(0), SimulatedLedgerState())) }
 
-    /// Whether a state at a position is worth keeping.
+    /// Returns whether a position is far enough past the last snapshot to take another.
     func isWanted(at position: Position) -> Bool {
         let last = snapshots.last?.position.rawValue ?? 0
         return position.rawValue >= last + distance
     }
 
-    /// Keeps a copy; costs the owner a real copy with the next change.
+    /// Keeps a snapshot if one is due, which makes the owner's next change pay for a copy-on-write.
     mutating func keep(_ state: SimulatedLedgerState) {
         guard isWanted(at: state.header.position) else { return }
         snapshots.append((state.header.position, state))
     }
 
-    /// The ledger exactly at a position that was committed.
+    /// Rebuilds the ledger at a committed position.
     func state(at position: Position, _ log: CommittedLog) throws(Violation) -> SimulatedLedgerState
     {
         var place = snapshots.count - 1

@@ -1,14 +1,13 @@
 import Raft
 
-/// What is known of one node from outside: what it gave to its disk, what is surely there, what it
-/// promised and how far it got.
+/// The checks' own record of one node: its issued and durable writes, its votes, and its progress.
 struct NodeRecord: Sendable {
     /// A write as it was issued, with the hashes of its entries.
     struct Write: Sendable {
         var ticket: Ticket
-        /// The state that is installed with it.
+        /// The snapshot that this write installs, if any.
         var install: SnapshotInstall?
-        /// The disk as a fetched state leaves it: its log takes the place of this one.
+        /// The log and configurations that replace the node's own when the snapshot is installed.
         var base: (log: LogTrail, configurations: [LoggedConfiguration])?
         var hardState: HardState?
         var truncateFrom: LogIndex?
@@ -25,7 +24,7 @@ struct NodeRecord: Sendable {
     struct Disk: Sendable {
         var hardState = HardState()
         var log = LogTrail()
-        /// The configurations in the log, but for the one that the cluster began with.
+        /// The configurations in the log, not including the bootstrap configuration.
         var configurations: [LoggedConfiguration] = []
 
         mutating func take(_ write: Write) {
@@ -46,27 +45,27 @@ struct NodeRecord: Sendable {
         }
     }
 
-    /// Everything that was issued.
+    /// The disk as it will be once all issued writes are durable.
     private(set) var issued = Disk()
-    /// What survives any crash.
+    /// The disk as it is guaranteed to be after any crash.
     private(set) var durable = Disk()
-    /// Issued and not known to be durable.
+    /// The writes that were issued and aren't known to be durable.
     private(set) var writes: [Write] = []
 
-    /// An install that a crash has interrupted: a start may have completed it, and died in turn.
+    /// A snapshot install that a crash interrupted, which a restart may have completed before crashing again.
     private var interrupted: SnapshotInstall?
 
-    /// Whom it voted for, by term, in all of its lives.
+    /// The node's vote in each term, across all its restarts.
     private(set) var votes: [Term: NodeID] = [:]
 
-    // Of this life.
+    // The node's progress since its last start.
     var term: Term = 0
     var commit: LogIndex = 0
     var applied: LogIndex = 0
-    /// What it went by at the end of its last turn.
+    /// The node's active configuration at the end of its last turn.
     var configuration: Configuration?
 
-    /// The core handed out a write.
+    /// Records and checks a write that the node's core issued.
     mutating func issue(
         _ batch: PersistBatch,
         _ registry: inout LogRegistry,
@@ -101,9 +100,8 @@ struct NodeRecord: Sendable {
         writes.append(write)
     }
 
-    /// A state from elsewhere takes the place of the log up to its position.
-    ///
-    /// - Returns: What is left then; nil if the log stays as it is.
+    /// Records a snapshot install, which replaces the log up to the snapshot's position.
+    /// - Returns: The resulting log and configurations, or nil if the node keeps its log.
     private mutating func issue(
         _ install: SnapshotInstall,
         _ committed: CommittedLog
@@ -127,7 +125,7 @@ struct NodeRecord: Sendable {
         issued.configurations = committed.configurations.filter { $0.index <= index }
     }
 
-    /// A start completed an install that a crash had interrupted.
+    /// Records that a restart completed a snapshot install that a crash had interrupted.
     mutating func completeInstall(
         _ last: LogPosition,
         _ hardState: HardState,
@@ -137,7 +135,7 @@ struct NodeRecord: Sendable {
             throw Violation(.snapshots, "the state of \(last) was never committed")
         }
         if issued.log.term(at: last.index) != last.term { beginLog(after: last.index, committed) }
-        // The term may have risen to that of the state, without a vote.
+        // The install may have raised the term to the snapshot's, without a vote.
         guard hardState == issued.hardState || hardState == HardState(term: last.term) else {
             throw Violation(.oneVote, "an install left term \(hardState.term) with another vote")
         }
@@ -146,7 +144,7 @@ struct NodeRecord: Sendable {
         interrupted = nil
     }
 
-    /// The disk has synced everything up to a ticket.
+    /// Records that all writes up to a ticket are durable.
     mutating func becameDurable(through ticket: Ticket) {
         var done = 0
         while done < writes.count, writes[done].ticket <= ticket {
@@ -156,15 +154,16 @@ struct NodeRecord: Sendable {
         writes.removeFirst(done)
     }
 
-    /// After a crash the disk holds what was durable, and of the rest a beginning.
+    /// Checks that a recovered disk holds all durable writes, followed by a prefix of the other issued writes.
+    ///
     ///
     /// - Parameters:
-    ///   - hardState: As it was found.
-    ///   - last: The log's end, as it was found.
-    ///   - hash: Of the log that was found.
-    ///   - committed: What the cluster has committed: a state that was being taken over may be there.
-    /// - Returns: How many writes were lost that had been issued.
-    /// - Throws: `Violation` if it is anything else.
+    ///   - hardState: The recovered hard state.
+    ///   - last: The end of the recovered log.
+    ///   - hash: The hash of the recovered log.
+    ///   - committed: The cluster's committed log, needed if the node was installing a snapshot.
+    /// - Returns: The number of issued writes that were lost.
+    /// - Throws: `Violation` if the disk holds anything else.
     mutating func recover(
         hardState: HardState,
         last: LogPosition,
@@ -202,7 +201,7 @@ struct NodeRecord: Sendable {
         return rest.count
     }
 
-    /// What an interrupted install leaves that an earlier start has completed.
+    /// Returns the disk as it would be if an earlier restart had completed an interrupted snapshot install.
     private func completed(_ hardState: HardState, _ committed: CommittedLog) -> Disk? {
         let install = writes.last { $0.install != nil }?.install ?? interrupted
         guard let install,
@@ -224,7 +223,7 @@ struct NodeRecord: Sendable {
             && disk.log.lastTerm == last.term && disk.log.lastHash == hash
     }
 
-    /// The node told another one of its vote.
+    /// Records a vote that the node sent, and throws if it already voted differently in that term.
     mutating func voted(for candidate: NodeID, in term: Term) throws(Violation) {
         if let earlier = votes[term], earlier != candidate {
             throw Violation(.oneVote, "voted for \(earlier) and for \(candidate) in term \(term)")
@@ -234,7 +233,7 @@ struct NodeRecord: Sendable {
 }
 
 extension LoggedConfiguration {
-    /// The configuration that an entry carries, if it carries one.
+    /// Decodes the configuration of a configuration entry, or returns nil for any other entry.
     init?(_ entry: Entry) {
         guard entry.kind == .configuration,
             let configuration = try? Configuration(payload: entry.payload)

@@ -1,6 +1,6 @@
-/// A promise that a simulated run saw broken.
+/// An invariant that a simulated run found violated.
 package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What must always hold.
+    /// The invariants that the simulations check.
     package enum Rule: String, CaseIterable, Sendable {
         case oneLeader = "one leader a term"
         case logsMatch = "logs match wherever index and term match"

@@ -1,17 +1,17 @@
 import Histories
 import Ledger
 
-/// A command or read that a client wants done, shared by all of its attempts.
+/// A command or a read that a client wants done, shared by all attempts to send it.
 final class ClientIntent: Sendable, CustomStringConvertible {
     enum Content: Sendable {
         case command(Request, entry: [UInt8])
-        /// A place in the log at which nodes can be compared.
+        /// A boundary entry, which marks a position at which the nodes' digests can be compared.
         case boundary(entry: [UInt8])
         case read(ReadSubject, ReadPromise)
     }
 
     let content: Content
-    /// When it was asked for the first time, by whomever.
+    /// The time of the first attempt by any client.
     let requestedAt: WorldTime
 
     init(_ content: Content, requestedAt: WorldTime) {
@@ -25,7 +25,7 @@ final class ClientIntent: Sendable, CustomStringConvertible {
         self.init(.command(request, entry: entry), requestedAt: requestedAt)
     }
 
-    /// The identity under which it is done at most once; nil for what changes nothing.
+    /// The request of a command, or nil for a read or a boundary.
     var request: Request? {
         if case .command(let request, _) = content { request } else { nil }
     }
@@ -41,16 +41,16 @@ final class ClientIntent: Sendable, CustomStringConvertible {
     }
 }
 
-/// What a client is told, or notices.
+/// The outcome of one attempt, as the client sees it.
 enum ClientReply: Sendable {
     case answered(Answer)
     case boundary(Position)
     case read(ReadReport)
-    /// The state can't be read as it was asked for.
+    /// The node can't serve the read at the requested consistency.
     case readRefused
-    /// Nothing was written: no leader, too much in flight, nobody there.
+    /// Nothing was written, because there was no leader, the node was overloaded, or it was down.
     case notApplied
-    /// The node doesn't know what became of it.
+    /// The node doesn't know whether the command was applied.
     case unknown
     /// The connection broke.
     case connectionLost

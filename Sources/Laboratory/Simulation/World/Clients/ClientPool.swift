@@ -8,22 +8,22 @@ struct ClientPool: Sendable {
     var chance: Chance
     var history = HistoryRecorder()
 
-    /// Operations begun under faults.
+    /// The number of operations started during the fault phase.
     var begun = 0
-    /// Clients that are waiting for something.
+    /// The number of clients with an operation in progress.
     var busy = 0
-    /// Commands that come first, in this order.
+    /// The remaining commands that set up the catalogue and the stock, in reverse order.
     var opening: [Command]
-    /// The first client asks for them alone, and until each is answered.
+    /// Whether the first client is still sending the opening commands alone, retrying each until it is answered.
     var isOpening: Bool
-    /// Wishes whose outcome is unknown, and later whatever is asked after the faults.
+    /// The operations still to run after the faults: retries of unknown outcomes, and then the final reads.
     var pendingIntents: [ClientIntent] = []
     var unknown: [ClientIntent] = []
-    /// What was surely not written.
+    /// The requests that were certainly not written.
     var notApplied: [RequestID] = []
-    /// Where the last answer came from.
+    /// The node that gave the last answer, which clients prefer.
     var hint: Int?
-    /// A network that loses nothing between clients and nodes.
+    /// Whether the network between clients and nodes has stopped losing messages.
     var isCalm = false
 
     init(plan: SwarmPlan, chance: Chance) {
@@ -34,7 +34,7 @@ struct ClientPool: Sendable {
         isOpening = plan.opensWithoutFaults
     }
 
-    /// Sends a reply back to a client, if the connection allows.
+    /// Sends a reply to a client, unless the network loses it.
     mutating func reply(
         _ reply: ClientReply,
         to attempt: Attempt,

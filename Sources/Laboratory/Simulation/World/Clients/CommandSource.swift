@@ -1,7 +1,7 @@
 import Histories
 import Ledger
 
-/// Random commands and questions over few names, so that clients get in each other's way.
+/// Generates random commands and reads over only a few items and locations, so that clients conflict.
 struct CommandSource: Sendable {
     let skus: [SKU]
     let places: [LocationID]
@@ -16,7 +16,7 @@ struct CommandSource: Sendable {
         places = (1...plan.locations).map { LocationID(unchecked: "place-\($0)") }
     }
 
-    /// The catalogue, some stock to begin with, and about what a crowd of so many holds takes.
+    /// Returns the commands that create the catalogue and the initial stock, with extra units for `burst` holds.
     func opening(burst: Int) -> [Command] {
         let units = Quantity(20 + 4 * burst / (skus.count * places.count))
         return skus.map { .upsertItem(UpsertItem(sku: $0, title: $0.text)) }
@@ -55,7 +55,7 @@ struct CommandSource: Sendable {
         }
     }
 
-    /// Each has an owner of its own, whose quota it is far from.
+    /// Returns a hold for a burst, with an owner of its own so that no owner reaches its quota of holds.
     func hold(
         inBurst number: Int,
         ttl: Milliseconds,
@@ -110,7 +110,7 @@ struct CommandSource: Sendable {
         return Adjust(lines: lines, reason: chance.once(in: 8) ? nil : reason)
     }
 
-    /// One of the client's own, at times one of somebody else's.
+    /// Picks one of the client's own reservations, or occasionally one that may be another client's or not exist.
     private func known(_ client: SimulatedClient, _ chance: inout Chance) -> ReservationID {
         guard !client.reservations.isEmpty, !chance.once(in: 10) else {
             return ReservationID(unchecked: "r-\(chance.below(3))-\(chance.below(60))")

@@ -1,22 +1,22 @@
 import Histories
 import Ledger
 
-/// Somebody who asks for one thing after another, and goes to the next node when one fails.
+/// A simulated client, which runs one operation at a time and tries another node when an attempt fails.
 struct SimulatedClient: Sendable {
     struct Operation: Sendable {
         let intent: ClientIntent
-        /// Its place in the history; none for what is no part of it.
+        /// The operation's call in the history, or nil for a boundary, which isn't recorded.
         let call: CallID?
-        /// Attempts from here on are its own.
+        /// The number of this operation's first attempt, so that replies to earlier operations are ignored.
         let firstAttempt: Int32
-        /// Attempts without an answer.
+        /// The attempts that haven't been answered yet.
         var outstanding: [Int32] = []
         var attempts = 0
-        /// Some attempt may have been written, or may still be.
+        /// Whether some attempt may have been written, or may still be.
         var mayBeWritten = false
-        /// The client goes away at the first trouble.
+        /// Whether the client gives up after the first failed attempt.
         let isFickle: Bool
-        /// It is asked until it is answered.
+        /// Whether the client retries until it gets an answer.
         let isPersistent: Bool
     }
 
@@ -24,11 +24,11 @@ struct SimulatedClient: Sendable {
     var operation: Operation?
     var lastAttempt: Int32 = 0
     var lastRequest = 0
-    /// The highest position that it was told.
+    /// The highest position that the client has seen in an answer.
     var seen = Position(0)
-    /// The reservations that it asked for lately.
+    /// The reservations that the client requested recently.
     var reservations: [ReservationID] = []
-    /// Requests that were answered, to be asked again.
+    /// Recently answered requests, which the client may send again to test idempotency.
     var answered: [ClientIntent] = []
 
     init(number: Int) { self.number = number }

@@ -2,7 +2,7 @@ import Doubles
 
 /// The faults that a simulated world can inject, and those that are active.
 struct FaultSchedule: Sendable {
-    /// A fault that ends.
+    /// An active fault, with the information needed to undo it.
     enum Active: Sendable {
         case cut([LinkPair])
         case storm
@@ -16,7 +16,7 @@ struct FaultSchedule: Sendable {
     var chance: Chance
     private var active: [(number: Int, kind: FaultKind, fault: Active)] = []
     private var lastNumber = 0
-    /// Nodes whose log may fail from here on, once.
+    /// The nodes whose log has had a disk failure injected, and so may legitimately halt.
     private var failing: [Int] = []
 
     init(kinds: [FaultKind], chance: Chance) {
@@ -24,7 +24,7 @@ struct FaultSchedule: Sendable {
         self.chance = chance
     }
 
-    /// Takes note of a fault that ends later, under the number given back.
+    /// Records an active fault, and returns the number with which to end it.
     mutating func begin(_ kind: FaultKind, _ fault: Active) -> Int {
         lastNumber += 1
         active.append((lastNumber, kind, fault))

@@ -1,18 +1,17 @@
 import Bytes
 import Raft
 
-/// The source of all chance in a simulated world: a seed decides everything that is drawn.
+/// The seeded source of all randomness in a simulation.
 ///
-/// The arithmetic is written out, so that a seed means the same with every version of the library.
+/// It doesn't use the standard library's sampling, so that a seed gives the same run with every Swift version.
 struct Chance: Sendable {
     private var generator: SplitMix64
 
     init(seed: UInt64) { generator = SplitMix64(seed: seed) }
 
-    /// 64 random bits.
     mutating func bits() -> UInt64 { generator.next() }
 
-    /// A number from 0 to below `bound`, which must be positive.
+    /// Returns a random number in `0..<bound`, where `bound` must be positive.
     mutating func below(_ bound: Int) -> Int {
         precondition(bound > 0, "nothing can be drawn from nothing")
         return Int(generator.next().multipliedFullWidth(by: UInt64(bound)).high)
@@ -22,28 +21,27 @@ struct Chance: Sendable {
         range.lowerBound + below(range.upperBound - range.lowerBound + 1)
     }
 
-    /// A duration in the range.
+    /// Returns a random duration in the range.
     mutating func span(in range: ClosedRange<Nanoseconds>) -> Nanoseconds {
         let width = range.upperBound - range.lowerBound
         return range.lowerBound + generator.next().multipliedFullWidth(by: width + 1).high
     }
 
-    /// A duration about `mean`: mostly shorter, at times several times as long.
+    /// Returns a random duration of the order of `mean`: usually shorter, but occasionally several times as long.
     mutating func span(about mean: Nanoseconds) -> Nanoseconds {
         let factor: Nanoseconds = once(in: 8) ? 5 : 1
         return span(in: mean / 8...mean) * factor
     }
 
-    /// True so many times in a thousand.
+    /// Returns true with a probability of `count` in 1,000.
     mutating func permille(_ count: Int) -> Bool { count > 0 && below(1_000) < count }
 
-    /// True once in so many times.
+    /// Returns true with a probability of 1 in `count`.
     mutating func once(in count: Int) -> Bool { below(count) == 0 }
 
-    /// One of the values; there must be one.
+    /// Returns a random element of a non-empty array.
     mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 
-    /// The values in another order.
     mutating func shuffled<Value>(_ values: [Value]) -> [Value] {
         var result = values
         var last = result.count - 1
@@ -54,6 +52,6 @@ struct Chance: Sendable {
         return result
     }
 
-    /// A source of its own, so that what is drawn there doesn't move what is drawn here.
+    /// Returns an independent generator, whose draws don't shift this generator's sequence.
     mutating func fork() -> Chance { Chance(seed: generator.next()) }
 }

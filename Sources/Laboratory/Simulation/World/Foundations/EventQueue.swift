@@ -1,4 +1,4 @@
-/// What will happen, by time; of events at the same time, the one scheduled first comes first.
+/// A priority queue of future events, ordered by time and then by the order in which they were scheduled.
 struct TimedQueue<Event: Sendable>: Sendable {
     private struct Slot: Sendable {
         let time: WorldTime

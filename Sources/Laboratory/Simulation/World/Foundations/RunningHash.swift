@@ -1,4 +1,4 @@
-/// A hash of everything that was added, in its order: the fingerprint of a run, or of a log.
+/// An order-dependent hash of all values added, used as the fingerprint of a run or of a log.
 struct RunningHash: Hashable, Sendable {
     private(set) var value: UInt64
 
@@ -6,7 +6,7 @@ struct RunningHash: Hashable, Sendable {
 
     mutating func add(_ word: UInt64) {
         let (high, low) = (value ^ word).multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
-        // The sum keeps the past where the product happens to be zero.
+        // Adding the rotated old value preserves the history even if the product is zero.
         value = (high ^ low) &+ (value << 25 | value >> 39)
     }
 
@@ -29,7 +29,7 @@ struct RunningHash: Hashable, Sendable {
         }
     }
 
-    /// Sixteen hexadecimal digits.
+    /// The hash as sixteen hexadecimal digits.
     var text: String {
         let digits = String(value, radix: 16)
         return String(repeating: "0", count: 16 - digits.count) + digits

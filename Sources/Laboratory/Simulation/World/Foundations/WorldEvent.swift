@@ -1,15 +1,15 @@
 import Raft
 import Replica
 
-/// One life of a node's process: what was meant for an earlier one is not for this one.
+/// Identifies one run of a node's process, so that events for an earlier run are dropped after a restart.
 struct Life: Hashable, Sendable {
-    /// The node's place in the world.
+    /// The node's index in `World.nodes`.
     var slot: Int32
-    /// Counts the starts of its process.
+    /// The number of times that the node's process has started.
     var number: Int32
 }
 
-/// A message on its way between nodes, encoded as it is on the wire.
+/// A message in flight between two nodes, in its wire encoding.
 struct Parcel: Sendable {
     enum Kind: UInt8, Sendable {
         case raft = 1
@@ -18,29 +18,29 @@ struct Parcel: Sendable {
 
     var from: Int32
     var to: Int32
-    /// The connection that it was sent on; it dies with it.
+    /// The connection on which the message was sent, whose failure loses the message.
     var connection: UInt32
     var kind: Kind
     var bytes: [UInt8]
 }
 
-/// One attempt of a client to have something done.
+/// One attempt of a client to send an operation to a node.
 struct Attempt: Hashable, Sendable {
     var client: Int32
-    /// Counts the client's attempts.
+    /// The attempt's number among this client's attempts.
     var number: Int32
     var slot: Int32
 }
 
-/// Everything that happens in a simulated world.
+/// An event in the cluster simulation.
 enum WorldEvent: Sendable {
-    // A node's own.
+    // A node's process.
     case start(slot: Int)
     case tick(Life)
     case turn(Life)
     case resume(slot: Int)
 
-    // Its log's disk.
+    // A node's log storage.
     case logWrite(Life)
     case logSync(Life)
     case logDurable(Life, Ticket)
@@ -50,12 +50,12 @@ enum WorldEvent: Sendable {
 
     case logCompacted(Life, through: LogIndex)
 
-    // Its state machine's disk.
+    // A node's database.
     case stateWrite(Life)
     case checkpoint(Life)
     case snapshotInstalled(Life, LogPosition)
 
-    // Copies of states on their way.
+    // Snapshot transfers.
     case snapshotTaken(Life, path: String)
     case chunkRead(Life, ChunkRead)
     case fetchBegun(Life, SnapshotFetch)
@@ -73,19 +73,19 @@ enum WorldEvent: Sendable {
     case clientTimeout(Attempt)
     case nextOperation(client: Int)
 
-    // What breaks, and mends.
+    // Faults and operator actions.
     case fault
     case faultEnds(number: Int)
     case operatorActs
     case levelWanted
     case burstExpires
     case faultDuringBurst
-    /// Looks whether all nodes agree by now.
+    /// Checks whether all nodes have converged.
     case inspection
 }
 
 extension WorldEvent {
-    /// What kind of event it is and whom it concerns, in a number.
+    /// The event's kind and target as one number, for the run's fingerprint.
     var code: UInt64 {
         let (kind, place): (UInt64, Int) =
             switch self {
@@ -136,7 +136,7 @@ extension Attempt {
 }
 
 extension WorldEvent {
-    /// The node whose process must run for this to happen.
+    /// The node whose process must be running to handle this event, if any.
     var processSlot: Int? {
         switch self {
         case .tick(let life), .turn(let life), .logWrite(let life), .logSync(let life),
@@ -156,5 +156,5 @@ extension WorldEvent {
     }
 }
 
-/// What will happen in a world of nodes.
+/// The future events of the cluster simulation.
 typealias EventQueue = TimedQueue<WorldEvent>

@@ -1,14 +1,14 @@
-/// A duration of true or of a node's time.
+/// A duration, in true time or on a node's clock.
 package typealias Nanoseconds = UInt64
 
-/// Durations with their units.
+/// Converts durations in other units to nanoseconds.
 package enum Span {
     package static func microseconds(_ count: Int) -> Nanoseconds { Nanoseconds(count) * 1_000 }
     package static func milliseconds(_ count: Int) -> Nanoseconds { Nanoseconds(count) * 1_000_000 }
     package static func seconds(_ count: Int) -> Nanoseconds { Nanoseconds(count) * 1_000_000_000 }
 }
 
-/// A moment of true time in a simulated world, which no node knows: counted from its beginning.
+/// An instant of true time since the start of a simulation, which no simulated node can read.
 package struct WorldTime: Hashable, Comparable, Sendable, CustomStringConvertible {
     package var nanoseconds: Nanoseconds
 
@@ -24,7 +24,7 @@ package struct WorldTime: Hashable, Comparable, Sendable, CustomStringConvertibl
         WorldTime(nanoseconds: nanoseconds + span)
     }
 
-    /// Seconds with six places, as the trace writes them.
+    /// The time in seconds with six decimal places, as the trace prints it.
     package var description: String {
         let micros = String(nanoseconds / 1_000 % 1_000_000)
         return "\(nanoseconds / 1_000_000_000)."

@@ -1,11 +1,11 @@
-/// Which connections there are between nodes, and how they are.
+/// The simulated links between nodes, which delay, lose and duplicate messages.
 struct SimulatedNetwork: Sendable {
     private struct Link: Sendable {
-        /// So many faults cut it at the moment.
+        /// The number of active faults that cut this link.
         var cuts = 0
-        /// Counts the connections that there were.
+        /// The number of the current connection, which rises each time that the connection breaks.
         var connection: UInt32 = 0
-        /// In order, a message arrives no earlier than the one before it.
+        /// The arrival time of the last message, before which no later message may arrive in an ordered network.
         var lastArrival = WorldTime.zero
     }
 
@@ -14,7 +14,7 @@ struct SimulatedNetwork: Sendable {
     private let calm: SwarmPlan.NetworkPlan
     private(set) var chance: Chance
 
-    /// What becomes of a message.
+    /// The arrival times of a sent message, and the connection that carries it.
     struct Delivery: Sendable {
         var arrivals: [WorldTime]
         var connection: UInt32
@@ -32,9 +32,9 @@ struct SimulatedNetwork: Sendable {
         links.append([Link](repeating: Link(), count: links.count + 1))
     }
 
-    /// When a message arrives: once, several times, or never.
+    /// Decides whether a message arrives once, several times or never, and when.
     ///
-    /// Consensus bears repeats; what nodes say beside it comes once at most, as transports guarantee.
+    /// Only Raft messages are duplicated. Real transports deliver the other peer messages at most once.
     mutating func send(_ kind: Parcel.Kind, from: Int, to: Int, at now: WorldTime) -> Delivery {
         let link = links[from][to]
         var delivery = Delivery(arrivals: [], connection: link.connection)
@@ -55,7 +55,7 @@ struct SimulatedNetwork: Sendable {
         return ordered
     }
 
-    /// Whether a message of that connection still arrives: in an ordered network, messages die with it.
+    /// Returns whether a message can still arrive, which in an ordered network requires its connection to be intact.
     func isCurrent(_ parcel: Parcel) -> Bool {
         !plan.isOrdered
             || links[Int(parcel.from)][Int(parcel.to)].connection == parcel.connection
@@ -71,10 +71,10 @@ struct SimulatedNetwork: Sendable {
         for pair in pairs { links[pair.from][pair.to].cuts -= 1 }
     }
 
-    /// What is on its way there is lost.
+    /// Breaks a connection, which in an ordered network loses its messages in flight.
     mutating func breakConnection(from: Int, to: Int) { links[from][to].connection += 1 }
 
-    /// Loses, repeats and delays much more for a while.
+    /// Raises the rates of loss, duplication and delay until `endStorm()`.
     mutating func beginStorm(loss: Int, repeats: Int, slow: Int) {
         if !plan.isOrdered {
             plan.lossPermille = max(plan.lossPermille, loss)
@@ -86,7 +86,7 @@ struct SimulatedNetwork: Sendable {
 
     mutating func endStorm() { plan = calm }
 
-    /// A network without faults, in the same kind of world.
+    /// Removes all loss, duplication, extra delay and cuts, but keeps the base latency and ordering.
     mutating func heal() {
         plan.lossPermille = 0
         plan.repeatPermille = 0
@@ -97,7 +97,7 @@ struct SimulatedNetwork: Sendable {
     }
 }
 
-/// A connection in one direction.
+/// A directed link between two nodes.
 struct LinkPair: Hashable, Sendable {
     var from: Int
     var to: Int

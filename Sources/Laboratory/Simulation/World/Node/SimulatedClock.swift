@@ -1,33 +1,33 @@
 import Ledger
 import Replica
 
-/// A node's two clocks: one that only ever goes on, at a rate of its own, and the wall's.
+/// A node's two clocks: a monotonic clock with its own drift, and a wall clock.
 struct SimulatedClock: Sendable {
-    /// So many of the clock's seconds pass in a million true ones.
+    /// The monotonic clock's rate, as the number of its seconds in a million true seconds.
     let ratePPM: UInt64
-    /// What the clock showed when the world began; readings of two nodes have nothing in common.
+    /// The monotonic clock's reading at the start of the simulation, which is unrelated to any other node's.
     let offset: Nanoseconds
-    /// How far the wall clock, which is set right all the time, is from the truth.
+    /// The wall clock's constant offset from true time, as with a clock that NTP keeps from drifting.
     let wallErrorMicroseconds: Int64
-    /// Somebody has set it to a time that is so far away.
+    /// An additional offset of the wall clock, injected by a fault.
     var wallStepMicroseconds: Int64 = 0
 
-    /// The wall clock's true reading at the world's beginning.
+    /// The true wall-clock time at the start of the simulation.
     static let epochMicroseconds: Int64 = 1_700_000_000_000_000
 
-    /// The node's monotonic clock.
+    /// Returns the reading of the node's monotonic clock at a true time.
     func reading(at time: WorldTime) -> NodeInstant {
         let product = time.nanoseconds.multipliedFullWidth(by: ratePPM)
         let elapsed = UInt64(1_000_000).dividingFullWidth(product).quotient
         return NodeInstant(nanoseconds: offset + elapsed)
     }
 
-    /// How many ticks of a length the clock has counted.
+    /// Returns how many whole ticks of `length` the monotonic clock has counted.
     func ticks(of length: Nanoseconds, at time: WorldTime) -> UInt64 {
         reading(at: time).nanoseconds / length
     }
 
-    /// When the clock showed this, at the latest.
+    /// Converts a reading of the monotonic clock back to true time.
     func trueTime(of reading: NodeInstant) -> WorldTime {
         let elapsed = reading.nanoseconds - offset
         let product = elapsed.multipliedFullWidth(by: 1_000_000)

@@ -7,20 +7,19 @@ struct DigestMark: Equatable, Sendable {
     let digest: UInt64
 }
 
-/// What a simulated state machine's disk keeps of a transaction: where it ended.
+/// A simulated database transaction, which stores only the position at which it ended and no rows.
 ///
-/// The rows at that position are found again from an earlier copy and the committed log, which gives
-/// the same ones: that equal positions have equal digests is checked at every single entry.
+/// The rows are rebuilt from an earlier snapshot and the committed log. That is sound because the simulation checks at
+/// every entry that equal positions have equal digests.
 struct PersistedPoint: Equatable, Sendable {
     var position = Position(0)
     var term: UInt64 = 0
     var membership: [UInt8] = []
 }
 
-/// A replica's ledger in memory, which notes its digest after each entry.
+/// A simulated node's in-memory ledger, which records its digest after each entry.
 ///
-/// The digest is a sum over rows, so it is kept up to date row by row: what a row was is taken away,
-/// what it became is added.
+/// The digest is a sum over rows, so each change subtracts the old row and adds the new one.
 struct SimulatedLedgerState: ReplicaState {
     typealias Failure = Never
 
@@ -41,20 +40,20 @@ struct SimulatedLedgerState: ReplicaState {
         }
     }
 
-    /// Notes the digest as it is now: the entry at the header's position is complete.
+    /// Records the current digest, once the entry at the header's position is completely applied.
     mutating func mark() {
         guard rows.header.position > lastMarked else { return }
         lastMarked = rows.header.position
         marks.append(DigestMark(position: lastMarked, digest: digest.combined))
     }
 
-    /// The marks since the last call.
+    /// Returns the digests recorded since the last call.
     mutating func takeMarks() -> [DigestMark] {
         defer { marks.removeAll(keepingCapacity: true) }
         return marks
     }
 
-    /// The holds that have expired since the last call.
+    /// Returns the holds that have expired since the last call.
     mutating func takeExpired() -> [Reservation] {
         guard !expired.isEmpty else { return [] }
         defer { expired.removeAll(keepingCapacity: true) }
@@ -139,7 +138,7 @@ extension SimulatedLedgerState {
     func sale(_ id: SaleID) -> Sale? { rows.sale(id) }
     mutating func createSale(_ id: SaleID) { rows.createSale(id) }
 
-    /// The digest has only the sales of which something came back.
+    /// Updates a sale, which is part of the digest only once goods have been returned from it.
     mutating func setSale(_ sale: Sale) {
         if let old = rows.sale(sale.id), old.version > 1 { removed.visit(old) }
         added.visit(sale)

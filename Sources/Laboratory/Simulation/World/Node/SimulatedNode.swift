@@ -6,17 +6,16 @@ import Raft
 import RaftLog
 import Replica
 
-/// A machine with its disk, its clocks, and the process of a node that runs on it, or doesn't.
+/// A simulated machine with its disk, its clocks and, while it is running, a node's process.
 ///
-/// What the process would lose with its death is in `core`, `log` and the queues; what outlives it
-/// is in `disk` and `restartPoint`.
+/// A crash loses `core`, `log` and the queues, but keeps `disk` and `restartPoint`.
 final class SimulatedNode {
     enum Phase: Sendable {
         case running
-        /// The process stands still until it is told to go on.
+        /// The process is suspended until it is resumed.
         case paused
         case down
-        /// Its log was damaged and refused: it never comes back under this name.
+        /// The node refused its damaged log, and never runs under this name again.
         case lost
     }
 
@@ -26,77 +25,77 @@ final class SimulatedNode {
     var clock: SimulatedClock
     var chance: Chance
     var phase = Phase.down
-    /// Counts the starts of its process.
+    /// The number of times that the process has started.
     var starts: Int32 = 0
 
     var core: ReplicaCore<LedgerMachine<SimulatedLedgerState>>?
     var effects = ReplicaEffects<Answer>()
     var isTurnScheduled = false
-    /// What happened to it while it was paused.
+    /// The events that arrived while the process was paused.
     var heldBack: [WorldEvent] = []
 
-    // The log's writer.
+    // The state of the log writer.
     var log: LogStorage?
     var commands: [LogCommand] = []
-    /// The first command that is not written.
+    /// The index in `commands` of the first command that isn't written yet.
     var nextCommand = 0
-    /// The first command of the group that is at the disk.
+    /// The index in `commands` of the first command of the group being written.
     var groupStart = 0
     var isWriting = false
     var isShortOfSpace = false
     var idleSince = WorldTime.zero
-    /// Syncs take this much longer.
+    /// The extra time that each sync takes, injected by a fault.
     var syncDelay: Nanoseconds = 0
 
-    // The state machine's disk.
+    // The state of the simulated database.
     var unwritten: [PersistedPoint] = []
-    /// What was written; the first is what survives any crash.
+    /// The written transactions, of which the first is checkpointed and survives any crash.
     var stored: [PersistedPoint] = [PersistedPoint()]
     var isStateWriting = false
     var lastSeal = NodeInstant(nanoseconds: 0)
-    /// Transactions take this much longer.
+    /// The extra time that each database transaction takes, injected by a fault.
     var stateDelay: Nanoseconds = 0
-    /// What the core was told: whether that disk takes nothing.
+    /// Whether the core has been notified that the database's disk is blocked.
     var isReportedStuck = false
-    /// Where the state machine stands when the process starts again.
+    /// The database's state at the process's next start.
     var restartPoint = PersistedPoint()
 
-    // States on their way.
+    // The state of snapshot transfers.
     let directory: DataDirectory
     var snapshotCache = SnapshotCache()
     var incoming: IncomingSnapshot?
-    /// When the last of what is to be done to the incoming state will have been done.
+    /// The time at which all queued writes of the incoming snapshot will be done.
     var incomingUntil = WorldTime.zero
     var installFiles: SnapshotInstaller?
     let signals = InstallSignals()
-    /// The exchange that is under way, as the loop knows it.
+    /// The snapshot install that is in progress.
     var pendingInstall: PendingInstall?
-    /// The position that the database began with: zero, or that of a state brought here.
+    /// The position at which the database file began: zero, or that of an installed snapshot.
     var base = Position(0)
 
-    // Clients that wait.
+    // The client requests that are waiting.
     var writes = SimulatedWrites()
     var readers: [ReadTicket: ClientCall] = [:]
     var lastTicket: UInt64 = 0
 
-    /// What is known of it from outside.
+    /// The checks' record of this node.
     var record = NodeRecord()
-    /// It began without members, and waits to be added.
+    /// Whether the node started without a configuration, to be added to the cluster later.
     var isSpare = false
-    /// So many ticks were handed over.
+    /// The number of ticks that have been passed to the core.
     var ticks: UInt64 = 0
-    /// A byte of its log was damaged.
+    /// Whether a fault has corrupted the node's log.
     var isRotten = false
-    /// Until a copy has taken its state's place.
+    /// Whether the node's database is damaged, which lasts until a snapshot replaces it.
     var isStateDamaged = false
     var marks = DiskWatermarks()
     var savedMarks = DiskWatermarks()
     var marksSavedAt = WorldTime.zero
-    /// What its disk will go back to.
+    /// The disk image to which a fault may roll the node's disk back.
     var copy: DiskImage?
-    /// The log that it had before it did.
+    /// The durable log that the node had before its disk was rolled back.
     var forgotten: LogTrail?
-    /// The machine was without power since its log was last opened.
+    /// Whether the machine has lost power since its log was last opened.
     var hasLostPower = false
 
     init(slot: Int, id: NodeID, clock: SimulatedClock, chance: Chance) {
@@ -107,23 +106,23 @@ final class SimulatedNode {
         self.chance = chance
     }
 
-    /// Transactions take for ever: the disk is full, or somebody holds the file.
+    /// Whether database transactions never finish, as when the disk is full or the file is locked.
     var isStateStuck: Bool { stateDelay == .max }
 
     var isSound: Bool { phase != .lost && !isRotten && !isStateDamaged && forgotten == nil }
 
     var life: Life { Life(slot: Int32(slot), number: starts) }
 
-    /// Whether an event of that life is still for it.
+    /// Returns whether the run of the process that `life` identifies is still going.
     func lives(_ life: Life) -> Bool { core != nil && life.number == starts }
 
-    /// The attempts of clients that wait for this process, in the order in which they came.
+    /// The client attempts that wait for this process: first the writes and then the reads, each in order of arrival.
     var waitingAttempts: [Attempt] {
         writes.waitingAttempts
             + readers.sorted { $0.key.rawValue < $1.key.rawValue }.map(\.value.attempt)
     }
 
-    /// Forgets everything that dies with the process.
+    /// Discards all state that a crash of the process loses.
     func loseMemory() {
         core = nil
         log = nil
@@ -147,7 +146,7 @@ final class SimulatedNode {
     }
 }
 
-/// An attempt that has reached a node.
+/// A client's attempt that has reached a node.
 struct ClientCall: Sendable {
     let attempt: Attempt
     let intent: ClientIntent

@@ -6,16 +6,16 @@ struct SimulatedWrites {
     struct Command {
         let call: ClientCall
         let stream: Int
-        /// Its number in the order of arrival.
+        /// The command's number in the order of arrival.
         let number: Int
-        /// The term in which the node led when it took the command, if it did.
+        /// The node's term when it submitted the command, if it was the leader then.
         var leaderTerm: Term?
     }
 
     private var gathered: [(command: Command, entry: [UInt8])] = []
     private var submitted: [SubmitToken: [Command?]] = [:]
     private var count = 0
-    /// For each stream, the number of the last command that this node took and applied as the leader.
+    /// For each stream, the number of the last command that this node submitted and applied as the leader.
     private var lastApplied: [Int: Int] = [:]
 
     var waitingAttempts: [Attempt] {
@@ -30,7 +30,7 @@ struct SimulatedWrites {
         )
     }
 
-    /// Returns what has gathered as one write, or nil if there is nothing.
+    /// Returns the gathered commands as one write, or nil if there are none.
     mutating func takeWrite(deadline: NodeInstant, leaderTerm: Term?) -> Write? {
         guard !gathered.isEmpty else { return nil }
         defer { gathered = [] }
@@ -45,7 +45,7 @@ struct SimulatedWrites {
         return write
     }
 
-    /// Removes the command that a verdict is for.
+    /// Removes and returns the command that a verdict is for.
     mutating func finish(_ token: SubmitToken, _ offset: Int) throws(Violation) -> Command {
         guard let command = submitted[token]?[offset].take() else {
             throw Violation(.scheduling, "a command got a second verdict")
@@ -54,7 +54,7 @@ struct SimulatedWrites {
         return command
     }
 
-    /// Checks the order of a stream within one leader's term, where no network lies between scheduler and log.
+    /// Checks that a stream's commands apply in order within one leader's term, where no forwarding can reorder them.
     mutating func checkOrder(ofApplied command: Command, leaderTerm: Term?) throws(Violation) {
         guard leaderTerm != nil, command.leaderTerm == leaderTerm else { return }
         if let last = lastApplied.updateValue(command.number, forKey: command.stream),

@@ -7,8 +7,9 @@ import RaftLog
 import SQLiteSupport
 import Synchronization
 
-/// A simulated state machine's file: where it stands, and bytes that follow from its digest, so that
-/// only the right pieces in their order give the whole.
+/// A simulated database file, which holds a position and a digest instead of rows.
+///
+/// Its padding is derived from the digest, so that only the right chunks in the right order form a valid file.
 ///
 ///     magic  position  term  digest  membership bytes  membership  padding
 ///     u64    u64       u64   u64     u64               …           …
@@ -24,7 +25,7 @@ struct StateFile: Equatable, Sendable {
         self.digest = digest
     }
 
-    /// The file's bytes, at least so many.
+    /// Returns the file's bytes, padded to at least `byteCount`.
     func encoded(byteCount: Int) -> [UInt8] {
         var bytes: [UInt8] = []
         let head = [
@@ -38,7 +39,7 @@ struct StateFile: Equatable, Sendable {
         return bytes
     }
 
-    /// Reads what ``encoded(byteCount:)`` wrote; nil for anything else.
+    /// Decodes the output of ``encoded(byteCount:)``, or returns nil for any other bytes.
     init?(_ bytes: [UInt8]) {
         guard bytes.count >= Self.headBytes else { return nil }
         let words = (0..<5).map { Self.word(bytes, at: $0 * 8) }
@@ -65,7 +66,7 @@ struct StateFile: Equatable, Sendable {
 }
 
 extension StateFile {
-    /// What a file system has under a path; nil if there is nothing.
+    /// Reads the state file at a path, or returns nil if there is no file.
     static func read(
         _ fileSystem: FaultyFileSystem,
         _ path: String
@@ -85,7 +86,7 @@ extension StateFile {
         }
     }
 
-    /// What is verified of a state that was brought here, as SQLite's file would be.
+    /// Verifies a fetched snapshot file and returns its header, as production does for a SQLite file.
     static func verify(
         _ fileSystem: FaultyFileSystem,
         _ path: String
@@ -105,16 +106,16 @@ extension StateFile {
 
 /// A snapshot install that is in progress, as the node's loop sees it.
 struct PendingInstall: Sendable {
-    /// The write that it is part of.
+    /// The ticket of the log write that carries the install.
     var ticket: Ticket
     var last: LogPosition
-    /// The newest write that is durable, told to the core only once the new state is there.
+    /// The latest durable write, which is reported to the core only once the snapshot is installed.
     var durableTicket: Ticket?
 }
 
-/// Signals that the snapshot's files are in place and the new state can be opened.
+/// Signals that an installed snapshot's files are in place, so that the new state can be opened.
 ///
-/// The install hook's closures may be called on any thread, whereas a simulated node has only one.
+/// It needs a lock because the installer's callbacks are `Sendable`, although a simulated node has only one thread.
 final class InstallSignals: Sendable {
     private let reopened = Mutex<SnapshotInstall?>(nil)
 

@@ -1,50 +1,51 @@
-/// The ways in which a simulated world breaks.
+/// The kinds of fault that the cluster simulation injects.
 enum FaultKind: Int, CaseIterable, Sendable {
-    /// Two groups that can't hear each other.
+    /// The nodes are split into two groups that can't reach each other.
     case partition
-    /// One node alone, the leader by preference.
+    /// One node, often the leader, is cut off from all others.
     case isolation
     /// Some connections work in one direction only.
     case oneWay
-    /// Two groups that only one node connects.
+    /// The nodes are split into two groups that can both still reach one remaining node.
     case bridge
-    /// Any connections at all.
+    /// A random set of links is cut.
     case mesh
-    /// A connection breaks, and is made anew.
+    /// A connection breaks, and is re-established.
     case breakage
-    /// The network loses, repeats and delays far more than usual.
+    /// The network loses, duplicates and delays far more messages than usual.
     case storm
-    /// A node's process dies, its machine does not.
+    /// A node's process is killed, but its machine keeps running.
     case kill
-    /// A node's machine loses power: what was not synced is lost in part or whole.
+    /// A node's machine loses power, and some or all of its unsynced writes.
     case powerCut
-    /// The power goes in the middle of one of the next file operations.
+    /// A node's machine loses power in the middle of one of its next file operations.
     case powerCutAtWork
     /// All nodes lose power.
     case blackout
-    /// A node's process stands still, and goes on as if nothing had been.
+    /// A node's process is suspended, and later resumes without noticing.
     case pause
-    /// One write of the log fails.
+    /// One write to a node's log fails.
     case failingWrite
-    /// One sync of the log fails, and the next one would succeed.
+    /// One sync of a node's log fails, although the next one would succeed.
     case failingSync
-    /// Syncs take long.
+    /// A node's syncs become slow.
     case slowDisk
-    /// No space for the log.
+    /// A node's disk runs out of space.
     case fullDisk
-    /// A bit of the log turns over.
+    /// A bit flips in a node's log.
     case bitRot
-    /// The state machine's disk falls behind, or takes nothing.
+    /// A node's database writes become slow, or block entirely.
     case slowState
-    /// A node's wall clock is set to a time that is days away, for a while; or all are set back.
+    /// One node's wall clock is wrong by up to days for a while, or all wall clocks are set back.
     case clockJump
-    /// A node is told to stop, and starts again.
+    /// A node shuts down gracefully, and restarts.
     case stop
-    /// A node finds its state damaged.
+    /// A node finds its database damaged.
     case stateRot
-    /// A disk is copied, and later goes back in time to that copy.
+    /// A node's disk is copied, and later rolled back to that copy.
     case rewind
 
-    /// Drawn apart from the rest of a world, and not where a known mistake is looked for: its seed stays good.
+    /// The faults that are drawn from a separate generator, and never with a known bug, so that the bugs' seeds stay
+    /// valid.
     static let drawnApart: [FaultKind] = [.stateRot, .rewind]
 }

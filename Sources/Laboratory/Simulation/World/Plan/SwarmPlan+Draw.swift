@@ -3,7 +3,7 @@ import Raft
 import RaftLog
 
 extension SwarmPlan {
-    /// Draws a world.
+    /// Draws a random plan.
     init(nodes: Int?, _ chance: inout Chance) {
         let isFast = chance.once(in: 4)
         electionTicks = chance.number(in: 10...30)
@@ -50,7 +50,7 @@ extension SwarmPlan {
             tickJitter: Span.milliseconds(chance.pick([0, 1, 10]))
         )
         if chance.once(in: 4) {
-            // Leases trust clocks: the bound is told, and ticks are those of the clock.
+            // Leases rely on clocks, so give the core the drift bound, and make ticks follow the clock exactly.
             clock.tickJitter = 0
             lease = Lease(driftPerMille: clock.driftPPM / 1_000 + 1)
         }
@@ -61,7 +61,7 @@ extension SwarmPlan {
         downFor = Span.milliseconds(chance.pick([20, 100, 500, 3_000]))
     }
 
-    /// What no known mistake needs: it is drawn apart, so that their seeds stay good.
+    /// Draws the features that no known bug needs, from a separate generator so that the bugs' seeds stay valid.
     mutating func drawApart(_ chance: inout Chance) {
         // This is drawn last on every path, so that it does not shift the other draws.
         defer { membership?.makesTypos = chance.once(in: 2) }
@@ -77,7 +77,7 @@ extension SwarmPlan {
         )
     }
 
-    /// Small limits make the rare paths common: loads from disk, full pipelines, refusals.
+    /// Draws Raft's limits, often small enough to make rare paths common: loads from disk, full pipelines and refusals.
     private static func limits(_ chance: inout Chance) -> Limits {
         var limits = Limits()
         limits.appendEntriesMax = chance.pick([1, 3, 16, 4_096])
@@ -156,7 +156,7 @@ extension SwarmPlan {
         )
     }
 
-    /// Each fault is there in about half of the worlds, and one world in sixteen has none.
+    /// Draws the fault kinds: none for one seed in sixteen, and otherwise each with a probability of one half.
     private static func faults(_ chance: inout Chance) -> [FaultKind] {
         guard !chance.once(in: 16) else { return [] }
         return FaultKind.allCases.filter {

@@ -3,40 +3,40 @@ import Raft
 import RaftLog
 import Replica
 
-/// What one seed's world is like: which faults it has, how strong, and every size and timer.
+/// The parameters of one seed's simulation: its faults, their strength, and every size and timer.
 ///
-/// Each seed draws another world. One with all faults at once would hide what only shows when some
-/// of them are missing (Groce and others, "Swarm testing", ISSTA 2012).
+/// Each seed draws a different subset of faults. Enabling all at once would hide the bugs that appear only when some
+/// are absent (Groce and others, "Swarm testing", ISSTA 2012).
 struct SwarmPlan: Sendable {
     struct NetworkPlan: Sendable {
         var delay: ClosedRange<Nanoseconds>
-        /// Of a message that is held up: so much in a thousand.
+        /// The share of messages that take `slowDelay`, in thousandths.
         var slowPermille: Int
         var slowDelay: ClosedRange<Nanoseconds>
         var lossPermille: Int
         var repeatPermille: Int
-        /// Like TCP: in order, and lost only with its connection.
+        /// Whether the network behaves like TCP: messages arrive in order, and are lost only with their connection.
         var isOrdered: Bool
     }
 
     struct DiskPlan: Sendable {
         var write: ClosedRange<Nanoseconds>
         var sync: ClosedRange<Nanoseconds>
-        /// Of a sync that takes long: so much in a thousand.
+        /// The share of syncs that take `slowSync`, in thousandths.
         var slowPermille: Int
         var slowSync: ClosedRange<Nanoseconds>
         var log: LogLimits
     }
 
     struct StatePlan: Sendable {
-        /// A transaction closes after this, or after so many entries.
+        /// The time after which a database transaction is sealed, unless it reaches `sealEntries` first.
         var sealAfter: Nanoseconds
         var sealEntries: Int
         /// How long a transaction takes to be written.
         var write: ClosedRange<Nanoseconds>
-        /// How long until what is written survives a loss of power.
+        /// The interval between checkpoints, after which written transactions survive a power cut.
         var checkpointEvery: Nanoseconds
-        /// Entries that may be applied and not yet written; then apply waits.
+        /// The number of applied but unwritten entries at which applying pauses.
         var backlogMax: Int
     }
 
@@ -44,7 +44,7 @@ struct SwarmPlan: Sendable {
         /// How far a node's clock may run fast or slow, in parts per million.
         var driftPPM: Int
         var tick: Nanoseconds
-        /// How much longer than a tick the next one may take.
+        /// The maximum random delay that is added to each tick.
         var tickJitter: Nanoseconds
     }
 
@@ -55,15 +55,15 @@ struct SwarmPlan: Sendable {
         var readPermille: Int
         var skus: Int
         var locations: Int
-        /// A request sent to two nodes at once.
+        /// The share of requests that are sent twice at once, in thousandths.
         var hedgePermille: Int
-        /// An old request asked again.
+        /// The share of commands that repeat an already answered request, in thousandths.
         var repeatPermille: Int
-        /// A client that goes away with its request unanswered.
+        /// The share of operations that the client abandons at the first failure, in thousandths.
         var abandonPermille: Int
-        /// A connection that loses a request or its answer.
+        /// The share of requests and replies that the network loses, in thousandths.
         var lossPermille: Int
-        /// Requests go to the node that led last, so many times in a thousand.
+        /// The share of requests that go to the node that answered last, in thousandths.
         var leaderFirstPermille: Int
     }
 
@@ -78,7 +78,7 @@ struct SwarmPlan: Sendable {
     }
 
     struct SnapshotPlan: Sendable {
-        /// The size of a state on its way, and of a piece of it.
+        /// The size of a snapshot file in bytes.
         var bytes: Int
         var chunkBytes: Int
         var bytesPerSecond: UInt64
@@ -88,16 +88,16 @@ struct SwarmPlan: Sendable {
     }
 
     struct CompactionPlan: Sendable {
-        /// Bytes of log that are kept for slow peers.
+        /// The bytes of log that are retained for slow peers.
         var retainedBytes: Int
-        /// Bytes beyond which the log goes even if a peer needs it.
+        /// The log size beyond which entries are compacted even if a peer still needs them.
         var bytesMax: Int
     }
 
-    /// An operator who changes members, replaces what is lost, and moves leadership.
+    /// The behaviour of the operator who changes members, replaces lost nodes, and transfers leadership.
     struct MembershipPlan: Sendable {
         var every: Nanoseconds
-        /// Of what the operator does, so many of a thousand are transfers of leadership.
+        /// The share of the operator's actions that are leadership transfers, in thousandths.
         var transferPermille: Int
         /// Whether the operator sometimes mistypes the address of a new node.
         var makesTypos = false
@@ -105,9 +105,9 @@ struct SwarmPlan: Sendable {
 
     /// Plans a feature version upgrade, and a burst of hold expiries before, during or after it.
     struct BurstPlan: Sendable {
-        /// From one try at raising the level to the next.
+        /// The interval between attempts to raise the feature version.
         var raiseEvery: Nanoseconds
-        /// So many operations are begun before the first hold.
+        /// The number of operations that start before the burst's first hold.
         var after: Int
         var holds: Int
     }
@@ -123,36 +123,36 @@ struct SwarmPlan: Sendable {
     var clock: ClockPlan
     var clients: ClientPlan
     var snapshots: SnapshotPlan
-    /// Nil where the log is never shortened.
+    /// The compaction settings, or nil if the log is never compacted.
     var compaction: CompactionPlan?
-    /// Nil where the members stay as they are.
+    /// The operator's behaviour, or nil if the members never change.
     var membership: MembershipPlan?
-    /// Whether catalogue and stock are there before faults and other clients begin.
+    /// Whether the catalogue and the stock are loaded before faults and other clients begin.
     ///
-    /// Elsewhere faults meet an empty log, but much of the catalogue is lost and most commands are refused.
+    /// Otherwise faults can hit an empty log, but much of the catalogue is lost and most commands are refused.
     var opensWithoutFaults = false
-    /// Whether loops and lines behave as under load.
+    /// Whether the nodes' loops and connections behave as they do under load.
     var isLoaded = false
-    /// Nil where entries stay at the first level.
+    /// The burst of hold expiries, or nil if the cluster stays at the first feature version.
     var burst: BurstPlan?
-    /// How far clocks may be off for reads by lease; nil where there are none.
+    /// The clock drift bound for lease reads, or nil if leases are off.
     var lease: Lease?
     private(set) var knownBug: KnownBug?
-    /// Empty in a world without faults.
+    /// The kinds of fault to inject, which may be none.
     var faults: [FaultKind]
-    /// The time from one fault to the next.
+    /// The typical time between two faults.
     var faultEvery: Nanoseconds
-    /// How long a fault lasts that ends by itself.
+    /// The typical duration of a temporary fault.
     var faultLasts: Nanoseconds
-    /// How long a node stays down.
+    /// The typical time for which a crashed node stays down.
     var downFor: Nanoseconds
 }
 
 extension SwarmPlan {
-    /// Lets every node make a known mistake.
+    /// Switches a known bug on in every node.
     mutating func switchOn(_ bug: KnownBug?) {
         knownBug = bug
-        // Only under load do writes wait in the scheduler.
+        // This bug needs writes that wait in the scheduler, which happens only under load.
         if bug == .overtakesStream { isLoaded = true }
         #if KNOWN_BUGS
         disk.log.knownBug = bug
@@ -169,7 +169,7 @@ extension SwarmPlan {
                 lease: lease
             )
         )
-        // Each node proposes another identity, so that a second one in the log would be noticed.
+        // Each node proposes a different ledger id, so that the checks would notice a second id in the log.
         let nameHash = id.name.utf8.reduce(UInt64(0)) { $0 &* 31 &+ UInt64($1) }
         settings.raft.proposedLedger = LedgerID(high: 1, low: nameHash)
         #if KNOWN_BUGS

@@ -1,4 +1,4 @@
-/// What happened in a run, in numbers; runs add up.
+/// Counters of the events in one or more runs of the cluster simulation.
 package struct RunStatistics: Hashable, Sendable {
     package var runs = 0
     package var steps = 0
@@ -44,7 +44,7 @@ package struct RunStatistics: Hashable, Sendable {
     package var messagesSent = 0
     package var messagesLost = 0
     package var messagesRepeated = 0
-    /// Replies that tell a follower to find the answer in its own state.
+    /// The number of replies that told a follower to look the answer up in its own state.
     package var answersLookedUp = 0
     package var bulkWrites = 0
 
@@ -59,7 +59,7 @@ package struct RunStatistics: Hashable, Sendable {
     package var linearizableReads = 0
     package var readsFailed = 0
     package var entriesCommitted = 0
-    /// Turns after which a leader has left holds that are due.
+    /// The number of turns after which a leader still had due holds left to expire.
     package var turnsDuringBursts = 0
     package var undecidedHistories = 0
 
@@ -82,13 +82,13 @@ package struct RunStatistics: Hashable, Sendable {
         ]
     }
 
-    /// Adds another run, or other runs.
+    /// Adds the counters of other runs.
     package mutating func add(_ other: RunStatistics) {
         for counter in Self.counters { self[keyPath: counter] += other[keyPath: counter] }
         simulatedNanoseconds += other.simulatedNanoseconds
     }
 
-    /// A few lines for people.
+    /// The counters as human-readable lines.
     package var lines: [String] {
         [
             "cluster    \(elections) elections, \(leadershipsLost) leaderships lost, "

@@ -1,18 +1,18 @@
 package import Raft
 
-/// What a run of the simulator is asked for.
+/// The options of one run of the cluster simulation.
 package struct SimulationOptions: Sendable {
-    /// Decides everything else.
+    /// The seed, which determines every random choice in the run.
     package var seed: UInt64
-    /// How many nodes the cluster begins with; drawn from the seed if nil.
+    /// The initial number of nodes, or nil to draw it from the seed.
     package var nodes: Int?
-    /// How many operations the clients begin before the faults end.
+    /// The number of operations that the clients start before the faults end.
     package var operations: Int
-    /// At the latest the faults end after so many steps.
+    /// The maximum number of steps before the faults end.
     package var steps: Int
-    /// A mistake that is switched on, to see that it is found; in debug builds only.
+    /// A known bug to switch on, in debug builds only, to test that the checks find it.
     package var knownBug: KnownBug?
-    /// Takes each line of the trace as it happens; nil to keep just the last ones for a failure.
+    /// Receives each line of the trace as it happens, or is nil to keep only the last lines for a failure report.
     package var trace: (@Sendable (String) -> Void)?
 
     package init(

@@ -1,26 +1,26 @@
 import Raft
 
-/// The outcome of a simulated run.
+/// The result of one run of the cluster simulation.
 package struct SimulationRun: Sendable {
-    /// A promise was broken, here.
+    /// An invariant violation, with the seed and the step at which it happened.
     package struct Failure: Error, Sendable {
         package var seed: UInt64
         package var step: Int
         package var time: WorldTime
         package var violation: Violation
-        /// What happened just before.
+        /// The last lines of the trace before the violation.
         package var trace: [String]
     }
 
     package var statistics: RunStatistics
-    /// The same for every run of the same seed with the same options.
+    /// A hash of the run's events, which is the same for every run with the same seed and options.
     package var fingerprint: UInt64
     package var failure: Failure?
 
     /// The fingerprint in sixteen hexadecimal digits.
     package var fingerprintText: String { RunningHash(fingerprint).text }
 
-    /// Runs a world to its end, or to the first violation.
+    /// Runs a simulation to its end, or to its first violation.
     package static func run(_ options: SimulationOptions) -> SimulationRun {
         let world = World(options)
         var failure: Failure?

@@ -3,7 +3,7 @@ import Raft
 import RaftLog
 import Replica
 
-/// The last things that happened, kept always and cheaply; put into words only when wanted.
+/// A ring buffer of the latest events, which is cheap to keep because they are formatted only on demand.
 struct Trace: Sendable {
     enum Fact: Sendable {
         case sent(Envelope)
@@ -33,7 +33,7 @@ struct Trace: Sendable {
 
     private struct Line: Sendable {
         var time: WorldTime
-        /// The node that it is about, or none.
+        /// The index of the node that the event concerns, or -1 for none.
         var slot: Int
         var fact: Fact
     }
@@ -43,7 +43,7 @@ struct Trace: Sendable {
     private var ring: [Line] = []
     private var oldest = 0
     private let sink: (@Sendable (String) -> Void)?
-    /// The nodes by slot.
+    /// The nodes' names, by index.
     var names: [NodeID] = []
 
     init(sink: (@Sendable (String) -> Void)?) { self.sink = sink }
@@ -59,7 +59,7 @@ struct Trace: Sendable {
         }
     }
 
-    /// The kept lines in order.
+    /// The retained events as text, oldest first.
     var lines: [String] { (ring[oldest...] + ring[..<oldest]).map { text($0) } }
 
     private func text(_ line: Line) -> String {

@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Replica
 
-/// A trace's facts in words, short enough for one line.
+/// Formats each event of a trace as one line.
 enum TraceText {
     static func describe(for fact: Trace.Fact, _ names: [NodeID]) -> String {
         switch fact {
