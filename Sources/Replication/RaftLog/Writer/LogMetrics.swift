@@ -3,7 +3,7 @@ package struct LogMetrics: Hashable, Sendable {
     package var counters = LogCounters()
     /// The durations of the log's syncs.
     package var syncTimes = TimeHistogram()
-    /// Whether the last write or segment preallocation failed.
+    /// Whether the writer is waiting for disk space, or the last attempt to preallocate a segment failed.
     package var isShortOfSpace = false
 }
 
