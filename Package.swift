@@ -456,7 +456,11 @@ let package = Package(
         .library(name: "LedgerClient", targets: ["LedgerClient"]),
     ],
     traits: [
-        .trait(name: "Program", description: "What `estoque` needs, and `LedgerClient` doesn't."),
+        .trait(
+            name: "Program",
+            description:
+                "The dependencies that the `estoque` program needs and `LedgerClient` doesn't."
+        ),
         .default(enabledTraits: ["Program"]),
     ],
     dependencies: [

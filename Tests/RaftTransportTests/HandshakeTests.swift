@@ -76,7 +76,8 @@ import Testing
         try await eventually {
             try await a.record { $0.states["b", default: []].count { $0 == .dialling } > 3 }
         }
-        let warning = "peer is out of reach: does it run, and is that its peer address?"
+        let warning =
+            "peer is unreachable: check that it is running, and that this is its peer address"
         #expect(lines.count(of: warning) == warnings)
         try await a.shutdown()
     }
@@ -224,7 +225,7 @@ import Testing
         let a = try await TestNode.start("a")
         try await a.run { $0.setPeers(["b": listener.address]) }
         try await eventually {
-            try await a.lastFailure(to: "b")?.description.contains("is it a peer port") == true
+            try await a.lastFailure(to: "b")?.description.contains("address is a peer port") == true
         }
         try await a.shutdown()
         try await listener.close()

@@ -82,7 +82,7 @@ import Testing
             Issue.record("not refused")
             return
         }
-        #expect(refusal.detail == "\(leader) runs an earlier program")
+        #expect(refusal.detail == "\(leader) runs an older release and must be upgraded")
         connect(4, cluster.ids, to: leader, &cluster)
         connect(4, [leader], to: follower, &cluster)
         guard case .accepted? = cluster.administer(raise, at: follower) else {

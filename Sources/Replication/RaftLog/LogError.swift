@@ -43,15 +43,17 @@ package enum LogError: Error, Hashable, CustomStringConvertible {
         case .wrongNode(let directory, let found, let expected):
             "the data directory \(directory) belongs to node \(found), not to \(expected)"
         case .unsupportedFormat(let file, let version):
-            "\(file) has format version \(version), which this program does not know: start the "
-                + "version that wrote it, or, if the file is damaged, \(LogDamage.remedy)"
+            """
+            \(file) has format version \(version), which this release does not know: start the release that wrote it, \
+            or, if the file is damaged, \(LogDamage.remedy)
+            """
         case .damaged(let damage): damage.description
         case .poisoned(let first): "the log stopped after an earlier failure: \(first)"
         case .compacted(let first): "the log begins at \(first)"
         case .installFailed(let reason): "a snapshot could not be installed: \(reason)"
         case .tooLarge(let bytes, let limit):
             "a batch of \(bytes) bytes exceeds the limit of \(limit)"
-        case .outOfOrder(let detail): "a batch does not follow from the log: \(detail)"
+        case .outOfOrder(let detail): "a batch is inconsistent with the log: \(detail)"
         }
     }
 }
@@ -68,9 +70,10 @@ package struct LogDamage: Hashable, Sendable, CustomStringConvertible {
     ///
     /// The advice is not to delete the directory, because it may hold the last copy of the data.
     package static let remedy =
-        "keep this data directory aside, and let a new node with a new name take this one's place "
-        + "(`estoque cluster replace`); a copy that was made while its node ran is to be made again "
-        + "with the node stopped"
+        """
+        keep this data directory aside, and replace this node with a new one that has a new name (`estoque cluster \
+        replace`); if the directory was copied while its node was running, stop that node and copy it again
+        """
 
     package var description: String {
         "damaged log: \(file) at byte \(offset): \(detail); \(Self.remedy)"

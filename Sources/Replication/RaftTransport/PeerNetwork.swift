@@ -92,7 +92,7 @@ package final class PeerNetwork {
     /// The future holds the bound address, with the actual port if port 0 was requested.
     package func start(delegate: any PeerNetworkDelegate) -> EventLoopFuture<SocketAddress> {
         eventLoop.preconditionInEventLoop()
-        precondition(phase == .idle, "a network starts once")
+        precondition(phase == .idle, "a network may be started only once")
         phase = .running
         self.delegate = delegate
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
@@ -233,7 +233,10 @@ package final class PeerNetwork {
         payload: (inout ByteBuffer) -> Void
     ) -> SendOutcome {
         eventLoop.assertInEventLoop()
-        precondition(kind < FrameKind.reservedFirst, "frame kind \(kind) is the transport's own")
+        precondition(
+            kind < FrameKind.reservedFirst,
+            "frame kind \(kind) is reserved for the transport"
+        )
         guard let link = link(to: peer) else { return .dropped(.unknownPeer) }
         let outcome = link.send(kind: kind, payload: payload)
         if configuration.flushesAutomatically, !isFlushScheduled, outcome == .queued {

@@ -86,7 +86,7 @@ extension StateMachine {
             throw .unreadableEntry(entry.index, "\(error)")
         }
         guard Int(members.level) < peerVersions.count else {
-            throw .unreadableEntry(entry.index, "entries of level \(members.level)")
+            throw .unreadableEntry(entry.index, "entries of feature version \(members.level)")
         }
         return LoggedConfiguration(index: entry.index, configuration: members)
     }

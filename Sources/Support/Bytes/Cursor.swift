@@ -13,7 +13,7 @@ public struct Cursor<Failure: ReadingError>: Sendable {
     @usableFromInline let end: Int
 
     @inlinable public init(offset: Int = 0, end: Int = .max) {
-        precondition(offset >= 0, "nothing is before the first byte")
+        precondition(offset >= 0, "the offset must not be negative")
         current = offset
         self.end = end
     }

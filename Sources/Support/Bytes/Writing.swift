@@ -14,7 +14,10 @@ extension OutputSpan<UInt8> {
     public mutating func append<Number: FixedWidthInteger & BitwiseCopyable>(
         littleEndian number: Number
     ) {
-        precondition(MemoryLayout<Number>.size <= freeCapacity, "room was made for the number")
+        precondition(
+            MemoryLayout<Number>.size <= freeCapacity,
+            "the reserved capacity must fit the number"
+        )
         withUnsafeMutableBufferPointer { buffer, count in
             UnsafeMutableRawBufferPointer(buffer)
                 .storeBytes(of: number.littleEndian, toByteOffset: count, as: Number.self)
@@ -33,7 +36,7 @@ extension OutputSpan<UInt8> {
 
     @inlinable @inline(__always)
     public mutating func append(copying bytes: UnsafeRawBufferPointer) {
-        precondition(bytes.count <= freeCapacity, "room was made for the bytes")
+        precondition(bytes.count <= freeCapacity, "the reserved capacity must fit the bytes")
         withUnsafeMutableBufferPointer { buffer, count in
             let rest = UnsafeMutableBufferPointer(rebasing: buffer[count...])
             UnsafeMutableRawBufferPointer(rest).copyMemory(from: bytes)

@@ -120,7 +120,7 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
     /// Returns an object with the members of `left` followed by those of `right`; both must be objects.
     package static func + (left: JSONValue, right: JSONValue) -> JSONValue {
         guard case .object(let first) = left, case .object(let second) = right else {
-            preconditionFailure("only objects have members to join")
+            preconditionFailure("only JSON objects can be joined")
         }
         return .object(first + second)
     }

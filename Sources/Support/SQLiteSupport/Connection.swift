@@ -57,7 +57,7 @@ package final class Connection {
             of: path,
             SQLITE_OPEN_READONLY | SQLITE_OPEN_URI,
             busyMilliseconds: 0,
-            user: "a look at the whole file"
+            user: "a read of the immutable file"
         )
     }
 
@@ -116,7 +116,10 @@ package final class Connection {
 
     deinit {
         let code = sqlite3_close(handle)
-        precondition(code == SQLITE_OK, "statements and copies hold their connection: all are gone")
+        precondition(
+            code == SQLITE_OK,
+            "all statements and backups must be finalized before their connection closes"
+        )
         walPagesSeen.deallocate()
         DatabaseUsers.remove(user, of: path)
     }
@@ -255,7 +258,7 @@ extension DatabaseError {
         let said = Code(errno: number)
         var text = handle.map { String(cString: sqlite3_errmsg($0)) } ?? "out of memory"
         if number != 0, [SQLITE_IOERR, SQLITE_CANTOPEN].contains(code & 0xFF) {
-            text += "; the system last said: \(String(cString: strerror(number)))"
+            text += "; last system error: \(String(cString: strerror(number)))"
         }
         let kind: Code =
             switch code & 0xFF {

@@ -21,7 +21,7 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
         code |= pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC)
         code |= pthread_cond_init(condition, &attributes)
         code |= pthread_condattr_destroy(&attributes)
-        precondition(code == 0, "a lock and a condition can always be made on Linux")
+        precondition(code == 0, "creating a mutex and a condition variable must not fail on Linux")
     }
 
     deinit {

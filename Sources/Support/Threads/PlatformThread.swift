@@ -65,7 +65,7 @@ package final class PlatformThread: Sendable {
             },
             Unmanaged.passRetained(start).toOpaque()
         )
-        precondition(code == 0, "no thread can be made: error \(code)")
+        precondition(code == 0, "can't create a thread: error \(code)")
         pthread_detach(thread)
     }
 

@@ -6,7 +6,7 @@ extension RaftCore {
     mutating func adopt(_ higher: Term, _ effects: inout Effects) {
         precondition(
             higher > term,
-            "a term never falls, and a vote is kept for as long as it lasts"
+            "only a higher term may be adopted, because adopting a term clears the vote"
         )
         if role == .leader { loseLeadership(.higherTerm, &effects) }
         change(hardState: HardState(term: higher, vote: nil))

@@ -24,7 +24,9 @@ struct LogWindow: Sendable {
     var byteCount: Int { slots[slot(end)].start - slots[slot(first)].start }
 
     subscript(index: LogIndex) -> Entry {
-        guard let entry = slots[slot(index)].entry else { preconditionFailure("it is held") }
+        guard let entry = slots[slot(index)].entry else {
+            preconditionFailure("every index within the window must have an entry")
+        }
         return entry
     }
 
@@ -83,7 +85,7 @@ struct LogWindow: Sendable {
     }
 
     private func slot(_ index: LogIndex) -> Int {
-        precondition(first <= index && index <= end, "an index is within the window")
+        precondition(first <= index && index <= end, "the index must be within the window")
         return Int(truncatingIfNeeded: index.rawValue) & (slots.count - 1)
     }
 

@@ -34,14 +34,17 @@ struct TermRuns: Sendable {
 
     /// Extends the log by entries of one term, which must not be below the last one.
     mutating func append(_ count: Int, of term: Term) {
-        precondition(term >= last.term && count > 0, "terms never fall along a log")
+        precondition(
+            term >= last.term && count > 0,
+            "terms must not decrease along the log, and the count must be positive"
+        )
         if runs.last?.term != term { runs.append(TermRun(first: lastIndex.next, term: term)) }
         lastIndex = lastIndex.advanced(by: count)
     }
 
     /// Drops every entry from the index on.
     mutating func truncate(from index: LogIndex) {
-        precondition(index > snapshot.index, "what a snapshot holds cannot be truncated")
+        precondition(index > snapshot.index, "entries that a snapshot covers must not be truncated")
         while let run = runs.last, run.first >= index { runs.removeLast() }
         lastIndex = min(lastIndex, index.previous)
     }

@@ -27,7 +27,7 @@ extension NodeID: ExpressibleByStringLiteral {
     /// Creates a name from a literal, and traps if the literal is not a valid name.
     public init(stringLiteral value: String) {
         guard let id = NodeID(value) else {
-            preconditionFailure("not a node's name: \(value)")
+            preconditionFailure("invalid node name: \(value)")
         }
         self = id
     }

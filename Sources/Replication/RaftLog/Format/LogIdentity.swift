@@ -59,7 +59,7 @@ extension LogIdentity {
     /// Reads the bytes of an `identity` file.
     static func decode(_ bytes: [UInt8], file: String) throws(LogError) -> Self {
         let damaged = LogError.damaged(
-            LogDamage(file: file, offset: 0, detail: "this is not a valid identity")
+            LogDamage(file: file, offset: 0, detail: "the identity file is not valid")
         )
         var cursor = ByteReader(bytes)
         guard cursor.integer() == magic, let checksum: UInt32 = cursor.integer(),

@@ -52,7 +52,7 @@ struct LogReplay {
             if case .end = part { return nil }
             if let fault = apply(part) { return fault }
         }
-        return "a part of unknown kind or length"
+        return "a frame has a part of unknown kind or length"
     }
 
     private mutating func apply(_ part: FramePart) -> String? {
@@ -85,7 +85,9 @@ struct LogReplay {
             oldestSegment = oldest
             configurations.removeAll { $0 <= base.index }
         case .reset(let base, let oldest):
-            guard oldest == segment else { return "a reset in segment \(segment) names \(oldest)" }
+            guard oldest == segment else {
+                return "a reset in segment \(segment) names \(oldest) as the oldest segment"
+            }
             index.reset(to: base)
             oldestSegment = oldest
             configurations = []

@@ -82,7 +82,10 @@ extension FrameWriter {
         terms: LogTerms,
         oldestSegment: UInt64
     ) throws(LogError) -> any LogFile {
-        precondition(durableSequence == sequence, "a segment proves that all before it is durable")
+        precondition(
+            durableSequence == sequence,
+            "all earlier frames must be durable before a new segment starts"
+        )
         // A power cut may lose the new header, and then only the watermark proves that the last frame here was durable.
         try syncWatermark()
         do {

@@ -97,7 +97,7 @@ extension LogStorage {
                 LogDamage(
                     file: directory.identityPath,
                     offset: 0,
-                    detail: "the identity is missing beside existing segments"
+                    detail: "the directory has segments, but its identity file is missing"
                 )
             )
         }

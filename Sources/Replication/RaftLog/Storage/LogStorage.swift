@@ -208,14 +208,16 @@ package final class LogStorage {
             oldest = frames.segment
             builder.append(reset: install.last, oldestSegment: oldest)
         } else if terms.term(at: install.last.index) != install.last.term {
-            throw frames.fail(.outOfOrder("the log does not hold the snapshot's \(install.last)"))
+            throw frames.fail(
+                .outOfOrder("the log does not contain the snapshot's position \(install.last)")
+            )
         } else if let plan = index.withLock({ $0.compaction(through: install.last.index) }) {
             oldest = plan.oldestSegment
             builder.append(compaction: plan.base, oldestSegment: oldest)
         }
         do { try builder.append(batch) } catch { throw frames.fail(error) }
         builder.pad()
-        precondition(builder.frameBytes <= size, "room was made for the frame")
+        precondition(builder.frameBytes <= size, "the frame must fit in the space reserved for it")
         try write()
         try sync()
         try retireSegments(below: oldest)

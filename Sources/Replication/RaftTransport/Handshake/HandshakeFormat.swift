@@ -69,7 +69,7 @@ enum HandshakeFormat {
             String(decoding: $0, as: UTF8.self)
         }
         guard let address = PeerAddress(text) else {
-            throw Refusal(.malformed, "not a return address")
+            throw Refusal(.malformed, "invalid return address")
         }
         return address
     }

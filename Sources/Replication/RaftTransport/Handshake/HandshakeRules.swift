@@ -43,11 +43,11 @@ struct HandshakeRules {
     /// Checks a `Hello` and returns the `Welcome` for it, with the highest protocol version that both nodes support.
     func welcome(_ hello: Hello) throws(Refusal) -> Welcome {
         guard hello.group == HandshakeFormat.group
-        else { throw Refusal(.wrongGroup, "no group \(hello.group)") }
+        else { throw Refusal(.wrongGroup, "replication group \(hello.group) does not exist") }
         guard hello.cluster == cluster
         else { throw Refusal(.wrongCluster, "this is cluster \(cluster), not \(hello.cluster)") }
         guard hello.node != node
-        else { throw Refusal(.selfConnection, "\(node) was dialled under its own name") }
+        else { throw Refusal(.selfConnection, "\(node) was dialled by a node with its own name") }
         guard hello.expected == node
         else { throw Refusal(.wrongNode, "this is \(node), not \(hello.expected)") }
         if let ledger, let other = hello.ledger, other != ledger {
@@ -55,7 +55,10 @@ struct HandshakeRules {
         }
         let version = min(versions.upperBound, hello.versions.upperBound)
         guard versions.contains(version), hello.versions.contains(version) else {
-            throw Refusal(.versionMismatch, "speaks \(versions), not \(hello.versions)")
+            throw Refusal(
+                .versionMismatch,
+                "this node speaks protocol versions \(versions), not \(hello.versions)"
+            )
         }
         return Welcome(version: version, incarnation: incarnation, cluster: cluster, node: node)
     }
@@ -69,7 +72,10 @@ struct HandshakeRules {
         guard welcome.node == peer
         else { throw Refusal(.wrongNode, "answered as \(welcome.node), not \(peer)") }
         guard versions.contains(welcome.version) else {
-            throw Refusal(.versionMismatch, "chose \(welcome.version), outside \(versions)")
+            throw Refusal(
+                .versionMismatch,
+                "chose protocol version \(welcome.version), outside \(versions)"
+            )
         }
     }
 }

@@ -49,7 +49,7 @@ extension Hello {
         var offset = Self.fixedByteCount
         guard let node = HandshakeFormat.readNode(bytes, at: &offset),
             let expected = HandshakeFormat.readNode(bytes, at: &offset)
-        else { throw Refusal(.malformed, "not a node's name") }
+        else { throw Refusal(.malformed, "invalid node name") }
         self.node = node
         self.expected = expected
         returnAddress = try HandshakeFormat.readAddress(bytes, at: &offset)

@@ -37,7 +37,7 @@ extension Welcome {
         cluster = HandshakeFormat.readCluster(bytes, at: 20)
         var offset = Self.fixedByteCount
         guard let node = HandshakeFormat.readNode(bytes, at: &offset)
-        else { throw Refusal(.malformed, "not a node's name") }
+        else { throw Refusal(.malformed, "invalid node name") }
         self.node = node
     }
 }

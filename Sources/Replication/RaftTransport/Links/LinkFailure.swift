@@ -60,10 +60,13 @@ extension LinkFailure: CustomStringConvertible {
         case .unreachable(let text), .socket(let text), .dismissed(let text): "\(code): \(text)"
         case .refused(let refusal): "refused: \(refusal.text)"
         case .mistrusted(let refusal): "mistrusted: \(refusal.text)"
-        case .damaged(.checksum): "damaged: a frame was changed on its way"
+        case .damaged(.checksum): "damaged: a frame was corrupted in transit"
         case .damaged(let fault):
-            "damaged: no node speaks like this; is it a peer port, with TLS at both ends or at neither? (\(fault))"
-        case .unexpectedFrame(let kind): "out of place: a frame of kind \(kind)"
+            """
+            damaged: the other end does not speak the peer protocol; check that the address is a peer port, with TLS \
+            at both ends or at neither (\(fault))
+            """
+        case .unexpectedFrame(let kind): "out of place: an unexpected frame of kind \(kind)"
         default: code
         }
     }

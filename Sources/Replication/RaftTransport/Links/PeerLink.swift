@@ -99,7 +99,7 @@ final class PeerLink {
         guard !hasReportedOverflow else { return }
         hasReportedOverflow = true
         network.notify(.overflowed(peer))
-        logger.warning("peer takes less than it is sent, frames are dropped")
+        logger.warning("peer reads too slowly, so frames to it are dropped")
     }
 
     // MARK: dialling
@@ -238,7 +238,7 @@ final class PeerLink {
         else { return }
         absence = .reported
         logger.warning(
-            "peer is out of reach: does it run, and is that its peer address?",
+            "peer is unreachable: check that it is running, and that this is its peer address",
             metadata: metadata(of: failure)
         )
     }

@@ -66,10 +66,18 @@ extension AdminResult {
         case .started(let target): self = .transferring(to: target)
         case .refused(.notLeader): self = .noLeader
         case .refused(.transferring(let target)):
-            self = .refused(AdminRefusal(.transferring, "leadership is on its way to \(target)"))
+            self = .refused(
+                AdminRefusal(
+                    .transferring,
+                    "leadership is being transferred to \(target); try again in a moment"
+                )
+            )
         case .refused(.notAnotherVoter):
             self = .refused(
-                AdminRefusal(.notAnotherVoter, "only another voter of the cluster can lead it")
+                AdminRefusal(
+                    .notAnotherVoter,
+                    "leadership can only be transferred to another voter of the cluster"
+                )
             )
         }
     }
@@ -79,43 +87,61 @@ extension AdminRefusal {
     init(_ refusal: MembershipRefusal) {
         switch refusal {
         case .notLeader:
-            self.init(.termNotOpen, "this node doesn't lead")
+            self.init(.termNotOpen, "this node is not the leader; try again")
         case .transferring(let target):
-            self.init(.transferring, "leadership is on its way to \(target)")
+            self.init(
+                .transferring,
+                "leadership is being transferred to \(target); try again in a moment"
+            )
         case .termNotOpen:
             self.init(.termNotOpen, "the leader has only just been elected; try again")
         case .changeInProgress(let index):
             self.init(
                 .changeInProgress,
-                "the change at position \(index) has not ended; one goes at a time",
+                "the membership change at position \(index) is still in progress; try again when it has finished",
                 configuration: index
             )
         case .configurationMoved(let index):
             self.init(
                 .configurationMoved,
-                "the members changed at position \(index); look again",
+                "the membership changed at position \(index); check `estoque cluster status` and try again",
                 configuration: index
             )
         case .unknownNode(let node):
-            self.init(.unknownNode, "\(node) is not such a member of the cluster")
+            self.init(
+                .unknownNode,
+                """
+                \(node) is not a member of the cluster, or lacks the role that this change needs; check `estoque \
+                cluster status`
+                """
+            )
         case .alreadySo(let node):
             self.init(
                 .alreadySo,
                 "\(node) is already a member, and this change does not apply to it"
             )
         case .retired(let node):
-            self.init(.retired, "\(node) was a member once; a name is never used twice")
+            self.init(
+                .retired,
+                "\(node) is the name of a removed member, and names are never reused; choose a new name"
+            )
         case .lastVoter:
-            self.init(.lastVoter, "nobody would have a vote any more")
+            self.init(
+                .lastVoter,
+                "this change would leave the cluster without a voter; add another voter first"
+            )
         case .quorumAtRisk(let live, let count):
             self.init(
                 .quorumAtRisk,
-                "of the \(count) voters there would be, \(live) can be heard: no majority"
+                """
+                only \(live) of the \(count) voters after this change can be reached, which is no majority; bring the \
+                others back first
+                """
             )
         case .badAddress:
-            self.init(.badAddress, "the address is none")
+            self.init(.badAddress, "the address is not valid; give it as HOST:PORT")
         case .tooMany:
-            self.init(.tooMany, "that is more voters or members than a cluster may have")
+            self.init(.tooMany, "the cluster would have more voters or members than it supports")
         }
     }
 }

@@ -168,6 +168,6 @@ extension ReplicaCore {
 
 extension AdminRefusal {
     fileprivate static func behind(_ member: NodeID) -> AdminRefusal {
-        AdminRefusal(.memberBehind, "\(member) runs an earlier program")
+        AdminRefusal(.memberBehind, "\(member) runs an older release and must be upgraded")
     }
 }

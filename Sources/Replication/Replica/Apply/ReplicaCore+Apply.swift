@@ -68,7 +68,7 @@ extension ReplicaCore {
 
     private mutating func apply(_ entries: [Entry], at offset: Int, isCongested: (NodeID) -> Bool) {
         let entry = entries[offset]
-        precondition(entry.index == applied.next, "entries are applied in order, without a gap")
+        precondition(entry.index == applied.next, "entries must be applied in order, without a gap")
         let result: ApplyResult<Machine.Output>
         do throws(ReplicaHalt) {
             let members = try Machine.membership(setBy: entry)

@@ -34,7 +34,10 @@ struct ChecksummedFile {
     private static let indexRegionBytes: Int32 = 32 << 10
 
     static func wrap(_ file: Handle, _ checksums: PageChecksums, isLog: Bool) {
-        precondition(MemoryLayout<Self>.offset(of: \.methods) == 0, "the methods come first")
+        precondition(
+            MemoryLayout<Self>.offset(of: \.methods) == 0,
+            "`methods` must be the first stored property"
+        )
         let base: UnsafePointer<sqlite3_io_methods> = file.pointee.pMethods
         var methods = base.pointee
         methods.xRead = {
@@ -64,7 +67,9 @@ struct ChecksummedFile {
     }
 
     static func of(_ file: Handle?) -> UnsafeMutablePointer<ChecksummedFile> {
-        guard let methods = file?.pointee.pMethods else { preconditionFailure("the file is open") }
+        guard let methods = file?.pointee.pMethods else {
+            preconditionFailure("the file must be open")
+        }
         return UnsafeMutableRawPointer(mutating: methods).assumingMemoryBound(to: Self.self)
     }
 
