@@ -1,28 +1,28 @@
-/// What a node must understand to read an entry: each level brings something that earlier programs don't know.
+/// The set of features that a node must support to apply a log entry; each version adds to the previous one.
 ///
-/// An entry above the first level is written once all members are known to understand it; from then on no node is
-/// let in that doesn't.
+/// An entry that needs a newer version is written only once all members are known to support it. From then on, nodes
+/// without that support can't join.
 public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
-    /// What the first release knew.
+    /// The original set of commands and fields.
     case first = 0
-    /// Article numbers with blanks and accents.
+    /// Allows spaces and accented letters in SKUs.
     case articleNames = 1
-    /// Who may do what.
+    /// Adds access grants and roles.
     case access = 2
     case barcodes = 3
     case images = 4
-    /// Payments, codes of cases, bounds on quantities, and recipients of orders.
+    /// Adds payments, barcodes of cases, quantity bounds and order recipients.
     case shops = 5
-    /// What is over retires.
+    /// Adds the retirement of old, closed documents.
     case retention = 6
-    /// Movements for the lines that a hold keeps of the one that it replaces.
+    /// Records movements for the unchanged lines of a hold that replaces another.
     case keptLines = 7
-    /// Entries that end holds by small portions.
+    /// Expires overdue holds in small batches.
     case pacedExpiry = 8
-    /// The ledger knows which stores are connected, and recalls their allotments on demand.
+    /// Tracks which stores are connected, and recalls their allotments on demand.
     case storeLinks = 9
 
-    /// The greatest that this program understands.
+    /// The newest feature version that this release supports.
     public static let newest = allCases[allCases.count - 1]
 
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
@@ -32,7 +32,7 @@ public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
 public typealias EntryLevel = FeatureVersion
 
 extension Command {
-    /// Whether ``Request/movesUnchangedLines`` makes a difference to it.
+    /// Whether the command replaces a hold, the only case in which ``Request/movesUnchangedLines`` matters.
     package var replacesHold: Bool {
         switch self {
         case .reserve(let command): command.replaces != nil
@@ -41,7 +41,7 @@ extension Command {
         }
     }
 
-    /// Whether ``FeatureVersion/pacedExpiry`` may make a difference to what it leaves.
+    /// Whether the command takes a hold, in which case ``FeatureVersion/pacedExpiry`` may affect its result.
     package var reserves: Bool {
         switch self {
         case .reserve: true

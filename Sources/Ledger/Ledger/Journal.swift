@@ -1,38 +1,39 @@
-/// One appended row of the journal: an applied request with its answer, or an expiry.
+/// One row of the append-only journal, which records a request with its answer, a fact, or the end of a hold.
 ///
-/// It is the whole durable trace of a simple command: who, why, what moved, what was answered.
+/// For a simple command, the row is the only durable record of who sent it, why, which stock moved and what the answer
+/// was.
 public struct JournalRow: Equatable, Sendable {
-    /// What caused the row.
+    /// The event that caused a journal row.
     public enum Cause: Equatable, Sendable {
-        /// `digest` is of the request's payload, to notice an id used twice for different things.
+        /// A client's request; `digest` is the hash of its command, which detects a reused request id.
         case request(RequestID, digest: UInt64, actor: Actor, outcome: Outcome)
-        /// A command of a batch that went through, or a document that was reopened, by its index; the request's own
-        /// row follows.
+        /// One command of an accepted batch, or one reopened document, identified by its index in the request.
+        ///
+        /// The row of the request itself follows those of its parts.
         case part(of: RequestID, index: Int, actor: Actor, outcome: Outcome)
-        /// A hold ran out; the reservation as it is afterwards.
+        /// A hold expired; the value is the reservation after its expiry.
         case expiry(Reservation)
-        /// A store told that it has happened; the row of the submission follows, or of the replay.
+        /// A store reported a fact; the row of the `SubmitFacts` or `ReplayFact` request follows.
         indirect case fact(FactTrace, actor: Actor, outcome: Outcome)
-        /// A hold was released, since this fact had taken what it promised; as it is afterwards.
+        /// A hold was released because this fact used up its stock; the value is the reservation after its release.
         indirect case cure(Reservation, FactMark)
     }
 
-    /// 1, 2, 3, …: the order in which rows were appended.
+    /// The row's number in the journal, counted from 1.
     public var sequence: UInt64
-    /// The log entry that caused it.
+    /// The position of the log entry that caused the row.
     public var position: Position
-    /// The time of that entry.
+    /// The time of the log entry that caused the row.
     public var logTime: LogTime
     public var kind: Kind
-    /// Who or what caused it.
     public var cause: Cause
-    /// Empty for a refusal and for edits of the catalogue.
+    /// The changes of stock levels, which are empty for a refusal and for a catalogue edit.
     public var movements: [Movement]
-    /// Why, as a code.
+    /// The reason code, if one was given.
     public var reason: Reference?
-    /// A document elsewhere that it belongs to.
+    /// A reference to an external document, or to the item, location or other subject of the row.
     public var document: Reference?
-    /// The name of the sale that the row made, when it was given one of its own; see `saleID`.
+    /// The id of the sale that the row created, if the client chose one; `saleID` also covers generated ids.
     public var sale: SaleID?
 
     public init(

@@ -1,6 +1,6 @@
-/// What a row tells of, beside the stock that it moved.
+/// Accessors for the contents of a journal row other than its movements.
 extension JournalRow {
-    /// What was answered; nil for an expiry and a cure.
+    /// The outcome of the row's command, or nil if the ledger ended a hold by itself.
     public var outcome: Outcome? {
         switch cause {
         case .request(_, digest: _, actor: _, let outcome): outcome
@@ -10,7 +10,7 @@ extension JournalRow {
         }
     }
 
-    /// Who asked; nil for an expiry and a cure.
+    /// The sender of the row's command, or nil if the ledger ended a hold by itself.
     public var actor: Actor? {
         switch cause {
         case .request(_, digest: _, let actor, outcome: _): actor
@@ -20,7 +20,7 @@ extension JournalRow {
         }
     }
 
-    /// The reservation as the row left it, if it is about one.
+    /// The reservation that the row created or changed, in its state after the row.
     public var reservation: Reservation? {
         switch cause {
         case .expiry(let reservation), .cure(let reservation, _): return reservation
@@ -30,7 +30,7 @@ extension JournalRow {
         return nil
     }
 
-    /// The name of the sale that the row made; nil when it made none.
+    /// The id of the sale that the row created or reopened, or nil if there is none.
     public var saleID: SaleID? {
         if kind == .reopen { return changedSale?.id }
         guard kind == .sell, outcome?.isRefusal == false else { return nil }
@@ -38,14 +38,15 @@ extension JournalRow {
         switch cause {
         case .request(let id, digest: _, actor: _, outcome: _): return SaleID(id)
         case .part(of: let id, let index, actor: _, outcome: _): return SaleID(id, index: index)
-        // A fact's sale has a name of its own.
+        // A sale in a fact always has an explicit id, which was returned above.
         case .expiry, .fact, .cure: return nil
         }
     }
 
-    /// The sale that the row made, as it was then; nil when it made none.
+    /// The sale that the row created or reopened, in its state at that time, or nil if there is none.
     ///
-    /// Each line has a movement of its own, in the same order: a sale moves every level that it names.
+    /// The lines are rebuilt from the row's movements, because a sale has exactly one movement per line, in the same
+    /// order.
     public var madeSale: Sale? {
         if kind == .reopen { return changedSale }
         guard let id = saleID, case .levels(let views)? = outcome,
@@ -57,17 +58,17 @@ extension JournalRow {
         return Sale(id: id, lines: lines, version: 1)
     }
 
-    /// The sale as the row left it, if something of it came back.
+    /// The sale that this row returned goods to or reopened, in its state after the row.
     public var changedSale: Sale? {
         if case .sale(let sale)? = outcome { sale } else { nil }
     }
 
-    /// The transfer as the row left it, if it is about one.
+    /// The transfer that the row created or changed, in its state after the row.
     public var transfer: Transfer? {
         if case .transfer(let transfer)? = outcome { transfer } else { nil }
     }
 
-    /// The offer as the row left it, if it is about one.
+    /// The offer that the row created or changed, in its state after the row.
     public var offer: Offer? {
         if case .offer(let offer)? = outcome { offer } else { nil }
     }

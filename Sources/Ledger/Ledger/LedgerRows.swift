@@ -1,14 +1,14 @@
-/// The rows that commands read and write, whatever keeps them.
+/// The storage interface through which the rules read and write the ledger's rows.
 ///
-/// Reads see all writes made before them. A write never fails; a read may, when the disk does,
-/// and then the node stops: a failing disk is no refusal. What has retired (see ``Retention``) is not found.
+/// A read sees all earlier writes. Writes never fail. A read throws if the disk fails, and then the node halts instead
+/// of refusing the request. Retired documents (see ``Retention``) are not found.
 public protocol LedgerRows {
     associatedtype Failure: Error
 
     var header: LedgerHeader { get set }
 
     mutating func itemKey(_ sku: SKU) throws(Failure) -> ItemKey?
-    /// The item that has a code; if none has, it may be the one that had it last.
+    /// Returns the item that has the barcode; if no item has it, the result may be the item that had it last.
     mutating func lastHolder(of code: ItemCode) throws(Failure) -> ItemKey?
     mutating func item(_ key: ItemKey) throws(Failure) -> Item?
     mutating func itemState(_ key: ItemKey) throws(Failure) -> Item.State?
@@ -18,17 +18,15 @@ public protocol LedgerRows {
     mutating func location(_ key: LocationKey) throws(Failure) -> Location?
     mutating func locationState(_ key: LocationKey) throws(Failure) -> Location.State?
     mutating func setLocation(_ location: Location, key: LocationKey)
-    /// The first of the ACTIVE locations that sell online, in the order in which they are tried; at
-    /// most `limit`.
+    /// Returns the first `limit` ACTIVE locations that sell online, in the order in which orders are placed at them.
     mutating func onlineLocations(limit: Int) throws(Failure) -> [OnlineLocation]
 
-    /// A level that was never written is all zeros, version 0.
+    /// Returns the stock level, which is all zeros with version 0 if it was never written.
     mutating func level(_ key: LevelKey) throws(Failure) -> StockLevel
-    /// The level, unless nothing of it may be promised online, not even as a backorder or after a recall.
+    /// Returns the stock level, or nil if it can't supply an online order, even by a backorder or after a recall.
     mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel?
     mutating func setLevel(_ level: StockLevel, key: LevelKey)
-    /// Whether any level of the item (or of the location) has a bucket that is not zero, but for
-    /// those in `ignored`.
+    /// Whether any of the item's levels outside `ignored` has a non-zero bucket.
     mutating func holdsStock(item: ItemKey, besides ignored: Set<LevelKey>) throws(Failure) -> Bool
     mutating func holdsStock(
         location: LocationKey,
@@ -39,64 +37,63 @@ public protocol LedgerRows {
     mutating func setOffer(_ offer: Offer, key: LevelKey)
 
     mutating func reservation(_ id: ReservationID) throws(Failure) -> Reservation?
-    /// Stores it; keeps the order of expiry and the count of open holds per owner in step
-    /// (`previous` is what was read before, nil for a new one). The journal row that follows carries
-    /// it, unless another reservation takes its place.
+    /// Stores a reservation, and updates the expiry order and the owner's count of open holds.
+    ///
+    /// `previous` is the version that was read before, or nil for a new reservation. The next journal row must contain
+    /// the reservation, unless it is a hold that another hold replaces.
     mutating func setReservation(_ reservation: Reservation, previous: Reservation?)
-    /// How many HELD or CONFIRMED reservations the owner has.
+    /// Returns the number of HELD or CONFIRMED reservations that the owner has.
     mutating func openHolds(of owner: Owner) throws(Failure) -> Int
 
-    /// The sale, found in the row that made it until something of it came back.
+    /// Returns a sale, which is read from the journal row that created it unless goods have been returned since.
     mutating func sale(_ id: SaleID) throws(Failure) -> Sale?
-    /// A sale is made by the journal row that is appended next, which has this `saleID`.
+    /// Announces that the next journal row creates the sale with this id.
     mutating func createSale(_ id: SaleID)
-    /// Stores a sale, that was read before, of which something came back. The journal row that is
-    /// appended next carries it.
+    /// Stores a sale after a return; the sale must have been read before, and the next journal row must contain it.
     mutating func setSale(_ sale: Sale)
 
     mutating func transfer(_ id: TransferID) throws(Failure) -> Transfer?
-    /// Stores a transfer, a new one or one that was read before. The journal row that is appended
-    /// next carries it.
+    /// Stores a transfer that is new or was read before; the next journal row must contain it.
     mutating func setTransfer(_ transfer: Transfer)
 
     mutating func storeRecord(_ key: StoreRecordKey) throws(Failure) -> StoreRecord?
-    /// Stores or forgets (nil) a row, a new one or one that was read before.
+    /// Stores a record that is new or was read before, or deletes it if `record` is nil.
     mutating func setStoreRecord(_ record: StoreRecord?, key: StoreRecordKey)
-    /// The reservations that hold units of a level, the newest first; at most `limit`.
+    /// Returns up to `limit` open reservations that hold units of a level, newest first.
     ///
-    /// Found by looking back through the rows of the journal in which reservations were taken that
-    /// moved the level, at most `promiseRowsMax` of them, until `reserved` units are found.
+    /// The search goes backwards through the journal's `reserve` rows that moved the level. It stops once `reserved`
+    /// units are accounted for, or after `promiseRowsMax` rows.
     mutating func promises(
         at level: LevelKey,
         reserved: Quantity,
         limit: Int
     ) throws(Failure) -> [Reservation]
-    /// The first `limit` of ``allPromises(at:)`` that are in a state.
+    /// Returns the first `limit` reservations of ``allPromises(at:)`` that are in `state`.
     mutating func promises(
         at level: LevelKey,
         in state: Reservation.State,
         limit: Int
     ) throws(Failure) -> [Reservation]
 
-    /// Appends to the journal; a row caused by a request also remembers its answer.
+    /// Appends a row to the journal, and remembers the answer if a request caused the row.
     ///
-    /// It may read what the row names.
+    /// It throws because it may read the records that the row refers to.
     mutating func append(_ row: JournalRow) throws(Failure)
 }
 
-/// What follows from the rows; a state that knows it without reading them says so itself.
+/// Default implementations that read whole rows; a state may override them with cheaper ones.
 extension LedgerRows {
-    /// Where the item stands in its life; nil when there is none.
+    /// Returns the item's state, or nil if the item doesn't exist.
     public mutating func itemState(_ key: ItemKey) throws(Failure) -> Item.State? {
         try item(key)?.state
     }
 
-    /// Where the location stands in its life; nil when there is none.
+    /// Returns the location's state, or nil if the location doesn't exist.
     public mutating func locationState(_ key: LocationKey) throws(Failure) -> Location.State? {
         try location(key)?.state
     }
 
-    /// By reading the level.
+    /// Reads the stock level, and returns it only if it could supply an online order.
     public mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel? {
         try level(key).ifPlaceable
     }

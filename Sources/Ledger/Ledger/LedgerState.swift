@@ -1,24 +1,24 @@
-/// The counters and clocks that belong to the state itself.
+/// The ledger's position, time and counters, which change as entries are applied.
 public struct LedgerHeader: Equatable, Sendable {
-    /// The last applied log entry.
+    /// The position of the last applied log entry.
     public var position = Position(0)
-    /// The time of the last applied entry; strictly rising.
+    /// The time of the last applied entry, which strictly increases.
     public var logTime = LogTime(microseconds: 0)
-    /// The sequence of the last journal row.
+    /// The sequence number of the last journal row.
     public var journalSequence: UInt64 = 0
-    /// The last key given to an item, and to a location.
+    /// The last key given to an item.
     public var lastItemKey: UInt32 = 0
     /// The last key given to a location.
     public var lastLocationKey: UInt32 = 0
-    /// Before the first entry.
+    /// Creates the header of an empty ledger.
     public init() {}
 }
 
-/// An answer that is kept so that a repeated request gets it again.
+/// A stored answer, which the ledger returns again when a client repeats its request.
 public struct RememberedAnswer: Equatable, Sendable {
-    /// The digest of the payload that was answered.
+    /// The digest of the original request's command.
     public var digest: UInt64
-    /// The answer of the first time.
+    /// The answer to the original request.
     public var answer: Answer
     public init(digest: UInt64, answer: Answer) {
         self.digest = digest
@@ -26,12 +26,11 @@ public struct RememberedAnswer: Equatable, Sendable {
     }
 }
 
-/// A location at which the ledger may place lines that name none.
+/// A location that the ledger may choose for order lines that name no location.
 public struct OnlineLocation: Equatable, Sendable {
     public var key: LocationKey
-    /// Its name.
     public var id: LocationID
-    /// Lower is tried first; equal ones are tried in the order of their names.
+    /// The placement rank; lower values are tried first, and ties are broken by `id`.
     public var priority: Int32
     public init(key: LocationKey, id: LocationID, priority: Int32) {
         self.key = key
@@ -39,39 +38,37 @@ public struct OnlineLocation: Equatable, Sendable {
         self.priority = priority
     }
 
-    /// The location, if it is ACTIVE and sells online.
+    /// Returns nil unless the location is ACTIVE and sells online.
     public init?(_ location: Location, key: LocationKey) {
         guard location.state == .active, location.sellsOnline else { return nil }
         self.init(key: key, id: location.id, priority: location.priority)
     }
 
-    /// The order in which the ledger tries them.
+    /// Whether the ledger tries `left` before `right` when it chooses a location for an order.
     public static func isTriedBefore(_ left: Self, _ right: Self) -> Bool {
         (left.priority, left.id) < (right.priority, right.id)
     }
 }
 
-/// A whole ledger, whatever keeps its rows: what commands read and write, and what applying an entry
-/// needs besides.
+/// The storage interface for applying log entries: the ledger's rows, plus hold expiry and remembered answers.
 public protocol LedgerState: LedgerRows {
-    /// The HELD reservation with the least (expireTime, creation order), if it expires at or before `time`.
+    /// Returns the HELD reservation that expires first, if it is due by `time`; ties go to the older reservation.
     mutating func nextExpired(at time: LogTime) throws(Failure) -> Reservation?
-    /// The least expiry among HELD reservations.
+    /// The earliest expiry time of any HELD reservation.
     var earliestExpiry: LogTime? { get }
 
-    /// What a request was answered, the last time that it was executed.
+    /// Returns the answer from the last time that a request with this id was executed.
     ///
-    /// One that was given at or before the horizon of `forgetAnswers` may come or not: the rules don't
-    /// look at it.
+    /// An answer at or before the horizon of `forgetAnswers` may or may not be returned, because the rules ignore it.
     mutating func rememberedAnswer(_ id: RequestID) throws(Failure) -> RememberedAnswer?
-    /// Answers given at or before `horizon` are needed no more; the state may drop some of them.
+    /// Allows the state to drop the answers that were given at or before `horizon`.
     ///
-    /// Whether it does shows nowhere, so it may do so when it likes. Called with every entry, with
-    /// horizons that never fall.
+    /// Dropping them has no visible effect, so the state may do it at any time. The rules call this for every entry,
+    /// and `horizon` never decreases.
     mutating func forgetAnswers(through horizon: LogTime)
 }
 
 extension LedgerState {
-    /// Keeps them all.
+    /// By default, a state never drops an answer.
     public mutating func forgetAnswers(through horizon: LogTime) {}
 }

@@ -1,19 +1,19 @@
-/// What the ledger says to a request, at a place in the log.
+/// The ledger's result for a request, with the log position at which the request was applied.
 public struct Answer: Equatable, Sendable {
-    /// Where the request was applied; a replay carries the position of the first time.
+    /// The position at which the request was applied; a repeated request gets the original position.
     public var position: Position
-    /// The time of that entry.
+    /// The log time at which the request was applied.
     public var logTime: LogTime
-    /// Done, or why not.
+    /// The command's result, or the reason why it was refused.
     public var outcome: Outcome
-    /// True when the same request had been applied before.
+    /// Whether this is the stored answer to a request that was applied earlier.
     public var replayed: Bool
-    /// True when nothing was done: this is what the answer would have been at the position.
+    /// Whether this answer comes from a dry run, which changed nothing.
     public var validated: Bool
-    /// The levels whose allotments the request needs, as they were when it was applied.
+    /// The levels whose allotments the request needs, in their state when the request was applied.
     ///
-    /// If there are any, the refusal is provisional: it is neither journaled nor remembered. The node recalls
-    /// these allotments and submits the request again.
+    /// If there are any, the refusal is provisional: it is neither journaled nor remembered. The node recalls these
+    /// allotments and submits the request again.
     package var levelsToRecall: [LevelView] = []
     public init(
         position: Position,
@@ -30,36 +30,36 @@ public struct Answer: Equatable, Sendable {
     }
 }
 
-/// Done, or refused by a rule of the business; both are applied, journaled and remembered.
+/// The result of a command, or its refusal by a business rule; both are journaled and remembered.
 ///
-/// What is larger than a word is indirect, since an outcome changes hands often on its way out.
+/// Large cases are indirect, because an outcome is copied many times on its way to the client.
 public enum Outcome: Equatable, Sendable {
-    /// An item or a location now has this version.
+    /// The new version of the item or location that was edited.
     case version(UInt64)
-    /// The levels that a movement of stock left behind, one per (sku, location) it named.
+    /// The stock levels after the command, one for each SKU and location that it named.
     case levels([LevelView])
-    /// The reservation as it now is.
+    /// The reservation after the command.
     indirect case reservation(Reservation)
-    /// The levels that a count corrected, and those that it left alone, since they had changed.
+    /// The levels that a count corrected, and the levels that it skipped because they changed after counting began.
     indirect case counted(applied: [LevelView], outdated: [LevelView])
-    /// The sale as it now is, after something came back.
+    /// The sale after a return of goods.
     indirect case sale(Sale)
     indirect case transfer(Transfer)
     indirect case offer(Offer)
-    /// A store's agent as it is now.
+    /// The record of the store's agent after the command.
     indirect case store(StoreAgent)
-    /// What became of facts.
+    /// The result of submitting or replaying facts.
     indirect case facts(FactsReceipt)
-    /// Rights as they are now, in this epoch of the store.
+    /// The store's allotments after the command, with its current epoch.
     indirect case allotments(epoch: UInt32, [AllotmentView])
-    /// Done, with nothing to show.
+    /// The command succeeded and returns no data.
     case done
-    /// What each command of a batch gave; none is a refusal.
+    /// The outcome of each command of an accepted batch, none of which is a refusal.
     case batch([Outcome])
     indirect case refused(Refusal)
 }
 
-/// The buckets of one (sku, location), named by text.
+/// A stock level together with its SKU and location id.
 public struct LevelView: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
@@ -71,16 +71,16 @@ public struct LevelView: Equatable, Sendable {
     }
 }
 
-/// A line that could not be had in full.
+/// A line of a request whose full quantity was not available.
 public struct Shortage: Equatable, Sendable {
     public var sku: SKU
-    /// Where; nil: wherever the ledger would have placed it.
+    /// The location, or nil if the ledger was to choose one.
     public var location: LocationID?
-    /// How many were asked for.
+    /// The number of units requested.
     public var requested: Quantity
-    /// How many could be had.
+    /// The number of units that were available.
     public var available: Quantity
-    /// Further units that are allotted to a store that can't be reached.
+    /// The number of additional units that are allotted to stores that can't be reached.
     public var unreachable: Quantity = 0
     public init(sku: SKU, location: LocationID?, requested: Quantity, available: Quantity) {
         self.sku = sku

@@ -1,4 +1,4 @@
-/// Why the ledger said no: one vocabulary for gRPC, HTTP and the command line.
+/// The reason why the ledger refused a command, shared by gRPC, HTTP and the command line.
 public enum Refusal: Equatable, Sendable {
     case insufficientStock([Shortage])
     case itemNotFound(SKU)
@@ -21,51 +21,53 @@ public enum Refusal: Equatable, Sendable {
     case saleNotFound(SaleID)
     case saleExists(SaleID)
     case exceedsSoldQuantity([Shortage])
-    /// Every line of a count was made against another version; the levels as they are.
+    /// Every level of a count has changed since counting began; the value lists the current levels.
     case countOutdated([LevelView])
     case transferNotFound(TransferID)
     case transferExists(TransferID)
     case transferClosed(TransferID, Transfer.State)
-    /// More than is still to be shipped; no lines when nothing is.
+    /// A shipment exceeds the transfer's unshipped units; the list is empty if nothing is left to ship.
     case exceedsRequested([Shortage])
-    /// More than is on its way; no lines when nothing is.
+    /// An arrival exceeds the transfer's units in transit; the list is empty if nothing is in transit.
     case exceedsInTransit([Shortage])
-    /// The first command of a batch that was refused, and why; nothing of the batch was done.
+    /// A batch had no effect because the command at `index` was refused for this reason.
     indirect case batchRefused(index: Int, Refusal)
-    /// No agent was ever registered there.
+    /// No agent has ever been registered for the store.
     case storeNotRegistered(LocationID)
-    /// Another agent holds the store; an operator can let this one take over.
+    /// A different agent is registered for the store; an operator can allow a takeover.
     case storeTaken(LocationID, instance: Reference, epoch: UInt32)
-    /// Its chain forked; nothing is taken in until an operator lets an agent take over.
+    /// The store's chain of facts has forked, so no facts are accepted until an operator allows a takeover.
     case storeFrozen(LocationID)
-    /// The agent speaks in an epoch that is over; or that never was.
+    /// The agent submitted facts in an epoch that has ended or never existed.
     case epochFenced(LocationID, current: UInt32)
-    /// Facts before the first one that was sent are missing.
+    /// The submitted facts don't follow the last accepted one; `expected` is the first missing sequence number.
     case sequenceGap(LocationID, expected: UInt64)
-    /// The chain that was sent is another than the one that was taken in: the store is frozen now.
+    /// The submitted chain of facts differs from the accepted one, so the ledger has frozen the store.
     case forked(LocationID, sequence: UInt64)
-    /// Rights of another epoch than the current one.
+    /// The command refers to the allotments of an epoch other than the store's current one.
     case staleEpoch(LocationID, current: UInt32)
-    /// No such conflict is open.
+    /// No conflict with this key is open.
     case conflictNotFound(StoreRecordKey)
-    /// It ends when what is wrong is put right, and not by anybody's word.
+    /// The conflict can't be resolved by this decision; its cause must be corrected instead.
     case conflictStands(StoreRecordKey)
-    /// No such fact was put aside.
+    /// No quarantined fact has this epoch, sequence number and hash.
     case factNotFound(FactMark)
-    /// Not a command that the edge would have let into the log; `Request.validate()` names all of it.
+    /// The request is invalid, and should have been rejected before the log; `Request.validate()` lists all violations.
     case malformed(FieldViolation)
-    /// Another item has that code, or has it for its SKU.
+    /// The code is already in use as a barcode or as the SKU of the item `by`.
     case barcodeTaken(Reference, by: SKU)
-    /// A line changes stock by more than the location's bound, and doesn't say that it is meant.
+    /// A line changes stock by more than the location's quantity bound, and the command doesn't set `really`.
     case quantityUnusual(SKU, LocationID, bound: Int32)
-    /// The reservation is still a hold, and so not yet an order.
+    /// The reservation is still a hold, and has not been confirmed as an order.
     case reservationNotConfirmed(ReservationID)
     /// The order is already marked as paid, with this payment.
     case alreadyPaid(ReservationID, Reference)
 }
 
 extension Refusal {
-    /// A refusal without its details; conflicts keep its number, so a new one comes last.
+    /// The kind of a refusal, without its details.
+    ///
+    /// Conflicts store the raw value, so a new case must be added last.
     public enum Reason: Int, CaseIterable, Sendable {
         case insufficientStock
         case itemNotFound
@@ -112,7 +114,7 @@ extension Refusal {
         case alreadyPaid
     }
 
-    /// Why, without the details.
+    /// The kind of the refusal, without its details.
     public var reason: Reason {
         switch self {
         case .insufficientStock: .insufficientStock
@@ -162,9 +164,9 @@ extension Refusal {
     }
 }
 
-/// By these the history of a document finds its refusals.
+/// Finds the document that a refusal concerns, so that the refusal appears in that document's history.
 extension Refusal {
-    /// The sale that it is about.
+    /// The id of the sale that the refusal concerns, if any.
     package var sale: SaleID? {
         switch self {
         case .saleNotFound(let id), .saleExists(let id): id
@@ -173,7 +175,7 @@ extension Refusal {
         }
     }
 
-    /// The transfer that it is about.
+    /// The id of the transfer that the refusal concerns, if any.
     package var transfer: TransferID? {
         switch self {
         case .transferNotFound(let id), .transferExists(let id), .transferClosed(let id, _): id
@@ -182,7 +184,7 @@ extension Refusal {
         }
     }
 
-    /// The reservation that it is about.
+    /// The id of the reservation that the refusal concerns, if any.
     package var reservation: ReservationID? {
         switch self {
         case .reservationNotFound(let id), .reservationExists(let id),

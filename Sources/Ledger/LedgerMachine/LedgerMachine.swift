@@ -5,15 +5,18 @@ import Replica
 
 /// The ledger as a replicated state machine: it decodes entries and applies the rules to a ``ReplicaState``.
 public struct LedgerMachine<State: ReplicaState>: StateMachine {
-    /// Enough for the waits for memory to overlap, and few enough that decoding them twice after a break costs little.
+    /// The maximum number of entries to prefetch at once.
+    ///
+    /// It is enough for cache misses to overlap, and small enough that decoding them again after an interruption is
+    /// cheap.
     private static var prefetchCountMax: Int { 8 }
-    /// The length of a command with about ten lines.
+    /// The size of the largest entry that is prefetched, which is a command with about ten lines.
     private static var prefetchBytesMax: Int { 512 }
 
     public var state: State
-    /// What changed since the driver last emptied it.
+    /// The keys of the rows that have changed since the driver last cleared this value.
     public var changes = LedgerChanges()
-    /// The next entries, already decoded; it is empty between turns.
+    /// The upcoming entries that are already decoded; the queue is empty between turns.
     private var prefetched = Deque<LedgerEntry>()
 
     public init(_ state: State) { self.state = state }
@@ -70,7 +73,7 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
         guard first + 1 < entries.count else { return }
         for offset in first..<min(first + Self.prefetchCountMax, entries.count) {
             let entry = entries[offset]
-            // An entry that can't be decoded is met again in its turn, and halts the node there.
+            // An entry that can't be decoded is skipped here; `apply` halts the node when it reaches that entry.
             guard entry.kind == .command, entry.payload.count <= Self.prefetchBytesMax,
                 let decoded = try? LedgerEntry.decode(entry.payload.span.bytes)
             else { break }
@@ -99,7 +102,7 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
         )
     }
 
-    /// A tick ends holds that are due when no request comes, or when the requests have left some over.
+    /// Returns a tick entry if holds are due while the node is idle, or if requests have left overdue holds behind.
     public func timerCommand(time: UInt64, featureVersion: UInt8, isIdle: Bool) -> [UInt8]? {
         guard let due = state.earliestExpiry else { return nil }
         let pacesExpiry = featureVersion >= FeatureVersion.pacedExpiry.rawValue
@@ -125,7 +128,7 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
         LogIndex(answer.position.rawValue)
     }
 
-    /// A provisional answer isn't remembered, so it has no key.
+    /// Returns the request id under which the answer is stored, or nil for a provisional answer, which isn't stored.
     public static func lookupKey(for answer: Answer, of command: [UInt8]) -> String? {
         guard answer.levelsToRecall.isEmpty,
             case .request(let request, _) = try? LedgerEntry.decode(command.span.bytes).content
@@ -150,7 +153,7 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
 extension FeatureVersion {
     fileprivate static let peerVersions: [UInt16] = allCases.map { $0.peerVersion }
 
-    /// The first peer protocol version of the programs that can apply such entries.
+    /// The first peer protocol version whose nodes can apply entries of this feature version.
     public var peerVersion: UInt16 {
         switch self {
         case .first: 1

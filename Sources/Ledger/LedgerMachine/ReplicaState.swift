@@ -1,42 +1,42 @@
 import Ledger
 import Replica
 
-/// The ledger's state as a replica keeps it: the rules' rows, closed into transactions.
+/// A `LedgerState` whose changes a replica groups into database transactions.
 public protocol ReplicaState: LedgerState {
-    /// What changed between two positions, to be written as one (rule 20).
+    /// The changes between two log positions, which must be written atomically (rule 20).
     associatedtype Transaction: Sendable
 
-    /// Closes the transaction being filled, at the header's position.
-    ///
+    /// Ends the current transaction at the header's position.
     /// - Parameters:
-    ///   - term: The term of the entry there.
-    ///   - membership: The configuration as of there, encoded.
-    /// - Returns: What the owner hands to the disk, in the order of the calls.
+    ///   - term: The Raft term of the entry at that position.
+    ///   - membership: The encoded cluster configuration at that position.
+    /// - Returns: The transaction, which the caller must write to disk after all earlier ones.
     mutating func seal(term: UInt64, membership: [UInt8]) -> Transaction
 
-    /// Says how a node must stop after this failure.
+    /// Converts a storage failure into the reason with which the node halts.
     static func halt(for failure: Failure) -> ReplicaHalt
 
-    /// What is read until `endReads` may be read at once, as of its beginning; nothing is reported as
-    /// committed meanwhile.
+    /// Lets all reads until `endReads` share one database read transaction.
+    ///
+    /// The caller must not report any write batch as committed in the meantime.
     mutating func beginReads() throws(Failure)
 
-    /// Ends what `beginReads` began.
+    /// Ends the read transaction that `beginReads` started.
     mutating func endReads()
 
-    /// Names a request that will be applied soon; a hint, which changes no answer.
+    /// Hints that a request will be applied soon; prefetching never changes an answer.
     mutating func beginPrefetch(for request: Request)
 
-    /// All of them have been named: what they will read may be fetched together.
+    /// Fetches together the rows that the requests passed to `beginPrefetch(for:)` will read.
     mutating func finishPrefetches()
 
-    /// The item's levels that were ever written.
+    /// Returns every level of the item that was ever written.
     mutating func levels(
         ofItem key: ItemKey
     ) throws(Failure) -> [(key: LevelKey, level: StockLevel)]
 }
 
-/// A state in memory reads from nothing that has a beginning, and takes no hints.
+/// Defaults for an in-memory state, which needs neither read transactions nor prefetching.
 extension ReplicaState {
     public static func halt(for failure: Failure) -> ReplicaHalt { .state("\(failure)") }
     public mutating func beginReads() {}

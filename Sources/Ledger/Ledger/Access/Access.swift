@@ -1,29 +1,28 @@
-/// What somebody may do who is known by name.
+/// The role of a named caller, which decides the requests that the caller may make.
 public enum AccessRole: UInt8, CaseIterable, Sendable {
-    /// Everything.
+    /// May read and change everything.
     case admin = 1
-    /// Sees everything, changes nothing.
+    /// May read everything, but change nothing.
     case `operator` = 2
-    /// Does what a shop does, at its own locations.
+    /// May send a shop's commands, but only for the locations in its grant.
     case store = 3
-    /// Reads what customers may see, and takes holds for carts.
+    /// May read the data that customers see, and take holds for carts.
     case channel = 4
-    /// Reads what customers may see.
+    /// May only read the data that customers see.
     case reader = 5
 }
 
-/// What the ledger keeps of a token: its SHA-256, from which nobody gets the token back.
+/// The SHA-256 hash of an access token, which the ledger stores instead of the token itself.
 public typealias TokenDigest = FactHash
 
-/// Who may do what.
+/// The permissions of one named caller: a role, its locations and its tokens.
 public struct AccessGrant: Equatable, Sendable {
-    /// Whom it is for: the name in a certificate, or of whoever has the tokens.
+    /// The caller's name, which is either the name in its certificate or the name that its tokens were issued to.
     public var name: Actor
-    /// What they may do.
     public var role: AccessRole
-    /// Of a store: where.
+    /// The locations at which a caller with the `store` role may act.
     public var locations: [LocationID]
-    /// What they are known by beside a certificate, the newest first.
+    /// The hashes of the caller's valid tokens, newest first.
     public var tokens: [TokenDigest]
     public init(name: Actor, role: AccessRole, locations: [LocationID], tokens: [TokenDigest]) {
         self.name = name
@@ -32,19 +31,23 @@ public struct AccessGrant: Equatable, Sendable {
         self.tokens = tokens
     }
 
-    /// Whether they may do anything at a location.
+    /// Whether the grant covers the location.
+    ///
+    /// Only the `store` role is limited to certain locations.
     public func reaches(_ location: LocationID) -> Bool {
         role != .store || locations.contains(location)
     }
 }
 
 extension Actor {
-    /// All who show neither a certificate nor a token.
+    /// The name of any caller that presents neither a certificate nor a token.
     public static let anonymous = Actor(unchecked: "anonymous")
 }
 
 extension Request {
-    /// In the journal stands who is known to have asked, and behind that who they say it was.
+    /// Returns the request with its actor set to `authenticated/claimed`, so that the journal records both names.
+    ///
+    /// If the names are equal or too long together, the actor is the authenticated name alone.
     public func asked(by grant: AccessGrant) -> Request {
         var asked = self
         let both = Actor("\(grant.name)/\(actor)")
@@ -54,15 +57,17 @@ extension Request {
 }
 
 extension StoreRecordKey {
-    /// Grants are kept in so many rows: each is small, and all are found without a list of them.
+    /// The number of rows that grants are hashed into.
+    ///
+    /// Each row stays small, and a scan of this fixed range finds every grant.
     public static let accessRows = 256
 
-    /// Of some of the grants.
+    /// Returns the key of one of the rows that store access grants.
     public static func access(_ row: Int) -> Self {
         Self(kind: .access, place: UInt64(row), sequence: 0, line: 0)
     }
 
-    /// Of the grant for a name.
+    /// Returns the key of the row that stores the grant for `name`.
     static func access(of name: Actor) -> Self {
         var hash = MixHash()
         hash.add(Array(name.text.utf8).span.bytes)

@@ -1,29 +1,29 @@
-/// What a method is for; who may use it follows from that.
+/// The permission that an API method requires of its caller.
 public enum AccessNeed: CaseIterable, Sendable {
-    /// Whether the service lives, and what it can do: for everybody.
+    /// Needs no permission: anybody may check the service's health and capabilities.
     case nothing
-    /// What customers may see: the catalogue, prices, and what is where.
+    /// Reading the data that customers see: the catalogue, prices and availability.
     case goods
-    /// What any caller with a name may see, but no visitor: past stock, and the cluster's members.
+    /// Reading past stock levels and the cluster's members, which any caller except the anonymous one may do.
     case named
-    /// What is held for whom.
+    /// Reading reservations and their owners.
     case holds
-    /// Takes holds for carts, and gives them back.
+    /// Taking and releasing holds for shopping carts.
     case carts
-    /// All books, with everybody's names.
+    /// Reading the full history and all lists, including the names of people.
     case books
-    /// How nodes and cluster do.
+    /// Reading the operational status of the nodes and the cluster.
     case operations
-    /// Commands, each of which is looked at by itself.
+    /// Sending commands, each of which is also authorized individually.
     case commands
-    /// What only a shop does, at its own locations.
+    /// Using the methods that only shops call, for the caller's own locations.
     case shop
-    /// The cluster's members, and who may do what.
+    /// Changing the cluster's membership and access grants.
     case administration
 }
 
 extension AccessRole {
-    /// Whether the role may use what has this need.
+    /// Whether the role includes the permission `need`.
     public func allows(_ need: AccessNeed) -> Bool {
         switch need {
         case .nothing, .goods, .named: true
@@ -39,9 +39,9 @@ extension AccessRole {
 }
 
 extension AccessGrant {
-    /// Whether the holder may use what has this need.
+    /// Whether the grant includes the permission `need`.
     ///
-    /// gRPC and HTTP both decide by this.
+    /// Both the gRPC and the HTTP API authorize calls with this check.
     package func allows(_ need: AccessNeed) -> Bool {
         role.allows(need) && (need != .named || name != .anonymous)
     }

@@ -1,17 +1,19 @@
-/// What a command touches, for those who decide who may ask for it.
+/// A location that a command affects, named directly or through a document, for use in authorization.
 public enum CommandReach: Hashable, Sendable {
-    /// Goods, prices or rights of a location.
+    /// The command affects this location's stock, prices or allotments.
     case location(LocationID)
-    /// Wherever the reservation holds goods.
+    /// The command affects every location at which this reservation holds goods.
     case reservation(ReservationID)
-    /// From where the transfer comes.
+    /// The command affects the source location of this transfer.
     case origin(TransferID)
-    /// Where the transfer goes.
+    /// The command affects the destination of this transfer.
     case destination(TransferID)
 }
 
 extension Command {
-    /// Whether a visitor's cart may send the command, which it may not unless it is listed here.
+    /// Whether a visitor's cart may send the command.
+    ///
+    /// Any command that is not listed here is forbidden.
     package var isOfCarts: Bool {
         switch self {
         case .reserve, .extend, .confirm, .release: true
@@ -22,9 +24,9 @@ extension Command {
 }
 
 extension AccessGrant {
-    /// What is left to be looked at before the command may be done; nil when the role forbids it.
+    /// Returns the resources that must still be checked before the command may run, or nil if the role forbids it.
     ///
-    /// Whatever is left must be at ``locations``.
+    /// The caller must verify that each returned resource is at one of the grant's ``locations``.
     public func reachToCheck(of command: Command) -> Set<CommandReach>? {
         switch role {
         case .admin: return []

@@ -1,13 +1,13 @@
-/// A thing of the catalogue: an identity, a version, and fields that can be replaced one by one.
+/// An item or a location: a record with an identifier, a version, and fields that can be replaced individually.
 package protocol Entity: FieldOwner {
     associatedtype Identity: ClientIdentifier
     associatedtype Edit: EntityEdit where Edit.Values == Self, Edit.Fields == Mask
 
     static var noun: String { get }
-    /// What files and the command line call its identity, and what HTTP does.
+    /// The name of the identifier in files and on the command line (`column`), and in the HTTP API (`http`).
     static var identityNames: (column: String, http: String) { get }
 
-    /// With what each field is when nothing is said of it.
+    /// Creates an entity whose fields all have their default values.
     init(blank identity: Identity)
     var identity: Identity { get }
     var version: UInt64 { get set }
@@ -33,7 +33,7 @@ extension EntityEdit {
         fields.isEmpty ? field.isPresent(in: values) : names(field)
     }
 
-    /// What it leaves of what is there.
+    /// Returns the entity that results from applying this edit to `current`, which is nil for a new entity.
     package func edited(_ current: Values?) -> Values {
         var next = current ?? values
         for field in Values.fields where replaces(field) { field.replace(in: &next, by: values) }

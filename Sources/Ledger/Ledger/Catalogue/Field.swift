@@ -1,43 +1,46 @@
-/// What has fields that can be replaced one by one: an item, a location, an offer.
+/// A record whose fields can be replaced individually: an item, a location or an offer.
 package protocol FieldOwner: Equatable, Sendable {
     associatedtype Mask: OptionSet where Mask.RawValue == UInt8
 
-    /// In the order of their bytes: a new one comes last.
+    /// The fields in the order in which they are encoded, so a new field must be added last.
     static var fields: [Field<Self>] { get }
 }
 
-/// One field of an item, a location or an offer: codecs, masks, JSON, OpenAPI, CSV and tables follow from the list of them.
+/// Describes one field of an item, a location or an offer.
 ///
-/// A class, since each walk over the list would copy all its texts.
+/// Codecs, masks, JSON, OpenAPI, CSV and tables are all derived from the list of fields. This is a class because
+/// iterating over a list of structs would copy all their strings.
 package final class Field<Owner: FieldOwner>: Sendable {
-    /// Where a value is in its owner; a key path would be interpreted at each use, which imports feel.
+    /// A getter and a setter for the field's value.
+    ///
+    /// A key path would be interpreted at each use, which measurably slows imports.
     package struct Path<Value>: Sendable {
         let get: @Sendable (Owner) -> Value
         let set: @Sendable (inout Owner, Value) -> Void
     }
 
-    /// What it holds, and where.
+    /// The type of the field's value, with its accessors.
     package enum Shape: Sendable {
         case text(Path<String>)
-        /// Further names by which an item is found, and which no other has.
+        /// A list of barcodes, each of which identifies one item only.
         case codes(Path<[String]>)
         case attributes(Path<[Attribute]>)
-        /// There is none where the currency is empty.
+        /// A price; an empty currency means that there is no price.
         case price(Path<Money>)
-        /// Instead of another's; without it that one holds.
+        /// An optional price that overrides the item's price.
         case ownPrice(Path<Money?>)
         case number(Path<Int32>)
         case flag(Path<Bool>)
-        /// The words of the cases 1, 2, …
+        /// An enumeration, with the names of its cases in the order of their raw values, which start at 1.
         case choice(Path<UInt8>, [String])
     }
 
-    /// As in the `.proto` files.
+    /// The field's name in the `.proto` files.
     package let name: String
     package let jsonName: String
-    /// Its column in files.
+    /// The field's column heading in import and export files.
     package let column: String
-    /// Its column for people.
+    /// The field's column heading in tables printed for people.
     package let label: String
     package let shape: Shape
     package let about: String
@@ -68,11 +71,13 @@ package final class Field<Owner: FieldOwner>: Sendable {
 
     package var mask: Owner.Mask { Owner.Mask(rawValue: bit) }
 
-    /// Added after the first release: it is written, shown and replaced only where it has a value, so that what
-    /// doesn't use it is to the byte what earlier programs read, and their edits leave it alone.
+    /// Whether the field was added after the first feature version.
+    ///
+    /// Such a field is encoded, shown and replaced only when it has a value. So records that don't use it keep the
+    /// exact bytes that older releases read, and edits from older clients leave it unchanged.
     package var isLater: Bool { level > .first }
 
-    /// What people call the thing: nothing is new without it.
+    /// Whether this is the title or name, which is required to create an entity.
     package var isRequired: Bool { bit == 1 }
 
     package func isPresent(in entity: Owner) -> Bool {
@@ -91,7 +96,7 @@ package final class Field<Owner: FieldOwner>: Sendable {
         return mixed != one
     }
 
-    /// Copies it in the form in which the ledger keeps it.
+    /// Copies the field from `source` to `target` in its stored form, in which attributes are sorted by name.
     func replace(in target: inout Owner, by source: Owner) {
         guard case .attributes(let path) = shape else { return copy(from: source, to: &target) }
         target[path] = source[path].sortedByName
@@ -120,9 +125,11 @@ extension FieldOwner {
     }
 }
 
-/// An enumeration whose cases count from 1, and are shown by their names in capitals.
+/// An enumeration whose raw values start at 1, and whose cases are displayed as their names in upper case.
 package protocol Choice: CaseIterable, RawRepresentable<UInt8> {
-    /// Stored, since reflection is too slow for each answer.
+    /// The display names of the cases.
+    ///
+    /// They are precomputed because reflection is too slow to use for each answer.
     static var words: [String] { get }
 }
 
@@ -130,7 +137,7 @@ extension Choice {
     static var namesInCapitals: [String] { allCases.map { "\($0)".uppercased() } }
     package var word: String { Self.words[Int(rawValue) - 1] }
 
-    /// A number that is no case changes nothing.
+    /// The raw value; setting a number that matches no case has no effect.
     var ordinal: UInt8 {
         get { rawValue }
         set { self = Self(rawValue: newValue) ?? self }

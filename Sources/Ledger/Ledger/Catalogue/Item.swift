@@ -9,20 +9,22 @@ public struct Item: Equatable, Sendable {
 
     public var sku: SKU
     public var title: String
-    /// Sorted by name, names unique.
+    /// The item's attributes, sorted by name; no name occurs twice.
     public var attributes: [Attribute]
-    /// Minor units of `currency` (cents, pence).
+    /// The price in minor units of `currency`, such as cents.
     public var price: Int64
-    /// ISO 4217, three capital letters; empty when the item has no price.
+    /// The ISO 4217 currency code, or an empty string if the item has no price.
     public var currency: String
     public var state: State
-    /// Each finds this item and no other; EAN and UPC with or without leading zeros.
+    /// The item's barcodes, which no other item may have.
+    ///
+    /// EAN and UPC codes match with or without leading zeros.
     public var barcodes: [String] = []
-    /// The address of its picture; empty when there is none.
+    /// The URL of the item's picture, or an empty string if it has none.
     public var image: String = ""
-    /// Barcodes that mean several units, each as `CODE=UNITS`.
+    /// Barcodes of packs that contain several units, each written as `CODE=UNITS`.
     public var cases: [String] = []
-    /// 1 at creation, one more with each change.
+    /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
     public init(
@@ -82,7 +84,7 @@ extension Item: Entity {
             "Each finds this item and no other.",
             since: .barcodes
         ),
-        // Files whose column `image` has something else than addresses go on being read without it.
+        // The column is `image_url` so that files whose `image` column holds something other than URLs still import.
         Field(
             "image",
             .image,

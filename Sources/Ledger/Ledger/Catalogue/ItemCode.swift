@@ -1,15 +1,19 @@
-/// A further name of an item, in the form in which it is compared.
+/// A barcode, normalized for comparison.
 public struct ItemCode: Hashable, Sendable {
     public let text: String
 
-    /// Shorter ones would be taken for words of titles.
+    /// The allowed lengths of a barcode.
+    ///
+    /// A shorter code could be mistaken for a word of a title in a search.
     package static let lengths = 6...64
     package static let perItemMax = 32
-    /// What files may have between two of them.
+    /// The characters that may separate two barcodes in an import file.
     package static let separators = " ,;|"
 
-    /// EAN-8, UPC, EAN-13 and GTIN-14 are one number with more or fewer zeros before it, which scanners and
-    /// spreadsheets add and drop as they like.
+    /// Normalizes a barcode by padding numeric codes to 14 digits.
+    ///
+    /// EAN-8, UPC, EAN-13 and GTIN-14 differ only in their leading zeros, which scanners and spreadsheets add and drop
+    /// freely.
     public init(_ code: String) {
         let count = code.utf8.count
         let isGTIN = (8...14).contains(count) && code.utf8.allSatisfy { (0x30...0x39).contains($0) }
@@ -17,7 +21,7 @@ public struct ItemCode: Hashable, Sendable {
     }
 }
 
-/// A barcode that means several units, written `CODE=UNITS`.
+/// The barcode of a pack that contains several units, written as `CODE=UNITS`.
 struct CaseCode {
     static let sizes: ClosedRange<Quantity> = 2...10_000
 
@@ -34,7 +38,7 @@ struct CaseCode {
 }
 
 extension Field<Item> {
-    /// What a scanner reads of one of its values.
+    /// Returns the scannable barcode in one of this field's values, without the `=UNITS` suffix of a case code.
     package func code(of value: String) -> String {
         bit == UpsertItem.Fields.cases.rawValue ? CaseCode(value)?.code ?? value : value
     }
@@ -49,12 +53,12 @@ extension Item {
         if case .codes = $0.shape { true } else { false }
     }
 
-    /// As they were written.
+    /// All of the item's barcodes, including those of cases, without normalization.
     package var codes: [String] { Self.codeFields.flatMap { $0.codes(of: self) } }
 
     package func has(_ code: ItemCode) -> Bool { codes.contains { ItemCode($0) == code } }
 
-    /// How many units one scan of a code of its means.
+    /// Returns the number of units that one scan of `code` stands for: the size of the case, or else 1.
     package func units(of code: ItemCode) -> Quantity {
         cases.compactMap(CaseCode.init).first { ItemCode($0.code) == code }?.units ?? 1
     }

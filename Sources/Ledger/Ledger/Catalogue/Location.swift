@@ -14,18 +14,18 @@ public struct Location: Equatable, Sendable {
         package static let words = namesInCapitals
     }
 
-    /// The identity that the client chose.
+    /// The identifier that the client chose.
     public var id: LocationID
     public var name: String
     public var kind: Kind
-    /// Lower is tried first when the ledger places an order.
+    /// The rank used when the ledger chooses a location for an order; lower values are tried first.
     public var priority: Int32
-    /// Whether the digital channel may sell its stock.
+    /// Whether the digital channel may sell this location's stock.
     public var sellsOnline: Bool
     public var state: State
-    /// A line that changes stock by more must say `really`; 0: no bound.
+    /// The largest stock change that one line may make unless the command sets `really`; 0 means no limit.
     public var quantityBound: Int32 = 0
-    /// 1 at creation, one more with each change.
+    /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
     public init(

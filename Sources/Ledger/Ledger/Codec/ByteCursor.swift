@@ -23,21 +23,20 @@ extension ByteCursor {
         try integer(bytes)
     }
 
-    /// Only in its shortest form.
+    /// Reads a varint, and rejects it unless it is in its shortest encoding.
     mutating func varint(_ bytes: RawSpan) throws(LedgerCodecError) -> UInt64 {
         guard let (value, isShortest) = try base128(bytes) else { throw .outOfRange }
         guard isShortest else { throw .notCanonical }
         return value
     }
 
-    /// A signed number whose small absolute values are short.
+    /// Reads a zigzag-encoded signed varint.
     mutating func signed(_ bytes: RawSpan) throws(LedgerCodecError) -> Int64 {
         let zigzag = try varint(bytes)
         return Int64(bitPattern: zigzag >> 1) ^ -Int64(bitPattern: zigzag & 1)
     }
 
-    /// The number of elements that follow, checked against the bytes that are left before anything
-    /// is allocated for them.
+    /// Reads the element count of a list, and checks it against the remaining bytes before the caller allocates memory.
     mutating func count(
         ofAtLeast elementBytes: Int,
         _ bytes: RawSpan
@@ -48,14 +47,14 @@ extension ByteCursor {
         return Int(count)
     }
 
-    /// UTF-8 with its length before it.
+    /// Reads a length-prefixed UTF-8 string.
     mutating func text(_ bytes: RawSpan) throws(LedgerCodecError) -> String {
         let count = try count(ofAtLeast: 1, bytes)
         let start = try skip(count, bytes)
         return try bytes.extracting(start..<offset).withUnsafeBytes {
             units throws(LedgerCodecError) in
             let text = String(units)
-            // The initializer mends what is not UTF-8, so a difference is an error.
+            // The initializer silently repairs invalid UTF-8, so any difference means that the input was invalid.
             guard text.utf8.elementsEqual(units) else { throw .badText }
             return text
         }
@@ -63,7 +62,7 @@ extension ByteCursor {
 }
 
 extension String {
-    /// A copy of these bytes, kept inside the value when they are fifteen or fewer.
+    /// Copies the bytes into a string, which needs no allocation for up to 15 bytes.
     init(_ bytes: UnsafeRawBufferPointer) {
         self.init(unsafeUninitializedCapacity: bytes.count) { buffer in
             UnsafeMutableRawBufferPointer(buffer).copyMemory(from: bytes)

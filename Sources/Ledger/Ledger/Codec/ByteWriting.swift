@@ -1,9 +1,9 @@
 import Bytes
 
-/// The writing half of the codec: values go into room that was made for them.
+/// Encodes values into capacity that the caller has already reserved.
 ///
-/// A record appends to a buffer that its caller keeps, and makes room for a whole group of fields at a
-/// time (`append(addingCapacity:)`): then a byte costs a comparison and a store.
+/// A record reserves capacity for a whole group of fields at once with `append(addingCapacity:)`, so each byte costs
+/// only a bounds check and a store.
 extension OutputSpan<UInt8> {
     mutating func append(bool value: Bool) {
         append(value ? 1 : 0)
@@ -26,17 +26,17 @@ extension OutputSpan<UInt8> {
     }
 }
 
-/// The most bytes that a field takes.
+/// The maximum encoded size of each kind of field, in bytes.
 enum FieldBytes {
-    /// Numbers of 64 bits, seven bits a byte: `varint`, `signed` and `count`.
+    /// The maximum size of a 64-bit number at seven bits a byte, as used by `varint`, `signed` and `count`.
     static let varint = 10
     static let fixed64 = 8
-    /// A byte for the form, and the longest text.
+    /// The maximum size of an identifier: one prefix byte and 64 bytes of text.
     static let identifier = 65
     static let owner = 1 + identifier
 }
 
-/// The same for a single field.
+/// Encodes one field at a time, reserving the capacity for each.
 extension [UInt8] {
     mutating func append(bool value: Bool) {
         append(value ? 1 : 0)

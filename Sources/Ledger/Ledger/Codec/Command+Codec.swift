@@ -1,15 +1,15 @@
 import Bytes
 
-/// The first byte of a command is its kind, with these additions.
+/// Special values for the first byte of an encoded command, which otherwise holds just the command's kind.
 private enum CommandTag {
-    /// Set when ``LedgerCommand/hasOptions`` is.
+    /// The bit that is set when ``LedgerCommand/hasOptions`` is true.
     static var options: UInt8 { 0x80 }
-    /// The whole tag of an edit that adds codes to an item.
+    /// The complete tag of an `UpsertItem` that adds barcodes to an item.
     static var addingCodes: UInt8 { 0xC1 }
 }
 
 extension Command {
-    /// The digest by which a request id used for two different commands is noticed.
+    /// Returns a hash of the command, which is used to detect a request id that is reused for a different command.
     public func payloadDigest() -> UInt64 {
         var bytes: [UInt8] = []
         write(to: &bytes)
@@ -18,7 +18,7 @@ extension Command {
         return hash.value
     }
 
-    /// How many bytes it has in the log.
+    /// The size of the encoded command in bytes.
     package var byteCount: Int {
         var bytes: [UInt8] = []
         write(to: &bytes)
@@ -33,9 +33,9 @@ extension Command {
         edit.write(to: &bytes)
     }
 
-    /// Reads a command, which is nested if it is part of a batch or a fact.
+    /// Decodes a command; `isNested` is true if the command is inside a batch or a fact.
     ///
-    /// Commands that contain others are rejected when nested, so no input can make this recurse further.
+    /// A nested command may not contain further commands, so no input can cause deep recursion.
     static func read(
         _ cursor: inout ByteCursor,
         _ bytes: RawSpan,

@@ -1,6 +1,6 @@
 import Bytes
 
-/// Sales, transfers and offers.
+/// Encodes sales, transfers and offers.
 extension [UInt8] {
     mutating func append(sale: Sale) {
         append(identifier: sale.id)
@@ -93,7 +93,7 @@ extension ByteCursor {
 }
 
 extension TransferLine {
-    /// Invariant: `requested ≥ shipped = received + rejected + lost + inTransit`, each ≥ 0.
+    /// Whether `requested ≥ shipped = received + rejected + lost + inTransit` holds, with no negative term.
     var isInBounds: Bool {
         let parts = [requested, shipped, received, rejected, lost]
         return parts.allSatisfy { (0...LedgerLimits.bucketMax).contains($0) }

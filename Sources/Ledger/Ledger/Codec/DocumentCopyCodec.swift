@@ -1,7 +1,7 @@
 import Bytes
 
 extension [UInt8] {
-    /// Each as the record of an outcome, with its length.
+    /// Encodes each document snapshot as its time and a length-prefixed `Outcome` record.
     mutating func append(copies: [DocumentSnapshot]) {
         append(count: copies.count)
         for copy in copies {
@@ -30,7 +30,7 @@ extension ByteCursor {
     }
 }
 
-/// A document is stored as the outcome that tells of it.
+/// Converts between a document and the `Outcome` that carries it, which is how documents are encoded.
 extension Document {
     package var outcome: Outcome {
         switch self {

@@ -1,12 +1,13 @@
 import Bytes
 
-/// Items, locations and their edits as bytes, by their lists of fields.
+/// Encodes items, locations and their edits according to their lists of fields.
 ///
+/// "Later" fields are those that were added after the first feature version.
 /// ```
-/// record 1   identity, first fields, version
-/// record 2   the same, later
-/// edit       identity, first fields, expected version; with options a mask, or: 0, mask, later
-/// later      the bits of the later fields that have a value, and those values
+/// record 1   identifier, original fields, version
+/// record 2   the same, then the later fields
+/// edit       identifier, original fields, expected version; with options a mask, or: 0, mask, later fields
+/// later      a bit mask of the later fields that have a value, then those values
 /// ```
 extension Entity {
     fileprivate var laterBits: UInt8 {
@@ -48,7 +49,9 @@ extension Entity {
 }
 
 extension Offer {
-    /// All but its version; a field that is added needs a further version of the record, and of the edit.
+    /// Encodes the offer without its version.
+    ///
+    /// Adding a field requires a new format for both the record and the `SetOffer` command.
     func writeValues(to bytes: inout [UInt8]) {
         bytes.append(identifier: sku)
         bytes.append(identifier: location)
@@ -121,7 +124,7 @@ extension Entity where Self: LedgerRecord {
 }
 
 extension Item: LedgerRecord {
-    /// Version 2 has later fields.
+    /// Format 2 adds the fields that were introduced after the first feature version.
     public static var newestFormat: UInt8 { 2 }
     public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
@@ -130,7 +133,7 @@ extension Item: LedgerRecord {
 }
 
 extension Location: LedgerRecord {
-    /// Version 2 has later fields.
+    /// Format 2 adds the fields that were introduced after the first feature version.
     public static var newestFormat: UInt8 { 2 }
     public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {

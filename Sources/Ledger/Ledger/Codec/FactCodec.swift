@@ -1,9 +1,9 @@
 import Bytes
 
-/// Set above the 32 bits of a fact's epoch when a payment follows its prices.
+/// The bit that is set above a fact's 32-bit epoch when a payment follows the fact's prices.
 private let paidFlag: UInt64 = 1 << 32
 
-/// Facts, links and what became of them.
+/// Encodes facts, their chain hashes and their fates.
 extension [UInt8] {
     mutating func append(hash: FactHash) {
         append(addingCapacity: 4 * FieldBytes.fixed64) {
@@ -123,7 +123,9 @@ extension ByteCursor {
         return prices
     }
 
-    /// What a fact tells is a command that is in no batch, so that no bytes make this go deeper.
+    /// Decodes a fact.
+    ///
+    /// The fact's command can't contain further commands, so no input can cause deep recursion.
     mutating func fact(_ bytes: RawSpan) throws(LedgerCodecError) -> Fact {
         let command = try Command.read(&self, bytes, isNested: true)
         guard command.isPhysical else { throw .unknownKind(command.kind.rawValue) }

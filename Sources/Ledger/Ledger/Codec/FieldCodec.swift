@@ -1,11 +1,11 @@
 import Bytes
 
-/// The fields that several values have in common.
+/// Encodes the fields that several types share.
 extension [UInt8] {
     mutating func append(stockLines lines: [StockLine]) {
         append(count: lines.count)
         for line in lines {
-            // Requests fit into small buffers; room for longer names than there are makes them grow.
+            // Reserve the actual length of the names, because the maximum would make a request's small buffer grow.
             let names = line.sku.text.utf8.count + line.location.text.utf8.count
             append(addingCapacity: 2 + names + FieldBytes.varint) {
                 $0.append(identifier: line.sku)
@@ -41,7 +41,7 @@ extension OutputSpan<UInt8> {
 }
 
 extension ByteCursor {
-    /// One byte that names a case.
+    /// Reads one byte as the raw value of an enumeration case.
     mutating func enumeration<Case: RawRepresentable<UInt8>>(
         _ bytes: RawSpan
     ) throws(LedgerCodecError) -> Case {

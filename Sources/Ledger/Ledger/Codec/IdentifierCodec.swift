@@ -1,13 +1,13 @@
 import Bytes
 
-/// Identifiers on the wire: a byte that tells their form, then their text.
+/// The values of the prefix byte with which each encoded identifier starts.
 ///
 /// ```
-/// 0           no identifier (only where one may be missing)
-/// 1…64        that many bytes of text
-/// 65          a UUID in lower case, packed into 16 bytes
+/// 0           no identifier (only where it is optional)
+/// 1…64        that many bytes of text follow
+/// 65          a lower-case UUID follows, packed into 16 bytes
 /// ```
-/// Most identifiers of requests and reservations are UUIDs; packing halves a journal row.
+/// Most request and reservation ids are UUIDs, and packing them halves the size of a journal row.
 private enum IdentifierForm {
     static let missing: UInt8 = 0
     static let lengthMax: UInt8 = 64

@@ -1,21 +1,23 @@
 import Bytes
 
-/// The bytes of a journal row:
+/// Encodes and decodes a journal row in this layout.
 ///
 /// ```
-/// format, kind, sequence, position, log time (8 bytes),
-/// movements, reason?, document?,
-/// request:  id, digest (8 bytes), actor, outcome      expiry:  the reservation
-/// part of a batch:  id, index, actor, outcome
-/// fact:  its trace, actor, outcome                    cure:  the reservation, the fact
-/// then, if the sale has a name of its own:  that
-/// then, in format 2:  the fact's payment
+/// format, kind, sequence, position, log time (8 bytes), movements, reason?, document?
+/// the cause, which is one of:
+///     request:          id, digest (8 bytes), actor, outcome
+///     part of a batch:  id, index, actor, outcome
+///     expiry:           reservation
+///     fact:             trace, actor, outcome
+///     cure:             reservation, fact mark
+/// the sale's id, if the client chose one
+/// the fact's payment, in format 2
 /// ```
-/// The kind tells which cause it is, with a flag for a part of a batch, one for a fact or a cure, and
-/// one for the name of a sale. A kind from 32 on has all three flags, then its number in a byte of its own; bit 0x80 of
-/// that number says that a byte with its real flags follows. A one-line reservation with UUIDs takes some 140 bytes.
+/// The kind byte also identifies the cause. It has three flags: part of a batch, fact or cure, and explicit sale id.
+/// For kinds from 32 up, all three flags are set and the kind follows in a second byte. If bit 0x80 of that byte is
+/// set, a third byte holds the real flags. A one-line reservation with UUIDs takes about 140 bytes.
 extension JournalRow: LedgerRecord {
-    /// Version 2 has a payment.
+    /// Format 2 adds the payment of a fact.
     public static var newestFormat: UInt8 { 2 }
 
     private var payment: Payment? {
@@ -79,7 +81,7 @@ extension JournalRow: LedgerRecord {
     }
 
     private func appendHead(to bytes: inout [UInt8]) {
-        // Only what is used is captured: the closure would copy the whole row.
+        // Capture only the fields that are used, or the closure would copy the whole row.
         bytes.append(addingCapacity: FieldBytes.rowHead) {
             [
                 kind, flags, sequence, position, logTime, count = movements.count,
@@ -101,9 +103,9 @@ extension JournalRow: LedgerRecord {
         }
     }
 
-    /// The location of a sale or of a first hold that is about no other; nil for every other row.
+    /// Returns the location if the encoded row is a sale or a new hold at a single location, and nil otherwise.
     ///
-    /// Only the row's beginning is read: each line of such a row has moved its level.
+    /// Only the start of the row is decoded, because every line of such a row has a movement.
     public static func soleLocation(of bytes: RawSpan) throws(LedgerCodecError) -> LocationKey? {
         var cursor = try ByteCursor(Self.self, bytes)
         let kind = try cursor.rowHead(bytes).kind
@@ -116,7 +118,7 @@ extension JournalRow: LedgerRecord {
         }
         guard kind == .reserve else { return sole }
         let _: Reference? = try cursor.identifierIfAny(bytes)
-        // Lines that were taken over from it need not have moved.
+        // A hold that replaces another may keep lines without a movement, so its locations are unknown here.
         let replaced: Reference? = try cursor.identifierIfAny(bytes)
         return replaced == nil ? sole : nil
     }
@@ -163,12 +165,12 @@ private enum RowFlag {
     static let sale: UInt8 = 0x40
     static let fact: UInt8 = 0x20
     static let all = part | sale | fact
-    /// Kinds beyond it have no room beside flags.
+    /// The largest kind that fits into one byte together with the flags.
     static let kindMax = ~all
-    /// Set in the number of such a kind when a byte of flags follows.
+    /// The bit that is set in a kind above `kindMax` when a separate byte of flags follows.
     static let follow: UInt8 = 0x80
 
-    /// The flags of such a kind when none follow.
+    /// Returns the default flags of a kind above `kindMax`, which apply when no byte of flags follows.
     static func implied(by kind: JournalRow.Kind) -> UInt8 { kind == .reopen ? part : 0 }
 }
 

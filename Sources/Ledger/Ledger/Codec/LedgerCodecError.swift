@@ -1,22 +1,22 @@
-/// Why bytes are no value of the ledger.
+/// The reason why bytes could not be decoded as a ledger value.
 ///
-/// Bytes that were acknowledged by a quorum and don't decode are never skipped: the node stops. The
-/// `unknown…` cases say that a newer version wrote them, the others that they are damaged.
+/// A node never skips a committed entry that it can't decode; it halts. The `unknown…` cases mean that a newer release
+/// wrote the bytes, and the other cases mean that the bytes are corrupt.
 public enum LedgerCodecError: Error, Equatable, Sendable {
-    /// The value goes on behind the last byte.
+    /// The input ends in the middle of the value.
     case truncated
-    /// This many bytes follow the value.
+    /// This many unexpected bytes follow the value.
     case trailingBytes(Int)
-    /// Written in a format that this version doesn't know.
+    /// The value has a format version that this release doesn't know.
     case unknownVersion(UInt8)
-    /// An entry, a command or an enumeration's case that this version doesn't know.
+    /// The input has a kind of entry, command or enumeration case that this release doesn't know.
     case unknownKind(UInt8)
-    /// Only group 0 exists in this version.
+    /// The entry names a Raft group other than 0, the only one that this release supports.
     case unknownGroup(UInt16)
-    /// A number is outside of what its field can hold.
+    /// A number is outside the range of its field.
     case outOfRange
-    /// The same value has a shorter form, and only that one is allowed.
+    /// The value is not in its shortest encoding, which is the only one allowed.
     case notCanonical
-    /// An identifier with a forbidden byte, or text that is not UTF-8.
+    /// An identifier contains a forbidden byte, or a string is not valid UTF-8.
     case badText
 }

@@ -1,27 +1,32 @@
 import Bytes
 
-/// What one entry of the replicated log asks of the ledger.
+/// The decoded payload of one entry of the replicated log.
 public struct LedgerEntry: Equatable, Sendable {
-    /// The kinds of entries.
     public enum Content: Equatable, Sendable {
-        /// A client's command. The digest is of the command alone: not of the request's id or actor,
-        /// nor of the stamp, so that the same command sent twice has the same digest.
+        /// A client's request, with a digest of its command.
+        ///
+        /// The digest excludes the request id, the actor and the timestamp, so the same command always has the same
+        /// digest.
         case request(Request, digest: UInt64)
-        /// Nothing but the passing of time: what is due expires.
+        /// Only advances the ledger's time, so that overdue holds expire.
         case tick
-        /// The stores close their transaction exactly here, so that nodes can be compared.
+        /// Makes every node end its database transaction at this entry, so that the nodes can be compared.
         case boundary(token: UInt64)
     }
 
-    /// The leader's clock when it proposed the entry; apply derives the log time from it.
+    /// The leader's clock time when it proposed the entry, from which the rules derive the log time.
     public var stamp: LogTime
     public var content: Content
-    /// It ends few of the holds that are due; the leader says so from ``FeatureVersion/pacedExpiry`` on.
+    /// Whether the entry expires only a small batch of overdue holds.
+    ///
+    /// The leader sets this once the cluster supports ``FeatureVersion/pacedExpiry``.
     public var pacesExpiry: Bool
-    /// The rules of ``FeatureVersion/storeLinks`` apply to it; the leader says so from that level on.
+    /// Whether the rules of ``FeatureVersion/storeLinks`` apply to the entry.
+    ///
+    /// The leader sets this once the cluster supports that feature version.
     public var usesStoreLinks: Bool
 
-    /// An entry of known content; `request(_:stamp:)` finds a request's digest.
+    /// Creates an entry; to have a request's digest computed, use `request(_:stamp:)` instead.
     public init(
         stamp: LogTime,
         content: Content,
@@ -34,7 +39,7 @@ public struct LedgerEntry: Equatable, Sendable {
         self.usesStoreLinks = usesStoreLinks
     }
 
-    /// An entry for a request, as decoding its bytes would give it.
+    /// Creates the entry for a request, with the same digest that decoding the entry would compute.
     public static func request(_ request: Request, stamp: LogTime) -> LedgerEntry {
         LedgerEntry(
             stamp: stamp,
@@ -43,19 +48,19 @@ public struct LedgerEntry: Equatable, Sendable {
     }
 }
 
-/// The bytes of an entry, the payload of a Raft entry:
+/// Encodes and decodes the payload of a Raft entry in this layout.
 ///
 /// ```
 /// 0      version
-/// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with copies of documents;
-///        5 and 6: as 1 and 4, and it moves kept lines;
-///        flags: 128 it paces expiry, 64 it uses store links, 32 its request skips the recall
+/// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with document snapshots;
+///        5 and 6: like 1 and 4, with `movesUnchangedLines`;
+///        flags: 128 `pacesExpiry`, 64 `usesStoreLinks`, 32 `skipsRecall`
 /// 2…3    group, always 0
-/// 4…11   stamp: microseconds, little-endian
-/// 12…    request: id, actor, (copies,) command;  boundary: token;  tick: nothing
+/// 4…11   timestamp: microseconds, little-endian
+/// 12…    request: id, actor, (snapshots,) command;  boundary: token;  tick: nothing
 /// ```
-/// A request is encoded once, at the node where it arrives; the leader writes its stamp into these
-/// bytes when it proposes them.
+/// A request is encoded once, by the node that receives it. The leader writes the timestamp into those bytes when it
+/// proposes the entry.
 extension LedgerEntry {
     fileprivate enum Layout {
         static let version: UInt8 = 1
@@ -99,13 +104,13 @@ extension LedgerEntry {
         if usesStoreLinks { bytes[start + Layout.kindOffset] |= Layout.linking }
     }
 
-    /// Appends the bytes of an entry for a request; the leader stamps it later.
+    /// Appends the encoded entry for a request; the leader fills in the timestamp later.
     public static func encode(
         _ request: Request,
         stamp: LogTime = LogTime(microseconds: 0),
         into bytes: inout [UInt8]
     ) {
-        // Only what is used is captured: the closure would copy the whole request.
+        // Capture only the fields that are used, or the closure would copy the whole request.
         bytes.append(addingCapacity: Layout.headBytes + 2 * FieldBytes.identifier) {
             [id = request.id, actor = request.actor, kind = Layout.kind(of: request)] in
             $0.append(kind, stamp)
@@ -116,9 +121,8 @@ extension LedgerEntry {
         request.command.write(to: &bytes)
     }
 
-    /// Writes what the leader decides into an encoded entry that begins at `start`.
-    ///
-    /// - Precondition: the bytes from `start` are an encoded entry.
+    /// Writes the leader's timestamp and feature flags into an entry that is already encoded.
+    /// - Precondition: An encoded entry begins at `start`.
     public static func restamp(
         _ bytes: inout [UInt8],
         at start: Int = 0,
@@ -185,7 +189,7 @@ extension LedgerEntry {
 }
 
 extension OutputSpan<UInt8> {
-    /// The head of an entry.
+    /// Appends the 12-byte header of an entry.
     fileprivate mutating func append(_ kind: UInt8, _ stamp: LogTime) {
         append(LedgerEntry.Layout.version)
         append(kind)

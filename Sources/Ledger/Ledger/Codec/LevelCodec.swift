@@ -1,6 +1,6 @@
 import Bytes
 
-/// Levels and movements: a mask of the fields that are not zero, then only those.
+/// Encodes stock levels and movements as a bit mask of the non-zero fields, followed by those fields.
 extension [UInt8] {
     mutating func append(level: StockLevel) {
         append(addingCapacity: FieldBytes.level) { $0.append(level: level) }
@@ -108,7 +108,7 @@ extension ByteCursor {
         )
     }
 
-    /// A bucket within its bounds, so that no sum of buckets can overflow.
+    /// Reads one quantity of a stock level, and checks its range so that sums of such quantities can't overflow.
     private mutating func bucket(
         _ bit: UInt8,
         of mask: UInt8,
@@ -119,7 +119,7 @@ extension ByteCursor {
         return value
     }
 
-    /// The difference of two buckets.
+    /// Reads the change of a bucket, which may be up to twice the largest bucket value.
     private mutating func delta(
         _ bit: UInt8,
         of mask: UInt8,

@@ -1,22 +1,22 @@
 import Bytes
 
-/// A fast 64-bit hash without a seed: equal bytes give equal hashes on every node and for ever.
+/// A fast, unseeded 64-bit hash that gives the same result on every node and in every release.
 ///
-/// Eight bytes at a time are folded in by one wide multiplication. It finds accidents, not forgers:
-/// nobody may rely on it where an adversary picks both inputs.
+/// It mixes in eight bytes at a time with one wide multiplication. It detects accidental differences only, so don't use
+/// it where an attacker chooses both inputs.
 struct MixHash {
     private static let first: UInt64 = 0x9E37_79B9_7F4A_7C15
     private static let second: UInt64 = 0xD6E8_FEB8_6659_FD93
 
     private var state: UInt64
 
-    /// Different `domain`s hash equal bytes differently.
+    /// Starts a hash; different values of `domain` give different hashes for the same bytes.
     init(domain: UInt64 = 0) {
         state = domain &* Self.second ^ Self.first
     }
 
     mutating func add(_ word: UInt64) {
-        // The sum keeps the past alive where the product happens to be zero.
+        // Adding the rotated state preserves earlier input even when the product is zero.
         state = Self.fold(state ^ word, Self.second) &+ (state << 23 | state >> 41)
     }
 

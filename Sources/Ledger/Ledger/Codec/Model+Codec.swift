@@ -1,24 +1,24 @@
 import Bytes
 
-/// The rows that a store keeps, as bytes: the version of their kind, then the value.
+/// A value that the database stores as a format version byte followed by its fields.
 ///
-/// A value is written in the oldest version that holds it. So it has the same bytes, and the same digest, in every
-/// program; and a newer version appears only behind an entry of a level that all members read.
+/// A value is written in the oldest format that can represent it, so it has the same bytes and digest in every release.
+/// A newer format appears only after a log entry whose feature version all members support.
 public protocol LedgerRecord: Equatable, Sendable {
-    /// All from 1 up to this one are read.
+    /// The newest format version; every version from 1 up to this one can be decoded.
     static var newestFormat: UInt8 { get }
     func encode(into bytes: inout [UInt8])
-    /// The value that exactly these bytes are.
+    /// Decodes a value that must occupy all of `bytes`.
     static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self
 }
 
 extension LedgerRecord {
-    /// Of a kind that has never changed.
+    /// The default for record types whose format has never changed.
     public static var newestFormat: UInt8 { 1 }
 }
 
 extension ByteCursor {
-    /// Begins a record: its version must be known.
+    /// Starts decoding a record, and throws if its format version is unknown.
     init<Record: LedgerRecord>(_ kind: Record.Type, _ bytes: RawSpan) throws(LedgerCodecError) {
         self.init()
         let format = try byte(bytes)

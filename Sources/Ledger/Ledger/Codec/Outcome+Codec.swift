@@ -1,12 +1,14 @@
 import Bytes
 
-/// The tags of outcomes; what an outcome carries follows, a refusal begins with a tag of its own.
+/// The first byte of an encoded outcome.
+///
+/// The outcome's payload follows, and a refusal starts with a second tag.
 private enum OutcomeTag {
     static let version: UInt8 = 1
     static let levels: UInt8 = 2
     static let reservation: UInt8 = 3
     static let refused: UInt8 = 4
-    /// Levels that are those the row's movements left, in their order: only the names follow.
+    /// Marks levels that equal the results of the row's movements, so only their SKUs and locations are encoded.
     static let movedLevels: UInt8 = 5
     static let counted: UInt8 = 6
     static let sale: UInt8 = 7
@@ -19,11 +21,11 @@ private enum OutcomeTag {
     static let done: UInt8 = 14
 }
 
-/// What the bytes around an outcome tell already.
+/// Values from the enclosing record, which an encoded outcome refers to instead of repeating them.
 struct OutcomeContext {
-    /// The time of the entry.
+    /// The log time of the entry.
     let time: LogTime
-    /// The movements of the journal row; empty elsewhere.
+    /// The movements of the enclosing journal row, or an empty list outside a journal row.
     let movements: [Movement]
 
     func holds(_ views: [LevelView]) -> Bool {
@@ -80,7 +82,7 @@ extension [UInt8] {
         }
     }
 
-    /// `named`: only the names, since the levels are told elsewhere.
+    /// Encodes level views; with `named`, the quantities are omitted because the row's movements contain them.
     mutating func append(views: [LevelView], named: Bool = false) {
         append(count: views.count)
         for view in views {
@@ -92,7 +94,9 @@ extension [UInt8] {
 }
 
 extension ByteCursor {
-    /// The parts of a batch have no parts, so that no bytes make this go deeper.
+    /// Decodes an outcome.
+    ///
+    /// A batch's outcome can't contain another batch, so no input can cause deep recursion.
     mutating func outcome(
         _ bytes: RawSpan,
         in context: OutcomeContext,

@@ -1,4 +1,4 @@
-/// A UUID's 128 bits; only the canonical text, in lower case with four hyphens, becomes one.
+/// The 128 bits of a UUID, parsed only from canonical text: lower case, with four hyphens.
 ///
 /// ```
 /// 01234567-9012-4567-9012-456789012345      offsets into the text
@@ -8,9 +8,9 @@ public struct PackedUUID: Hashable, Sendable {
     public static let textBytes = 36
     private static let hyphen = UInt8(ascii: "-")
 
-    /// The first sixteen digits.
+    /// The first 16 hexadecimal digits.
     public let high: UInt64
-    /// The last sixteen digits.
+    /// The last 16 hexadecimal digits.
     public let low: UInt64
 
     package init(high: UInt64, low: UInt64) {
@@ -18,10 +18,10 @@ public struct PackedUUID: Hashable, Sendable {
         self.low = low
     }
 
-    /// Nil when `text` is anything but a canonical UUID.
+    /// Parses `text`, or returns nil if it is not a canonical UUID.
     @inline(__always)
     public init?(_ text: String) {
-        // Most names that are asked about are of another length, and cost no call.
+        // This inlined length check rejects most other identifiers without a function call.
         guard text.utf8.count == Self.textBytes else { return nil }
         self.init(ofRightLength: text)
     }
@@ -34,7 +34,7 @@ public struct PackedUUID: Hashable, Sendable {
         self = uuid
     }
 
-    /// Nil when `text` is anything but a canonical UUID.
+    /// Parses `text`, or returns nil if it is not a canonical UUID.
     public init?(_ text: UnsafeRawBufferPointer) {
         guard text.count == Self.textBytes,
             text[8] == Self.hyphen, text[13] == Self.hyphen,
@@ -48,7 +48,7 @@ public struct PackedUUID: Hashable, Sendable {
         low = UInt64(third) << 32 | UInt64(fourth)
     }
 
-    /// The canonical text.
+    /// The UUID in lower case, with hyphens.
     public var text: String {
         String(unsafeUninitializedCapacity: Self.textBytes) { buffer in
             write(to: UnsafeMutableRawBufferPointer(buffer))
@@ -56,7 +56,7 @@ public struct PackedUUID: Hashable, Sendable {
         }
     }
 
-    /// Writes the canonical text to the first `textBytes` bytes of memory.
+    /// Writes the canonical text to the first `textBytes` bytes of the buffer.
     public func write(to bytes: UnsafeMutableRawBufferPointer) {
         precondition(bytes.count >= Self.textBytes, "there is room for the text")
         let second = HexDigits(number: UInt32(truncatingIfNeeded: high)).word
@@ -96,7 +96,7 @@ public struct PackedUUID: Hashable, Sendable {
     }
 }
 
-/// Eight hexadecimal digits as text, the first one in the lowest byte, all worked on at once.
+/// Eight hexadecimal characters packed into one word so that they convert in parallel; the first is the lowest byte.
 private struct HexDigits {
     private static let ones: UInt64 = 0x0101_0101_0101_0101
 
@@ -104,7 +104,7 @@ private struct HexDigits {
 
     init(_ word: UInt64) { self.word = word }
 
-    /// The digits of a number, in lower case.
+    /// Formats a number as eight lower-case hexadecimal digits.
     init(number: UInt32) {
         var nibbles = UInt64(number.byteSwapped)
         nibbles = (nibbles | nibbles << 16) & 0x0000_FFFF_0000_FFFF
@@ -113,10 +113,10 @@ private struct HexDigits {
         word = Self.text(of: nibbles)
     }
 
-    /// The number, or nil when a byte is anything but `0`…`9` or `a`…`f`.
+    /// The parsed number, or nil if any character is outside `0`…`9` and `a`…`f`.
     var number: UInt32? {
         let letters = word >> 6 & Self.ones
-        // A byte that is no digit can overflow into its neighbour here; it fails the comparison.
+        // An invalid character may overflow into the next byte here, but then the check below fails.
         let nibbles = (word & 0x0F0F_0F0F_0F0F_0F0F) &+ letters &* 9
         guard nibbles & 0xF0F0_F0F0_F0F0_F0F0 == 0, Self.text(of: nibbles) == word
         else { return nil }
@@ -126,7 +126,7 @@ private struct HexDigits {
         return UInt32(truncatingIfNeeded: bytes).byteSwapped
     }
 
-    /// The text of eight nibbles, a byte each: `0` is 0x30, and from ten on letters begin at 0x61.
+    /// Converts eight nibbles, one in each byte, to ASCII: digits start at 0x30 and letters at 0x61.
     private static func text(of nibbles: UInt64) -> UInt64 {
         let letters = (nibbles &+ ones &* 6) >> 4 & ones
         return nibbles &+ ones &* 0x30 &+ letters &* 0x27

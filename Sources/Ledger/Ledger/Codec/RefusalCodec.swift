@@ -1,6 +1,6 @@
 import Bytes
 
-/// The tags of refusals; a number is never used again for something else.
+/// The stored tag of each refusal; a number must never be reused for a different refusal.
 private enum RefusalTag: UInt8 {
     case insufficientStock = 1
     case itemNotFound = 2
@@ -43,7 +43,7 @@ private enum RefusalTag: UInt8 {
     case factNotFound = 39
     case barcodeTaken = 40
     case quantityUnusual = 41
-    /// As `insufficientStock`, followed by the unreachable units of each line.
+    /// Encoded like `insufficientStock`, followed by the number of unreachable units of each line.
     case unreachableStock = 42
     case reservationNotConfirmed = 43
     case alreadyPaid = 44
@@ -169,7 +169,9 @@ extension [UInt8] {
 }
 
 extension ByteCursor {
-    /// The refusal of a batch is that of a command, so that no bytes make this go deeper.
+    /// Decodes a refusal.
+    ///
+    /// A batch's refusal can't contain another batch's, so no input can cause deep recursion.
     mutating func refusal(
         _ bytes: RawSpan,
         at time: LogTime,

@@ -1,13 +1,13 @@
 import Bytes
 
-/// Set in a reservation's state when units came back: then every line tells how many.
+/// The bit in a reservation's state byte that says that each line includes a count of returned units.
 private let returnsFlag: UInt8 = 0x80
-/// Set there when a recipient follows.
+/// The bit in a reservation's state byte that says that a recipient follows.
 private let recipientFlag: UInt8 = 0x40
-/// Set there when a payment follows, after any recipient.
+/// The bit in a reservation's state byte that says that a payment follows, after any recipient.
 private let paymentFlag: UInt8 = 0x20
 
-/// Reservations; their times are written as distances, which are shorter than dates.
+/// Encodes reservations, with times stored as offsets because offsets take fewer bytes than timestamps.
 extension [UInt8] {
     mutating func append(reservation: Reservation, at time: LogTime) {
         let lines = reservation.lines.count * FieldBytes.reservationLine
@@ -31,7 +31,7 @@ extension [UInt8] {
 }
 
 extension OutputSpan<UInt8> {
-    /// All but its recipient and its payment.
+    /// Encodes the reservation without its recipient and its payment.
     fileprivate mutating func append(reservation: Reservation, at time: LogTime) {
         let lines = reservation.lines
         let hasReturns = lines.contains { $0.returned != 0 }
@@ -56,14 +56,14 @@ extension OutputSpan<UInt8> {
         append(varint: reservation.version)
     }
 
-    /// The distance of two times, modulo 2⁶⁴, so that it is exact for all of them.
+    /// Encodes `end − start` modulo 2⁶⁴, which is lossless for any two times.
     mutating func append(distanceFrom start: LogTime, to end: LogTime) {
         append(signed: Int64(bitPattern: end.microseconds &- start.microseconds))
     }
 }
 
 extension FieldBytes {
-    /// Without its lines, its recipient and its payment.
+    /// The maximum encoded size of a reservation without its lines, recipient and payment.
     fileprivate static let reservation = 2 * identifier + owner + 1 + 4 * varint
     fileprivate static let reservationLine = 2 * identifier + 4 * varint
 }

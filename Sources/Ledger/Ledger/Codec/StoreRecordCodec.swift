@@ -1,6 +1,6 @@
 import Bytes
 
-/// The rows that are kept for store agents, and what answers say of them.
+/// Encodes and decodes the records that the ledger keeps for store agents, access grants and retention.
 extension StoreRecord: LedgerRecord {
     private enum Tag: UInt8 {
         case agent = 1
@@ -96,10 +96,12 @@ extension StoreRecord: LedgerRecord {
 }
 
 extension StoreAgent {
-    /// Set in the byte of the state when the link and the time of the last count follow the other fields.
+    /// The bit in the agent's state byte that says that `link` and `lastCountTime` follow the other fields.
     fileprivate static let linkFlag: UInt8 = 0x40
 
-    /// An agent without either has the bytes that earlier releases read.
+    /// Whether `link` or `lastCountTime` is set.
+    ///
+    /// If neither is, the agent is encoded in the form that earlier releases read.
     fileprivate var hasLinkFields: Bool { link != StoreLink() || lastCountTime.microseconds > 0 }
 }
 

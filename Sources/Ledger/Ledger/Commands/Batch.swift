@@ -1,10 +1,11 @@
 import Bytes
 
-/// Several commands as one: each sees what those before it did, and a refusal undoes all of them.
+/// Runs several commands atomically.
 ///
-/// It is one entry of the log under one request id. No batch is in a batch.
+/// Each command sees the effects of those before it, and one refusal undoes them all. A batch is one log entry with one
+/// request id, and can't contain another batch.
 public struct Batch: Equatable, Sendable {
-    /// In the order in which they are executed.
+    /// The commands, in execution order.
     public var commands: [Command]
     public init(commands: [Command]) { self.commands = commands }
 }
@@ -25,7 +26,7 @@ extension Batch: LedgerCommand {
     var namedDocuments: [Document.Name] { commands.flatMap(\.namedDocuments) }
     var journalNote: JournalNote { JournalNote() }
 
-    /// Only a nested batch comes here, since ``Validation`` checks the outer one with its request.
+    /// Rejects the batch, because only a nested batch gets here; ``Validation`` checks a top-level batch itself.
     func validate(_ validation: inout Validation) {
         validation.require(false, "batch", "must not be in a batch")
     }

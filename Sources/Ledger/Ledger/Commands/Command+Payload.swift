@@ -1,6 +1,6 @@
 /// Forwards to the payload's conformance to ``LedgerCommand``.
 extension Command {
-    /// The command's name in the journal, and its tag in the log.
+    /// The kind of the command's journal row, which is also the command's tag in the log.
     public var kind: JournalRow.Kind {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> JournalRow.Kind {
@@ -10,7 +10,7 @@ extension Command {
         return query(Query())
     }
 
-    /// Everything that the command touches, or nil if only an admin may send it.
+    /// The resources that a store must own to send the command, or nil if no store may send it.
     public var reach: Set<CommandReach>? {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> Set<CommandReach>? { command.reach }
@@ -18,7 +18,7 @@ extension Command {
         return query(Query())
     }
 
-    /// The existing documents whose lines the command works on.
+    /// The existing reservations, sales or transfers that the command operates on.
     package var namedDocuments: [Document.Name] {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> [Document.Name] { command.namedDocuments }
@@ -26,7 +26,7 @@ extension Command {
         return query(Query())
     }
 
-    /// The payload in a box, for code that may allocate.
+    /// The command's payload as `Any`, which allocates and so should stay off hot paths.
     package var payload: Any {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> Any { command }
@@ -55,7 +55,7 @@ extension Command {
         return query(Query())
     }
 
-    /// What each line of a fact has moved; empty for other commands.
+    /// The stock change of each line if the command can be a fact, and otherwise an empty list.
     var physicalLines: [PhysicalLine] {
         struct Query: CommandVisitor {
             func visit(_ command: some LedgerCommand) -> [PhysicalLine] { command.physicalLines }
@@ -72,10 +72,10 @@ extension Command {
         return query(Query(indices: indices))
     }
 
-    /// Whether the command is about goods that have moved, and so can be a fact.
+    /// Whether the command records a physical movement of goods, so that a store's agent can report it as a fact.
     public var isPhysical: Bool { kind.commandType?.isPhysical == true }
 
-    /// Whether a batch that contains the command is refused.
+    /// Whether the command is forbidden inside a batch.
     var standsAlone: Bool { kind.commandType?.scope != .batchable }
 
     private func query<Visitor: CommandVisitor>(_ visitor: consuming Visitor) -> Visitor.Result {
@@ -84,6 +84,6 @@ extension Command {
 }
 
 extension JournalRow.Kind {
-    /// Whether the row is about a store's agent, in which case its document is the store.
+    /// Whether rows of this kind concern a store's agent, in which case their `document` field holds the store's id.
     package var isOfStore: Bool { self == .setAsideFact || commandType?.scope == .store }
 }

@@ -1,6 +1,7 @@
-/// Everything that a client can ask the ledger to change.
+/// A change that a client requests of the ledger.
 ///
-/// Indirect: inline, each of the many hands that a command goes through would copy all fields of the largest.
+/// The enum is indirect because otherwise each of the many functions that pass a command on would copy the size of its
+/// largest case.
 public indirect enum Command: Equatable, Sendable {
     case upsertItem(UpsertItem)
     case upsertLocation(UpsertLocation)
@@ -33,16 +34,16 @@ public indirect enum Command: Equatable, Sendable {
     case replayFact(ReplayFact)
     case setAccess(SetAccess)
     case setRetention(SetRetention)
-    /// Submitted by nodes, never by clients.
+    /// A command that only nodes submit, never clients.
     case disconnectStore(DisconnectStore)
-    /// Only as what a fact tells: nobody asks for it.
+    /// Valid only inside a fact; clients can't send it as a command.
     case returnAllotment(ReturnAllotment)
 }
 
 extension JournalRow {
-    /// What a row records: a command, or something that the ledger did by itself.
+    /// The kind of event that a journal row records: a command, or an action that the ledger took by itself.
     ///
-    /// The numbers are stored, in rows and as the tags of commands in the log.
+    /// The raw values are stored in journal rows, and as the tags of commands in the log.
     public enum Kind: UInt8, CaseIterable, Sendable {
         case upsertItem = 1
         case upsertLocation = 2
@@ -74,11 +75,11 @@ extension JournalRow {
         case resolveConflict = 28
         case replayFact = 29
         case returnAllotment = 30
-        /// A fact that is kept as it is: nothing of it could be booked.
+        /// A store's fact that was recorded unchanged because none of it could be booked.
         case setAsideFact = 31
         case setAccess = 32
         case setRetention = 33
-        /// A retired sale or reservation is known again, since goods come back to it.
+        /// A retired sale or reservation was restored because goods from it are being returned.
         case reopen = 34
         case disconnectStore = 35
         case markPaid = 36
@@ -128,7 +129,7 @@ extension Command {
 }
 
 extension JournalRow.Kind {
-    /// The command that makes rows of this kind, or nil if the ledger makes them by itself.
+    /// The type of the command that creates rows of this kind, or nil if the ledger creates them by itself.
     var commandType: (any LedgerCommand.Type)? {
         switch self {
         case .upsertItem: UpsertItem.self
@@ -170,10 +171,10 @@ extension JournalRow.Kind {
 }
 
 extension LedgerRules {
-    /// Runs the rule of a command, which finds all its refusals before its first write.
+    /// Runs the command's rule, which must find any refusal before its first write.
     ///
-    /// The rules are generic over the state, which another module chooses. Direct calls let the compiler specialize
-    /// them there, so they are no requirement of ``LedgerCommand``.
+    /// The rules are generic over a state type from another module. They are called directly, rather than through
+    /// ``LedgerCommand``, so that the compiler can specialize them in that module.
     static func execute<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,

@@ -5,37 +5,37 @@ package protocol CommandPayload {
     var command: Command { get }
 }
 
-/// Everything that the ledger must know about one kind of command, apart from its rule.
+/// Describes one kind of command to the ledger: its encoding, validation and permissions, but not its rule.
 ///
-/// Each payload of ``Command`` conforms in its own file. A requirement has a default only where leaving it out
-/// withholds something, or fails the first test of the command.
+/// Each payload of ``Command`` conforms in its own file. A requirement has a default only if forgetting to override it
+/// is harmless, or makes the command's first test fail.
 protocol LedgerCommand: CommandPayload {
-    /// The kind of its journal rows, which is also its tag in the log.
+    /// The kind of the command's journal rows, which is also the command's tag in the log.
     static var journalKind: JournalRow.Kind { get }
     static var scope: CommandScope { get }
-    /// The oldest feature version whose nodes can read and apply it.
+    /// The oldest feature version that can decode and apply the command.
     var featureVersion: FeatureVersion { get }
-    /// What a store must own to be allowed to send it, or nil if only an admin may.
+    /// The resources that a store must own to send the command, or nil if no store may send it.
     var reach: Set<CommandReach>? { get }
-    /// The existing documents whose lines it works on.
+    /// The existing reservations, sales or transfers that the command operates on.
     var namedDocuments: [Document.Name] { get }
     var journalNote: JournalNote { get }
 
-    /// Reports each field that breaks a limit; what depends on the state is left to the rule.
+    /// Reports each field that violates a limit; checks that depend on the ledger's state belong in the rule.
     func validate(_ validation: inout Validation)
 
-    /// Appends its fields, without the tag.
+    /// Encodes the command's fields, without its tag.
     func write(to bytes: inout [UInt8])
-    /// Reads what ``write(to:)`` wrote, where `options` is what ``hasOptions`` was then.
+    /// Decodes the output of ``write(to:)``; `options` is the value that ``hasOptions`` had when it was encoded.
     init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError)
-    /// Whether it uses optional fields, which a bit of the tag announces; false by default.
+    /// Whether the command uses optional fields, which a bit in its tag signals; the default is false.
     ///
-    /// Without them, a command keeps the bytes that it had before those fields were added.
+    /// A command that uses none is encoded exactly as it was before those fields were added.
     var hasOptions: Bool { get }
 
-    /// Whether the journal's audit accepts this movement in one of its rows; by default it accepts none.
+    /// Whether the journal audit accepts `move` in a row of this command; the default accepts no movement.
     static func allows(_ move: Movement) -> Bool
-    /// Whether ``Location/quantityBound`` limits its ``physicalLines``; false by default.
+    /// Whether ``Location/quantityBound`` limits the command's ``physicalLines``; the default is false.
     var obeysQuantityBound: Bool { get }
 
     // The extensions below provide the rest. They are requirements so that each command gets a specialized copy.
@@ -58,9 +58,9 @@ extension LedgerCommand {
     func keeping(_ indices: [Int]) -> Command { command }
 }
 
-/// A command about goods that have moved, which a store's agent may report as a fact.
+/// A command that records a physical movement of goods, which a store's agent may report as a fact.
 ///
-/// It must implement ``LedgerCommand/physicalLines``, with one element for each of its lines.
+/// It must implement ``LedgerCommand/physicalLines`` with one element for each of its lines.
 protocol FactCommand: LedgerCommand {
     associatedtype Line
     var lines: [Line] { get set }
@@ -76,22 +76,22 @@ extension FactCommand {
     }
 }
 
-/// How a command may be sent, and whose history shows it.
+/// Says whether a command may be part of a batch, and whether it appears in a store's history.
 enum CommandScope {
-    /// Alone or in a batch.
+    /// The command may be sent alone or in a batch.
     case batchable
-    /// Never in a batch.
+    /// The command may not be part of a batch.
     case alone
-    /// Never in a batch, and about the agent of the store that its ``JournalNote/document`` names.
+    /// The command may not be part of a batch, and concerns the agent of the store in ``JournalNote/document``.
     case store
 }
 
-/// What a command's journal row records besides the outcome and the movements.
+/// The fields that a command adds to its journal row besides the outcome and the movements.
 struct JournalNote {
     var reason: Reference?
-    /// A document in another system, or the order, item, location or conflict that the command is about.
+    /// A reference to an external document, or to the order, item, location or conflict that the command concerns.
     var document: Reference?
-    /// The name that the client gave to a sale.
+    /// The sale id that the client chose, if any.
     var sale: SaleID?
 }
 

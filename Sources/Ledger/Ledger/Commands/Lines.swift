@@ -10,7 +10,7 @@ public struct StockLine: Equatable, Sendable {
     }
 }
 
-/// So many units of one item, wherever they are.
+/// A quantity of one item, without a location.
 public struct ItemLine: Equatable, Sendable {
     public var sku: SKU
     public var quantity: Quantity
@@ -20,12 +20,12 @@ public struct ItemLine: Equatable, Sendable {
     }
 }
 
-/// What a line of a fact says to have moved.
+/// The change of on-hand stock that one line of a fact reports.
 struct PhysicalLine {
     let sku: SKU
-    /// Nil: wherever the store is.
+    /// The location, or nil for the store that reports the fact.
     let location: LocationID?
-    /// What came, or went (below zero), on hand.
+    /// The change of on-hand stock, which is negative when goods left.
     let change: Quantity
 }
 

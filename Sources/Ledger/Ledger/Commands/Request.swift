@@ -1,16 +1,21 @@
-/// A command of a client, with its identity.
+/// A client's command, together with its request id and its sender.
 public struct Request: Equatable, Sendable {
-    /// The identity that the client chose.
+    /// The idempotency key, which the client chooses.
     public var id: RequestID
     public var actor: Actor
     public var command: Command
-    /// Added by the node that takes it; no part of what the client has asked.
-    package var copies: [DocumentSnapshot]
-    /// Set by that node too: a hold that replaces another has movements for the lines that stay as they were.
+    /// Snapshots of the possibly retired documents that a return refers to.
     ///
-    /// Promises are found by their movements. Entries without it must go on being applied as earlier programs do.
+    /// The node that receives the request adds them; the client doesn't send them.
+    package var copies: [DocumentSnapshot]
+    /// Whether a hold that replaces another also records movements for its unchanged lines.
+    ///
+    /// The node that receives the request sets this, because reservations are searched for by their movements. Entries
+    /// without the flag must still be applied exactly as older releases apply them.
     package var movesUnchangedLines: Bool
-    /// Set by that node once the request has waited long enough for stores to return their allotments.
+    /// Whether to decide the request without a recall, because stores did not return their allotments in time.
+    ///
+    /// The node that received the request sets this.
     package var skipsRecall = false
     public init(id: RequestID, actor: Actor, command: Command) {
         self.init(id: id, actor: actor, command: command, copies: [], movesUnchangedLines: false)
@@ -29,7 +34,7 @@ public struct Request: Equatable, Sendable {
 }
 
 extension Request {
-    /// What a node must understand to read it.
+    /// The feature version that a node needs to decode the request.
     public var level: FeatureVersion {
         if skipsRecall { return .storeLinks }
         if movesUnchangedLines { return .keptLines }

@@ -1,7 +1,7 @@
-/// The text of an identifier that clients mint for every request, a UUID by custom: a canonical one is
-/// kept as its 128 bits, so that copies of it need no memory and no counting of references.
+/// The text of an identifier that clients generate for each request, which is usually a UUID.
 ///
-/// Invariant: `text` is never the canonical text of a UUID, so that equal texts are equal values.
+/// A canonical UUID is stored as its 128 bits, so copying it needs no allocation or reference counting.
+/// Invariant: `other` never holds the canonical text of a UUID, so equal texts are equal values.
 enum MintedText: Hashable, Sendable {
     case uuid(PackedUUID)
     case other(String)
@@ -27,7 +27,7 @@ enum MintedText: Hashable, Sendable {
 }
 
 extension MintedText: Comparable {
-    /// By the bytes of the texts; those of UUIDs are in the order of their bits.
+    /// Compares by text; two UUIDs are compared by their bits, which gives the same order.
     static func < (left: Self, right: Self) -> Bool {
         if case .uuid(let left) = left, case .uuid(let right) = right {
             (left.high, left.low) < (right.high, right.low)

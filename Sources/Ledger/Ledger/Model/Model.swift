@@ -1,4 +1,4 @@
-/// One named property of an item.
+/// An item's property, as a name with a value.
 public struct Attribute: Equatable, Sendable {
     public var name: String
     public var value: String
@@ -8,52 +8,51 @@ public struct Attribute: Equatable, Sendable {
     }
 }
 
-/// The buckets of one item at one location.
+/// The stock of one item at one location, divided into quantities called buckets.
 public struct StockLevel: Equatable, Sendable {
-    /// Signed: a late fact may take it below zero.
+    /// The units that are physically present; a fact that arrives late can make this negative.
     public var onHand: Quantity = 0
-    /// Promised to customers.
+    /// The units that are promised to customers by open reservations.
     public var reserved: Quantity = 0
-    /// Granted to store agents.
+    /// The units that the store's agent may sell without contacting the cluster.
     public var allotted: Quantity = 0
-    /// Damaged or on hold; a part of what is on hand.
+    /// The part of `onHand` that can't be sold, for example because it is damaged.
     public var unavailable: Quantity = 0
-    /// On its way.
+    /// The units that are in transit to this location.
     public var incoming: Quantity = 0
-    /// Kept back from the digital channel.
+    /// The units that are withheld from the digital channel.
     public var safetyStock: Quantity = 0
-    /// How far below zero promises may take what is available.
+    /// The number of units that may be promised beyond the available stock.
     public var backorderLimit: Quantity = 0
-    /// One more with each change.
+    /// The version, which increases with each change.
     public var version: UInt64 = 0
 
-    /// All zeros.
     public init() {}
 
-    /// What may still be promised; the one place where it is computed.
+    /// The units that may still be promised.
     public var available: Quantity { onHand - reserved - allotted - unavailable }
-    /// What the digital channel may sell.
+    /// The units that the digital channel may sell.
     public var availableOnline: Quantity { available - safetyStock }
 
-    /// Nil where no line can be placed, not even after a recall.
+    /// This level, or nil if it can't supply an online order, even by a backorder or after a recall.
     package var ifPlaceable: StockLevel? {
         capacity(backorders: true) > 0 || allotted > 0 ? self : nil
     }
 
-    /// The level as it would be after a store's agent has returned this many allotted units.
+    /// Returns the level as it would be after a store's agent has returned this many allotted units.
     package func returning(_ units: Quantity) -> StockLevel {
         var level = self
         level.allotted -= units
         return level
     }
 
-    /// Units that the ledger may place here.
+    /// Returns the number of units that an online order may take from this level.
     package func capacity(backorders: Bool) -> Quantity {
         max(0, availableOnline + (backorders ? backorderLimit : 0))
     }
 }
 
-/// Who holds a reservation.
+/// The customer, store or order that a reservation belongs to.
 public struct Owner: Equatable, Hashable, Sendable {
     public enum Kind: UInt8, Sendable {
         case customer = 1
@@ -61,7 +60,7 @@ public struct Owner: Equatable, Hashable, Sendable {
         case order = 3
     }
     public var kind: Kind
-    /// Which one of that kind.
+    /// The identifier of the customer, store or order.
     public var reference: Reference
     public init(kind: Kind, reference: Reference) {
         self.kind = kind
@@ -69,20 +68,20 @@ public struct Owner: Equatable, Hashable, Sendable {
     }
 }
 
-/// One (item, location) of a reservation.
+/// The quantities of one item at one location within a reservation.
 public struct ReservationLine: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
-    /// How many were asked for.
+    /// The number of units that were reserved originally.
     public var requested: Quantity
-    /// How many were handed over.
+    /// The number of units that were handed over.
     public var fulfilled: Quantity = 0
-    /// How many were given back.
+    /// The number of units that were released without being handed over.
     public var released: Quantity = 0
-    /// How many of those handed over came back.
+    /// The number of fulfilled units that the customer has returned.
     public var returned: Quantity = 0
 
-    /// `requested = open + fulfilled + released`.
+    /// The number of units that are still reserved: neither fulfilled nor released.
     public var open: Quantity { requested - fulfilled - released }
 
     public init(sku: SKU, location: LocationID, requested: Quantity) {
@@ -96,7 +95,7 @@ public struct ReservationLine: Equatable, Sendable {
 public struct OrderPayment: Equatable, Sendable {
     /// The payment's identifier in the system that took the money.
     public var reference: Reference
-    /// When the order was marked as paid.
+    /// The log time at which the order was marked as paid.
     public var time: LogTime
     public init(reference: Reference, time: LogTime) {
         self.reference = reference
@@ -104,7 +103,7 @@ public struct OrderPayment: Equatable, Sendable {
     }
 }
 
-/// A promise of stock.
+/// Stock that is set aside for an owner, first as a hold that expires and then as a confirmed order.
 public struct Reservation: Equatable, Sendable {
     public enum State: UInt8, Sendable {
         case held = 1
@@ -114,23 +113,23 @@ public struct Reservation: Equatable, Sendable {
         case expired = 5
     }
 
-    /// The identity that the client chose.
+    /// The identifier that the client chose.
     public var id: ReservationID
     public var owner: Owner
     public var state: State
-    /// One per (sku, location), in the order first asked for.
+    /// One line per SKU and location, in the order of their first appearance in the request.
     public var lines: [ReservationLine]
-    /// When a HELD one expires; meaningless in other states.
+    /// The time at which the reservation expires, which matters only while it is HELD.
     public var expireTime: LogTime
-    /// No extension goes beyond it; fixed at creation.
+    /// The latest time to which the hold can be extended, fixed at its creation.
     public var maxExpireTime: LogTime
-    /// The order it was confirmed for.
+    /// The reference of the order that the reservation was confirmed for.
     public var orderReference: Reference?
-    /// Clients get it in the journal and in lists, not in answers or by the reservation's id.
+    /// The order's recipient, which clients see only in the journal and in lists, not in answers or lookups by id.
     public var recipient: Recipient?
-    /// Nil until the order is marked as paid.
+    /// The order's payment, or nil until the order is marked as paid.
     public var payment: OrderPayment?
-    /// 1 at creation, one more with each change.
+    /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
     public init(

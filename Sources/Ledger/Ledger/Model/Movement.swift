@@ -1,16 +1,15 @@
-/// The change of one level: the delta of each bucket, and what they were afterwards.
+/// One change of a stock level: the delta of each bucket, and the resulting level.
 public struct Movement: Equatable, Sendable {
-    /// The level that moved.
     public var key: LevelKey
-    /// The change of what is on hand.
+    /// The change in on-hand units.
     public var onHand: Quantity
-    /// The change of what is reserved.
+    /// The change in reserved units.
     public var reserved: Quantity
-    /// The change of what is allotted.
+    /// The change in allotted units.
     public var allotted: Quantity
-    /// The change of what is damaged or on hold.
+    /// The change in unavailable units, such as damaged ones.
     public var unavailable: Quantity
-    /// The change of what is on its way.
+    /// The change in units that are in transit to the location.
     public var incoming: Quantity
     /// The level after the change.
     public var after: StockLevel

@@ -1,13 +1,13 @@
-/// What may be in a name, which has 1 to 64 bytes.
+/// The set of characters allowed in an identifier, which always has 1 to 64 bytes.
 public enum NameRule: Sendable {
-    /// Printable ASCII without blanks.
+    /// Allows printable ASCII without spaces.
     case plain
-    /// As shops write article numbers: also single blanks inside, and letters with accents, Greek and Cyrillic ones.
+    /// Also allows single inner spaces and accented, Greek and Cyrillic letters, as in shops' article numbers.
     ///
-    /// Only letters that Unicode writes in one way, whatever its version: so equal names are equal bytes.
+    /// Only precomposed letters are allowed, so equal names have equal bytes in every Unicode version.
     case article
 
-    /// The rule for people, after the name of a field.
+    /// The rule as the text of an error message, to be placed after a field's name.
     public var words: String {
         switch self {
         case .plain: "must be 1 to 64 bytes of printable ASCII without spaces"
@@ -16,13 +16,13 @@ public enum NameRule: Sendable {
         }
     }
 
-    /// Whether the text may be such a name.
+    /// Whether `text` is a valid identifier under this rule.
     public func accepts(_ text: String) -> Bool {
         text.utf8.withContiguousStorageIfAvailable { accepts(UnsafeRawBufferPointer($0)) }
             ?? Array(text.utf8).withUnsafeBytes(accepts)
     }
 
-    /// Whether the bytes may be such a name.
+    /// Whether the UTF-8 bytes are a valid identifier under this rule.
     func accepts(_ text: UnsafeRawBufferPointer) -> Bool {
         guard 1...64 ~= text.count else { return false }
         return Self.isPlain(text) || self == .article && Self.isArticle(text)
@@ -30,11 +30,13 @@ public enum NameRule: Sendable {
 
     static func isPlain(_ byte: UInt8) -> Bool { byte > 0x20 && byte < 0x7F }
 
-    /// Whether every byte is, eight at a time.
+    /// Whether every byte is printable ASCII other than a space, checked eight bytes at a time.
     package static func isPlain(_ text: UnsafeRawBufferPointer) -> Bool {
         guard text.count >= 8 else { return text.allSatisfy(isPlain) }
         let ones: UInt64 = 0x0101_0101_0101_0101
-        /// The top bit of each byte from 0x21 to 0x7E. Only a byte that doesn't get it can carry into the next.
+        /// Sets the top bit of each byte that is in 0x21…0x7E.
+        ///
+        /// Only an invalid byte can carry into its neighbour, so a carry never hides an error.
         func marks(at offset: Int) -> UInt64 {
             let word = text.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
             return (word &+ ones &* 0x5F) & ~(word &+ ones) & ~word
@@ -66,7 +68,7 @@ public enum NameRule: Sendable {
         return lead == nil && previous != blank
     }
 
-    /// Of the letters with two bytes in UTF-8, those that are composed already and stand for nothing else.
+    /// The allowed two-byte UTF-8 characters: those that are precomposed and that normalization leaves unchanged.
     private static let letters: [ClosedRange<UInt32>] = [
         0xA1...0xAC, 0xAE...0x24F, 0x386...0x386, 0x388...0x3CE, 0x400...0x482, 0x48A...0x52F,
     ]

@@ -1,8 +1,8 @@
 /// An amount of money.
 public struct Money: Equatable, Sendable {
-    /// Minor units of `currency` (cents, pence).
+    /// The amount in minor units of `currency`, such as cents.
     public var amount: Int64
-    /// ISO 4217, three capital letters.
+    /// The three-letter ISO 4217 currency code.
     public var currency: String
     public init(amount: Int64, currency: String) {
         self.amount = amount
@@ -10,15 +10,15 @@ public struct Money: Equatable, Sendable {
     }
 }
 
-/// What is different about an item at one location.
+/// The price and attributes that override an item's own at one location.
 public struct Offer: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
-    /// Instead of the item's own; nil: that one holds.
+    /// The price at this location, or nil if the item's own price applies.
     public var price: Money?
-    /// Over the item's own; sorted by name, names unique.
+    /// Attributes that override the item's own, sorted by name; no name occurs twice.
     public var attributes: [Attribute]
-    /// 1 at creation, one more with each change.
+    /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
     public init(
         sku: SKU,
@@ -53,7 +53,7 @@ extension Offer: FieldOwner {
         ),
     ]
 
-    /// Nothing is different.
+    /// Creates an offer that overrides nothing.
     package init(blank sku: SKU, at location: LocationID) {
         self.init(sku: sku, location: location, price: nil, attributes: [], version: 0)
     }

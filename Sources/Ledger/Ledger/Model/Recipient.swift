@@ -1,11 +1,12 @@
-/// Who gets an order, and how: personal data, shown to those who may read the books, and nobody else.
+/// The name and contact details of the person who receives an order.
 ///
-/// A class, so that the many reservations without one stay small.
+/// This is personal data, shown only to callers with the `AccessNeed.books` permission. It is a class so that the many
+/// reservations without a recipient stay small.
 public final class Recipient: Equatable, Sendable {
     public let name: String
     /// A telephone number or an e-mail address.
     public let contact: String
-    /// Where it is delivered; empty when it is picked up.
+    /// The delivery address, or an empty string if the customer picks the order up.
     public let address: String
 
     public init(name: String, contact: String, address: String = "") {

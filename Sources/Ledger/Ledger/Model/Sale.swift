@@ -1,10 +1,10 @@
-/// One (item, location) of a sale.
+/// The quantities of one item at one location within a sale.
 public struct SaleLine: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
-    /// How many were sold.
+    /// The number of units sold.
     public var sold: Quantity
-    /// How many of them came back; never more than were sold.
+    /// The number of units returned, which never exceeds `sold`.
     public var returned: Quantity
     public init(sku: SKU, location: LocationID, sold: Quantity, returned: Quantity = 0) {
         self.sku = sku
@@ -14,15 +14,15 @@ public struct SaleLine: Equatable, Sendable {
     }
 }
 
-/// What a till sold with one Sell.
+/// The goods that were sold by one `Sell` command.
 ///
-/// It follows from the journal row that sold it, until something comes back.
+/// Until its first return, a sale has no record of its own and is rebuilt from the journal row that created it.
 public struct Sale: Equatable, Sendable {
-    /// The name that the client chose, or the id of its request.
+    /// The id that the client chose, or else the id of the sale's request.
     public var id: SaleID
-    /// One per (sku, location), in the order first named.
+    /// One line per SKU and location, in the order of their first appearance in the request.
     public var lines: [SaleLine]
-    /// 1 when sold, one more with each return.
+    /// The version, which starts at 1 and increases with each return.
     public var version: UInt64
     public init(id: SaleID, lines: [SaleLine], version: UInt64) {
         self.id = id

@@ -3,20 +3,20 @@
 /// Invariant: `requested ≥ shipped = received + rejected + lost + inTransit`, each ≥ 0.
 public struct TransferLine: Equatable, Sendable {
     public var sku: SKU
-    /// How many are to be moved.
+    /// The number of units to transfer.
     public var requested: Quantity
-    /// How many left the source; those that a cancellation brought back count no more.
+    /// The number of units that left the source, excluding any that a cancellation brought back.
     public var shipped: Quantity = 0
-    /// How many arrived fit to be sold.
+    /// The number of units that arrived in sellable condition.
     public var received: Quantity = 0
-    /// How many arrived damaged.
+    /// The number of units that arrived damaged.
     public var rejected: Quantity = 0
-    /// How many never will arrive.
+    /// The number of units that were lost in transit.
     public var lost: Quantity = 0
 
-    /// On their way.
+    /// The number of units that were shipped, and have neither arrived nor been lost.
     public var inTransit: Quantity { shipped - received - rejected - lost }
-    /// Still to be shipped.
+    /// The number of units that remain to be shipped.
     public var unshipped: Quantity { requested - shipped }
 
     public init(sku: SKU, requested: Quantity) {
@@ -36,27 +36,27 @@ public struct TransferLine: Equatable, Sendable {
 /// ```
 public struct Transfer: Equatable, Sendable {
     public enum State: UInt8, Sendable {
-        /// Nothing was shipped yet.
+        /// Nothing has been shipped yet.
         case draft = 1
         case inTransit = 2
-        /// Over; final.
+        /// The final state of a transfer of which some goods arrived or were lost.
         case closed = 3
-        /// Nothing came of it; final.
+        /// The final state of a transfer that was cancelled before any goods arrived or were lost.
         case cancelled = 4
     }
 
-    /// The identity that the client chose.
+    /// The identifier that the client chose.
     public var id: TransferID
-    /// Where the goods come from.
+    /// The source location.
     public var from: LocationID
-    /// Where they go to.
+    /// The destination location.
     public var to: LocationID
-    /// One per item, in the order first named.
+    /// One line per item, in the order of their first appearance in the request.
     public var lines: [TransferLine]
     public var state: State
-    /// The document it was created with.
+    /// The external document reference that was given when the transfer was created.
     public var document: Reference?
-    /// 1 at creation, one more with each change.
+    /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
     public init(

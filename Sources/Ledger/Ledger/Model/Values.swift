@@ -1,15 +1,14 @@
-/// A place in the replicated log (its Raft index); 0 is before the first entry.
+/// The Raft index of an entry in the replicated log; 0 means before the first entry.
 public struct Position: Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// The number itself.
     public let rawValue: UInt64
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
     public var description: String { String(rawValue) }
 }
 
-/// The ledger's own time: microseconds since the Unix epoch, strictly rising from entry to entry.
+/// The ledger's time in microseconds since the Unix epoch, which strictly increases from entry to entry.
 ///
-/// Only leaders stamp it; clocks of followers and stores decide nothing.
+/// Only the leader's clock sets it; the clocks of followers and stores have no effect.
 public struct LogTime: Hashable, Comparable, Sendable {
     /// Microseconds since 1970-01-01T00:00:00Z.
     public let microseconds: UInt64
@@ -18,7 +17,7 @@ public struct LogTime: Hashable, Comparable, Sendable {
         left.microseconds < right.microseconds
     }
 
-    /// This time less a duration, not before the epoch.
+    /// Subtracts a duration, stopping at the Unix epoch.
     public func earlier(by duration: Milliseconds) -> LogTime {
         let (product, overflow) = duration.rawValue.multipliedReportingOverflow(by: 1_000)
         return LogTime(
@@ -26,7 +25,7 @@ public struct LogTime: Hashable, Comparable, Sendable {
         )
     }
 
-    /// This time plus a duration, saturating.
+    /// Adds a duration, stopping at the maximum value instead of overflowing.
     public func advanced(by duration: Milliseconds) -> LogTime {
         let (product, overflow) = duration.rawValue.multipliedReportingOverflow(by: 1_000)
         let (sum, carried) = microseconds.addingReportingOverflow(product)
@@ -36,73 +35,72 @@ public struct LogTime: Hashable, Comparable, Sendable {
 
 /// A duration in milliseconds.
 public struct Milliseconds: Hashable, Comparable, Sendable {
-    /// The number itself.
     public let rawValue: UInt64
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// How many units; what a client may ask for is 1…1 000 000 000.
+/// A number of units; a line of a request may have 1 to 1,000,000,000.
 public typealias Quantity = Int64
 
 /// Limits on everything that a client may send.
 public enum LedgerLimits {
-    /// The greatest quantity in one line, and the greatest absolute adjustment.
+    /// The maximum quantity in one line, and the maximum absolute value of an adjustment.
     public static let quantityMax: Quantity = 1_000_000_000
-    /// The greatest absolute value of a bucket.
+    /// The maximum absolute value of any quantity in a stock level.
     public static let bucketMax: Quantity = 1_000_000_000_000_000
-    /// Lines in one command.
+    /// The maximum number of lines in one command.
     public static let linesMax = 1_000
-    /// UTF-8 bytes of a title or a location's name.
+    /// The maximum length of an item's title or a location's name, in UTF-8 bytes.
     public static let titleBytesMax = 512
-    /// Attributes of an item.
+    /// The maximum number of attributes of an item.
     public static let attributesMax = 64
-    /// UTF-8 bytes of an attribute's name.
+    /// The maximum length of an attribute's name, in UTF-8 bytes.
     public static let attributeNameBytesMax = 64
-    /// UTF-8 bytes of an attribute's value.
+    /// The maximum length of an attribute's value, in UTF-8 bytes.
     public static let attributeValueBytesMax = 1_024
-    /// The shortest time a hold can be asked for.
+    /// The shortest lifetime that a client may request for a hold.
     public static let ttlMin = Milliseconds(1)
-    /// The longest time a hold can be asked for at once: a day.
+    /// The longest lifetime that one request may give a hold: a day.
     public static let ttlMax = Milliseconds(86_400_000)
-    /// A hold can be extended to at most this long after its creation: a week.
+    /// The maximum time from a hold's creation to its expiry, including extensions: a week.
     public static let lifetimeMax = Milliseconds(604_800_000)
     public static let openHoldsPerOwnerMax = 100_000
-    /// The most holds that expire with one entry; the rest expire with later ones.
+    /// The maximum number of holds that one entry expires; later entries expire the rest.
     public static let expiriesPerEntryMax = 256
-    /// The greatest price in minor units.
+    /// The maximum price, in minor units.
     public static let priceMax: Int64 = 1_000_000_000_000
-    /// Field violations that one answer lists.
+    /// The maximum number of field violations that one answer lists.
     public static let violationsMax = 32
-    /// Items in the catalogue.
+    /// The maximum number of items in the catalogue.
     public static let itemsMax: UInt32 = 100_000_000
-    /// Locations; far below 2³¹, so that a level's key is positive as a signed integer.
+    /// The maximum number of locations, which is far below 2³¹ so that a level's key is positive as a signed integer.
     public static let locationsMax: UInt32 = 1_000_000
-    /// Locations that the ledger looks at to place one line, by priority; more may exist.
+    /// The maximum number of locations that the ledger tries, by priority, when it chooses one for an order line.
     public static let placementLocationsMax = 1_000
-    /// Lines of a command, or of a whole batch, that the ledger is to place.
+    /// The maximum number of lines without a location in one command or one whole batch.
     public static let placementLinesMax = 100
-    /// Levels that one command looks at to place its lines; with many lines fewer locations are tried.
+    /// The maximum number of levels that one command reads to choose locations; more lines mean fewer locations tried.
     public static let placementLevelsMax = 10_000
-    /// Facts in one submission.
+    /// The maximum number of facts in one submission.
     public static let factsMax = 256
-    /// Bytes of a fact's payload.
+    /// The maximum size of a fact's payload, in bytes.
     public static let factBytesMax = 65_536
     public static let factLinesMax = 200
-    /// The last facts of a store whose links are kept: what an agent may send again.
+    /// The number of a store's most recent facts whose hashes are retained, so that an agent can safely resend them.
     public static let factsKept: UInt64 = 8_192
-    /// Promises at risk that a conflict names.
+    /// The maximum number of at-risk reservations that a conflict lists.
     public static let promisesNamedMax = 16
-    /// Holds that one fact can have released.
+    /// The maximum number of holds that the ledger releases because one fact used up their stock.
     public static let curedHoldsMax = 256
-    /// Rows of the journal that are looked at to find the promises of a level.
+    /// The maximum number of journal rows that are searched for the reservations at a level.
     public static let promiseRowsMax = 4_096
-    /// The last epoch of a store.
+    /// The highest epoch that a store's agent can reach.
     public static let epochMax: UInt32 = 1_000_000_000
     public static let batchCommandsMax = 100
-    /// Answers are kept for this long, by log time: a day.
+    /// The period of log time for which a repeated request gets its original answer: a day.
     public static let answerRetention = Milliseconds(86_400_000)
     public static let answersForgottenPerEntryMax = 64
-    /// The latest time that a leader can stamp: the end of the year 9999.
+    /// The latest timestamp that an entry can have: the end of the year 9999.
     public static let stampMax = LogTime(microseconds: 253_402_300_799_999_999)
 }

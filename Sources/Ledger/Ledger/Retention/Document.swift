@@ -1,4 +1,4 @@
-/// What rows of the journal carry whole, whenever it changes.
+/// A reservation, sale or transfer; each journal row that changes a document contains the whole document.
 package enum Document: Equatable, Sendable {
     case reservation(Reservation)
     case sale(Sale)
@@ -26,7 +26,7 @@ package enum Document: Equatable, Sendable {
         }
     }
 
-    /// What is open never retires.
+    /// Whether the document is still in progress, which keeps it from being retired.
     package var isOpen: Bool {
         switch self {
         case .reservation(let reservation): reservation.isOpen
@@ -35,14 +35,14 @@ package enum Document: Equatable, Sendable {
         }
     }
 
-    /// Whether no rule finds it any more, if it was last changed at a time.
+    /// Whether the document is retired: it is closed, and its last change, at `time`, is before the horizon.
     package func isRetired(changed time: LogTime, horizon: LogTime) -> Bool {
         !isOpen && time < horizon
     }
 }
 
 extension JournalRow.Kind {
-    /// What a row does besides moving stock, which decides how the database indexes it.
+    /// The effect of a journal row besides moving stock, which decides how the database indexes the row.
     package enum Effect {
         case makesDocument
         case changesSale
@@ -50,7 +50,7 @@ extension JournalRow.Kind {
         case setsItem
         case setsLocation
         case setsOffer
-        /// It changes a reservation, a store's records, settings, or only stock.
+        /// The row changes a reservation, a store's records, settings, or only stock.
         case other
     }
 
@@ -72,34 +72,34 @@ extension JournalRow.Kind {
 }
 
 extension JournalRow {
-    /// The document as the row left it.
+    /// The reservation, sale or transfer that the row contains, in its state after the row.
     package var carried: Document? {
         if let reservation { return .reservation(reservation) }
         if let transfer { return .transfer(transfer) }
         return (changedSale ?? madeSale).map(Document.sale)
     }
 
-    /// Whether what the row carries begins with it.
+    /// Whether the row creates or reopens the document that it contains.
     package var makesDocument: Bool { kind.effect == .makesDocument && outcome?.isRefusal == false }
 
-    /// The retired document of which this is the newest row; nil if it has not retired.
+    /// Returns the row's document if it is retired, assuming that this is the document's newest row.
     package func retired(by horizon: LogTime) -> Document? {
         guard case .reservation(let last)? = carried, last.isOpen else {
             return carried.flatMap { $0.isRetired(changed: logTime, horizon: horizon) ? $0 : nil }
         }
-        // A hold that ends without a row of its own was replaced by another.
+        // A hold that is this old and has no closing row was replaced by another hold, which released it.
         return last.state == .held && last.takenAt < horizon
             ? .reservation(last.releasedWhole()) : nil
     }
 }
 
-/// A sale or a closed reservation that travels with a return, in case the ledger has retired it.
+/// A copy of a sale or a closed reservation that is attached to a return, in case the original is retired.
 ///
-/// Nodes differ in which old rows they still have, so the rules never look them up. The node that accepts the
-/// request does.
+/// Nodes differ in which old rows they still have, so the rules never look up retired documents. The node that receives
+/// the request does that instead.
 package struct DocumentSnapshot: Equatable, Sendable {
     package var document: Document
-    /// It has every change until then.
+    /// The time up to which the copy includes every change of the document.
     package var asOf: LogTime
 
     package init(_ document: Document, asOf: LogTime) {
@@ -109,7 +109,7 @@ package struct DocumentSnapshot: Equatable, Sendable {
 }
 
 extension Command {
-    /// What it brings goods back to.
+    /// The sales and reservations to which the command returns goods.
     package var returnedTo: [Document.Name] {
         switch self {
         case .returnGoods(let command): command.namedDocuments

@@ -1,15 +1,17 @@
-/// How long the ledger knows what is over.
+/// The setting for how long the ledger remembers closed documents.
 ///
-/// A sale, a closed reservation or a closed transfer whose last change lies before the horizon is *retired*: no rule
-/// finds it, no digest counts it, and its name is free again. So it shows nowhere when a node moves its rows out of the
-/// database, and each does that at its own pace.
+/// A sale, closed reservation or closed transfer whose last change is before the horizon is *retired*: the rules don't
+/// find it, digests exclude it, and its id can be reused. Each node can therefore move retired rows out of its database
+/// at its own pace, without any visible effect.
 public struct Retention: Equatable, Sendable {
-    /// 0: the horizon stays where it is.
+    /// The retention period in days; 0 stops the horizon from advancing.
     public var days: UInt32
-    /// A midnight, UTC; it never goes back.
+    /// The midnight UTC before which closed documents are retired; it never moves backwards.
     public var horizon: LogTime
 
-    /// Longer than a hold can last, so that every hold is behind the horizon only once it has ended.
+    /// The allowed retention periods.
+    ///
+    /// The minimum exceeds a hold's maximum lifetime, so every hold from before the horizon has ended.
     public static let days: ClosedRange<UInt32> = 8...36_500
 
     public init(days: UInt32 = 0, horizon: LogTime = LogTime(microseconds: 0)) {
@@ -17,7 +19,7 @@ public struct Retention: Equatable, Sendable {
         self.horizon = horizon
     }
 
-    /// Where the horizon is due on the day of a time.
+    /// Returns the horizon that the retention period calls for on the day of `time`.
     package func horizon(on time: LogTime) -> LogTime {
         guard days > 0 else { return horizon }
         return max(horizon, time.earlier(by: .days(days)).midnight)
@@ -40,13 +42,16 @@ extension Milliseconds {
 }
 
 extension LogTime {
-    /// When its day began, UTC.
+    /// The start of this time's day in UTC.
     package var midnight: LogTime {
         LogTime(microseconds: microseconds - microseconds % 86_400_000_000)
     }
 }
 
 extension Reservation {
-    /// When it was taken; the last change of one that another has replaced counts as made then, since no row tells of it.
+    /// The time at which the hold was created.
+    ///
+    /// It also counts as the time of the last change of a replaced hold, because no journal row records that hold's
+    /// release.
     package var takenAt: LogTime { maxExpireTime.earlier(by: LedgerLimits.lifetimeMax) }
 }

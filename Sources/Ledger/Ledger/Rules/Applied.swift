@@ -1,11 +1,10 @@
-/// What applying one entry gave.
+/// The result of applying one log entry.
 public struct Applied: Equatable, Sendable {
-    /// The answer to the request; nil for a tick and for a boundary.
+    /// The answer to the request, or nil if the entry was a tick or a boundary.
     public var answer: Answer?
-    /// The token of a boundary: the store closes its transaction here, before the next entry.
+    /// The token of a boundary entry, after which the database must end its transaction.
     public var boundary: UInt64?
 
-    /// What the entry was answered, or that it was a boundary.
     public init(answer: Answer?, boundary: UInt64?) {
         self.answer = answer
         self.boundary = boundary
@@ -13,7 +12,7 @@ public struct Applied: Equatable, Sendable {
 }
 
 extension Outcome {
-    /// Whether a rule of the business said no.
+    /// Whether a business rule refused the command.
     public var isRefusal: Bool {
         if case .refused = self { true } else { false }
     }

@@ -1,6 +1,6 @@
-/// Where a command comes from, for its journal row.
+/// The request that a command belongs to, as recorded in the command's journal row.
 struct CommandOrigin {
-    /// Alone, or one of a batch.
+    /// Whether the command is the whole request or one part of a batch.
     enum Role {
         case alone(digest: UInt64)
         case part(index: Int)
@@ -9,7 +9,7 @@ struct CommandOrigin {
     let id: RequestID
     let actor: Actor
     let movesUnchangedLines: Bool
-    /// See ``LedgerEntry/usesStoreLinks``.
+    /// Whether the rules of ``FeatureVersion/storeLinks`` apply to the command.
     let usesStoreLinks: Bool
     private(set) var role: Role
 
@@ -21,14 +21,14 @@ struct CommandOrigin {
         self.role = role
     }
 
-    /// That of one of the batch's commands.
+    /// Returns the origin of the command at `index` in this batch.
     func part(_ index: Int) -> CommandOrigin {
         var part = self
         part.role = .part(index: index)
         return part
     }
 
-    /// The name of a sale that was given no other.
+    /// The default id for a sale whose command names none.
     var saleID: SaleID {
         switch role {
         case .alone: SaleID(id)

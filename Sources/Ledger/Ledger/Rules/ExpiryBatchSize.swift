@@ -4,27 +4,27 @@
 /// All nodes must agree on these numbers, so changing them needs a new ``FeatureVersion``.
 package struct ExpiryBatchSize {
     var holds: Int
-    /// It ends with the hold that brings it to so many lines.
+    /// The line budget; the batch ends with the hold that brings its total number of lines to this value.
     var lines: Int
     var takesLongHolds = true
 
-    /// Of a hold that isn't long.
+    /// The maximum number of lines of a short hold; a hold with more lines is called long.
     static let shortLinesMax = 64
 
-    /// `isBehind`: the entry before has left holds that were due.
+    /// Chooses the batch size for an entry; `isBehind` is true if the previous entry left overdue holds.
     package init(isPaced: Bool, isTick: Bool, isBehind: Bool) {
         if !isPaced {
             (holds, lines) = (LedgerLimits.expiriesPerEntryMax, .max)
         } else if isTick {
             (holds, lines) = (64, 4 * Self.shortLinesMax)
         } else {
-            // One for each request keeps up with the holds that requests make, however seldom ticks get through.
+            // Expiring one hold per request keeps up with the holds that requests create, however rare ticks are.
             (holds, lines) = (isBehind ? 1 : 16, Self.shortLinesMax)
             takesLongHolds = !isBehind
         }
     }
 
-    /// How many it ends for certain, if none has more lines than this.
+    /// Returns the number of overdue holds that the entry is sure to expire if none has more than `linesMax` lines.
     package func certainHolds(linesMax: Int) -> Int {
         guard takesLongHolds || linesMax <= Self.shortLinesMax else { return 0 }
         return min(holds, (lines - 1) / linesMax + 1)
@@ -32,6 +32,6 @@ package struct ExpiryBatchSize {
 }
 
 extension Reservation {
-    /// Whether a request may leave it for a tick to end.
+    /// Whether the hold has so many lines that a request may leave its expiry to the leader's next tick.
     var isLongHold: Bool { lines.count > ExpiryBatchSize.shortLinesMax }
 }

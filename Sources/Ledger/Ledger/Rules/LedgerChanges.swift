@@ -1,9 +1,9 @@
-/// The keys of what entries changed, in the order of the changes; a key may come more than once.
+/// The keys of the rows that applied entries have changed, in order and possibly with duplicates.
 ///
-/// The caller keeps one, hands it to every apply of a batch, and empties it in between; its arrays
-/// keep their room.
+/// The caller reuses one value: it passes it to every `apply` of a batch and then empties it, which keeps the arrays'
+/// capacity.
 public struct LedgerChanges: Equatable, Sendable {
-    /// Levels with another bucket or version.
+    /// Stock levels whose quantities or version changed.
     public var levels: [LevelKey] = []
     /// Items that were created or replaced.
     public var items: [ItemKey] = []
@@ -11,23 +11,22 @@ public struct LedgerChanges: Equatable, Sendable {
     public var locations: [LocationKey] = []
     /// Offers that were created or replaced.
     public var offers: [LevelKey] = []
-    /// Stores whose agent is new, has another epoch, or was connected or disconnected.
+    /// Stores whose agent was registered, changed its epoch, connected or disconnected.
     public var stores: [LocationKey] = []
-    /// Rows of grants with another in them.
+    /// Rows of access grants that changed.
     public var access: [StoreRecordKey] = []
-    /// What the entries came to, counted; refusals too, which change nothing.
+    /// Counts of the entries' outcomes, including refusals.
     public var tally = LedgerTally()
 
-    /// Nothing changed yet.
     public init() {}
 
-    /// Whether nothing changed, whatever was counted.
+    /// Whether no row changed; the tally is ignored.
     public var isEmpty: Bool {
         levels.isEmpty && items.isEmpty && locations.isEmpty && offers.isEmpty && access.isEmpty
             && stores.isEmpty
     }
 
-    /// Forgets the keys, not the room for them.
+    /// Clears the keys and the tally, but keeps the arrays' capacity.
     public mutating func removeAll() {
         levels.removeAll(keepingCapacity: true)
         items.removeAll(keepingCapacity: true)
@@ -38,7 +37,6 @@ public struct LedgerChanges: Equatable, Sendable {
         tally.clear()
     }
 
-    /// Adds what changed after it.
     mutating func append(_ later: LedgerChanges) {
         levels += later.levels
         items += later.items

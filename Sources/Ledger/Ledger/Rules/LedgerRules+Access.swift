@@ -1,6 +1,8 @@
-/// Grants: the ledger keeps them, and those who let callers in hold them to it.
+/// The rule that stores access grants; the gRPC and HTTP services enforce them.
 extension LedgerRules {
-    /// A new token leaves the one before it valid, so that nobody is locked out while it is handed over.
+    /// The number of valid tokens per caller.
+    ///
+    /// The previous token stays valid so that no client is locked out during a rotation.
     private static let tokensRetained = 2
 
     static func setAccess<State: LedgerRows>(

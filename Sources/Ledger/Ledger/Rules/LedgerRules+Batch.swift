@@ -1,6 +1,6 @@
-/// Several commands as one: all or none.
+/// The rules that execute a batch of commands atomically.
 extension LedgerRules {
-    /// Executes a batch on rows that are put aside, and keeps them if none of its commands is refused.
+    /// Executes a batch on a staged copy of the state, and commits the writes only if no command is refused.
     static func answer<State: LedgerState>(
         _ batch: Batch,
         _ origin: CommandOrigin,
@@ -17,7 +17,7 @@ extension LedgerRules {
         return outcome
     }
 
-    /// Executes the commands of a batch one after the other, up to the first that is refused.
+    /// Executes a batch's commands in order, and stops at the first refusal.
     static func perform<State: LedgerRows>(
         _ batch: Batch,
         _ origin: CommandOrigin,
@@ -36,10 +36,9 @@ extension LedgerRules {
         return .batch(outcomes)
     }
 
-    /// Runs `body` on rows over the state's; what it wrote is dropped unless it sets its second
-    /// argument.
+    /// Runs `body` on a ``StagedState``, and discards its writes unless `body` sets `keep`.
     ///
-    /// The state moves into the staged rows and back, so that it is never copied.
+    /// The state is moved into the staged state and back, so it is never copied.
     static func staging<State: LedgerState>(
         _ state: inout State,
         _ body: (inout StagedState<State>, _ keep: inout Bool) throws(State.Failure) -> Outcome

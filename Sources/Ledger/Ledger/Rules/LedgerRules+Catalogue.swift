@@ -1,4 +1,6 @@
-/// Items and locations: edits under a version, and no stock left behind.
+/// The rules that edit items, locations and offers.
+///
+/// An edit can require a version, and nothing that still has stock can be archived or closed.
 extension LedgerRules {
     static func upsert<State: LedgerRows>(
         _ command: UpsertItem,
@@ -23,7 +25,7 @@ extension LedgerRules {
                 return .refused(.malformed(FieldViolation(field: "barcodes", description: text)))
             }
         }
-        // One code can't mean a unit and a case.
+        // The same code can't be both the barcode of a single unit and that of a case.
         var seen = Set<ItemCode>()
         if let twice = item.codes.first(where: { !seen.insert(ItemCode($0)).inserted }) {
             return .refused(.barcodeTaken(Reference(unchecked: twice), by: item.sku))
@@ -74,7 +76,7 @@ extension LedgerRules {
         return .version(location.version)
     }
 
-    /// Sets what is different about an item at one location.
+    /// Sets an item's price or attributes at one location.
     static func setOffer<State: LedgerRows>(
         _ command: SetOffer,
         _ state: inout State,
@@ -91,7 +93,7 @@ extension LedgerRules {
             return .refused(refusal)
         }
         if let base = command.basePrice, current?.price != base.money {
-            // Changed on both sides since: the ledger's stands, unless both want the same.
+            // The ledger's price changed since the store saw it. Keep it, and open a conflict if the two differ.
             if current?.price != command.price { keepBoth(command, key, &state) }
             return .done
         }
@@ -101,7 +103,7 @@ extension LedgerRules {
         return .offer(offer)
     }
 
-    /// Opens a conflict that says what the store wanted.
+    /// Opens a conflict that records the price that the store wanted to set.
     private static func keepBoth<State: LedgerRows>(
         _ command: SetOffer,
         _ key: LevelKey,
@@ -118,7 +120,7 @@ extension LedgerRules {
         state.setStoreRecord(.conflict(conflict), key: .editConflict(key))
     }
 
-    /// The other item that a scanner would find by a code.
+    /// Returns another item that already uses `code` as its barcode or its SKU.
     private static func holder<State: LedgerRows>(
         of code: String,
         besides own: SKU,

@@ -1,6 +1,6 @@
-/// Holds end as a part of apply, not when some job comes round.
+/// The rules that expire holds, which run while entries are applied rather than in a background task.
 extension LedgerRules {
-    /// Expires what is due, oldest first, up to the entry's portion; `previous` is the time of the one before.
+    /// Expires overdue holds, oldest first, up to the entry's batch size; `previous` is the previous entry's time.
     static func expireDue<State: LedgerState>(
         with entry: LedgerEntry,
         after previous: LogTime,
@@ -23,10 +23,9 @@ extension LedgerRules {
         }
     }
 
-    /// The reservation as commands see it.
+    /// Reads a reservation for a command, and first expires it if it is an overdue hold.
     ///
-    /// One that is due has expired, even if the bound on expiries left it for the next entry: it is
-    /// then expired out of turn.
+    /// An overdue hold can still be open because each entry expires only a limited number of holds.
     static func current<State: LedgerRows>(
         _ id: ReservationID,
         _ state: inout State,
@@ -60,7 +59,7 @@ extension LedgerRules {
         return expired
     }
 
-    /// Takes everything that is open out of the bucket that counts it.
+    /// Subtracts the reservation's open units from the `reserved` or `allotted` bucket of their levels.
     static func giveBack<State: LedgerRows>(
         _ reservation: Reservation,
         _ state: inout State,
@@ -75,7 +74,6 @@ extension LedgerRules {
 }
 
 extension Owner {
-    /// The bucket that counts what the owner holds: a store's rights are allotments, all else is
-    /// reserved.
+    /// The bucket that counts this owner's reservations: `allotted` for a store, and `reserved` for anybody else.
     var bucket: PendingLevels.Bucket { kind == .store ? .allotted : .reserved }
 }

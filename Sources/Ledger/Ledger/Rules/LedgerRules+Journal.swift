@@ -1,6 +1,6 @@
-/// What the journal says of a command.
+/// The functions that append rows to the journal.
 extension LedgerRules {
-    /// Appends the row of a command, whatever came of it.
+    /// Appends the journal row of a command, whether it succeeded or was refused.
     static func append<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,
@@ -13,7 +13,7 @@ extension LedgerRules {
         if case .confirm = command, case .reservation(let order) = outcome {
             note.document = order.orderReference
         }
-        // Earlier programs write this row without a reason, and all nodes must write the same row.
+        // Older releases write this row without a reason, and all nodes must write identical rows.
         if origin.usesStoreLinks, case .setAccess(let grant) = command {
             note.reason = grant.reason
         }
@@ -28,7 +28,7 @@ extension LedgerRules {
         )
     }
 
-    /// Appends the next row of the journal.
+    /// Appends a journal row with the next sequence number and the current position and time.
     static func append<State: LedgerRows>(
         kind: JournalRow.Kind,
         cause: consuming JournalRow.Cause,
@@ -58,14 +58,13 @@ extension LedgerRules {
 }
 
 extension Reference {
-    /// Refers to something by its identifier.
+    /// Creates a reference with the same text as an identifier.
     init(to id: some ClientIdentifier) { self.init(unchecked: id.text) }
 
-    /// The reason of a row that writes off what was lost between two locations.
+    /// The reason code of a journal row that writes off goods lost during a transfer.
     public static let lostInTransit = Reference(unchecked: "LOST_IN_TRANSIT")
-    /// The reason of a row that corrects a level by what a fact says to have moved, since the document
-    /// that it names is not as it says.
+    /// The reason code of a journal row that books a fact as an adjustment because the fact doesn't match its document.
     public static let unmatchedFact = Reference(unchecked: "UNMATCHED_FACT")
-    /// The reason of a row that books units of an item that wasn't in the catalogue at first.
+    /// The reason code of a journal row that books units of an item that was added to the catalogue late.
     public static let lateItem = Reference(unchecked: "LATE_ITEM")
 }

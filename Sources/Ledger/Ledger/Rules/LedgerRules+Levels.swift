@@ -1,6 +1,6 @@
-/// Units that are damaged or on hold, stock-takes, and the settings of a level.
+/// The rules for unavailable units, stock-takes and stock policies.
 extension LedgerRules {
-    /// Puts units on hold, or takes them off it; only what nobody has been promised can be put on hold.
+    /// Marks units as unavailable or available again; except in a fact, promised units can't be marked unavailable.
     static func markUnavailable<State: LedgerRows>(
         _ command: MarkUnavailable,
         _ state: inout State,
@@ -30,7 +30,7 @@ extension LedgerRules {
         return try move(lines, [(.unavailable, 1)], &state, &pending)
     }
 
-    /// Units that are damaged leave for good.
+    /// Permanently removes unavailable units from stock.
     static func writeOff<State: LedgerRows>(
         _ command: WriteOff,
         _ state: inout State,
@@ -53,7 +53,7 @@ extension LedgerRules {
         return try move(lines, [(.unavailable, -1), (.onHand, -1)], &state, &pending)
     }
 
-    /// What was counted, as a difference to the book; never refused for lack of stock.
+    /// Books the difference between the counted and the book quantity; a lack of stock never refuses a count.
     static func count<State: LedgerRows>(
         _ command: Count,
         _ origin: CommandOrigin,
@@ -84,7 +84,7 @@ extension LedgerRules {
             guard pending.add(line.quantity, to: .onHand, slot) else {
                 return .refused(.quantityOverflow(line.sku, line.location))
             }
-            // What is there is known now, whatever an agent that is gone may have sold of it.
+            // The count reflects any sales by the store's earlier agents, so their frozen allotments can be freed.
             if !pending.isFact, pending.level(slot).allotted > 0 {
                 try freeFrozen(line.key, slot, &state, &pending)
             }
@@ -97,7 +97,7 @@ extension LedgerRules {
             : .counted(applied: applied, outdated: outdated)
     }
 
-    /// Changes how much of a level may be promised; promises that were made stand.
+    /// Sets a level's safety stock and backorder limit, without affecting existing reservations.
     static func setStockPolicy<State: LedgerRows>(
         _ command: SetStockPolicy,
         _ state: inout State,
@@ -122,7 +122,7 @@ extension LedgerRules {
         return .levels([line.view(pending.level(slot))])
     }
 
-    /// Moves the units of each line in these buckets, in their directions.
+    /// Adds each line's quantity to each of `buckets`, multiplied by that bucket's sign.
     private static func move<State: LedgerRows>(
         _ lines: [MergedLine],
         _ buckets: [(bucket: PendingLevels.Bucket, sign: Quantity)],
@@ -145,7 +145,7 @@ extension LedgerRules {
 }
 
 extension MergedLine {
-    /// The line as an answer shows it.
+    /// Returns `level` with this line's SKU and location, for use in an answer.
     func view(_ level: StockLevel) -> LevelView {
         LevelView(sku: sku, location: location, level: level)
     }

@@ -1,28 +1,28 @@
-/// An item whose location the ledger is to choose, with the sum of its lines.
+/// An item for which the ledger must choose a location, with the total quantity of its lines.
 struct UnplacedLine {
     let sku: SKU
     let item: ItemKey
     var quantity: Quantity
 }
 
-/// The lines of a Reserve, found in the catalogue.
+/// The lines of a `Reserve` command after their items and locations have been looked up.
 struct ReserveLines {
     let named: [MergedLine]
     let unplaced: [UnplacedLine]
 }
 
-/// The lines of a Reserve, or the first reason why not.
+/// The resolved lines of a `Reserve` command, or the first refusal that resolving them found.
 enum ReserveResolution {
     case success(ReserveLines)
     case failure(Refusal)
 }
 
-/// The ledger chooses locations: ACTIVE ones that sell online, by (priority, id).
+/// The rules that choose locations for an order, among ACTIVE ones that sell online, by priority and then id.
 ///
-/// What is really there is tried everywhere first, then what may be promised beyond it. Safety stock
-/// is kept back. A level is read when its turn comes: a chain has hundreds for each item.
+/// Physical stock is tried at all locations before any backorder, and safety stock is never used. Levels are read only
+/// as needed, because a retail chain has hundreds for each item.
 extension LedgerRules {
-    /// Finds the lines of a Reserve, named ones first.
+    /// Looks up the items and locations of a `Reserve` command, starting with the lines that name a location.
     static func resolve<State: LedgerRows>(
         _ command: Reserve,
         _ state: inout State
@@ -41,7 +41,7 @@ extension LedgerRules {
                 return .failure(.itemNotFound(line.sku))
             }
             if try state.itemState(item) == .archived { return .failure(.itemArchived(line.sku)) }
-            // At most `placementLinesMax` of them: a scan is fast enough.
+            // There are at most `placementLinesMax` lines, so a linear search is fast enough.
             if let slot = unplaced.firstIndex(where: { $0.item == item }) {
                 unplaced[slot].quantity += line.quantity
             } else {
@@ -51,7 +51,7 @@ extension LedgerRules {
         return .success(ReserveLines(named: named, unplaced: unplaced))
     }
 
-    /// Chooses where each line is taken from; takes nothing yet.
+    /// Chooses a location for each line, without reserving any stock yet.
     static func place<State: LedgerRows>(
         _ lines: [UnplacedLine],
         _ placement: Placement,
@@ -65,12 +65,12 @@ extension LedgerRules {
         }
     }
 
-    /// The number of locations that are tried for this many lines.
+    /// Returns the number of locations to try for an order with this many lines.
     static func placementLimit(lines: Int) -> Int {
         min(LedgerLimits.placementLocationsMax, LedgerLimits.placementLevelsMax / max(1, lines))
     }
 
-    /// The first location that has all lines, without backorders if there is one.
+    /// Chooses the first location that can supply all lines, preferring one that needs no backorders.
     private static func placeWhole<State: LedgerRows>(
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
@@ -93,7 +93,7 @@ extension LedgerRules {
         return try refuse(lines, at: locations, &state, &pending)
     }
 
-    /// Line by line, units across locations, without backorders as far as that goes.
+    /// Spreads each line across locations in priority order, and uses backorders only after all physical stock.
     private static func placeSplit<State: LedgerRows>(
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
@@ -123,7 +123,7 @@ extension LedgerRules {
         return short.isEmpty ? .merged(placed) : try refuse(short, at: locations, &state, &pending)
     }
 
-    /// Says what was asked for, and what all locations together have.
+    /// Builds the refusal that lists each line's requested quantity and the total available at all locations.
     private static func refuse<State: LedgerRows>(
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
@@ -160,7 +160,7 @@ extension UnplacedLine {
 }
 
 extension [MergedLine] {
-    /// Adds lines, those of the same level to the one that is there.
+    /// Appends `others`, adding each quantity to the existing line for the same level if there is one.
     mutating func merge(_ others: [MergedLine]) {
         var table = SlotTable<LevelKey>()
         for line in others {

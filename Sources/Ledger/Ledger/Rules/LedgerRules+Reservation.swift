@@ -1,4 +1,4 @@
-/// What happens to a reservation after it was taken.
+/// The rules that extend, confirm, fulfil and release an existing reservation.
 extension LedgerRules {
     static func extend<State: LedgerRows>(
         _ command: Extend,
@@ -48,7 +48,7 @@ extension LedgerRules {
         confirmed.orderReference = command.order
         confirmed.recipient = command.recipient
         if command.recipient != nil, command.order == nil {
-            // The number of its row in the journal: no other order gets it, and no counter is needed.
+            // The order number is the sequence number of this journal row, which is unique without a separate counter.
             confirmed.orderReference = Reference(unchecked: "W\(state.header.journalSequence + 1)")
         }
         confirmed.version += 1
@@ -56,7 +56,9 @@ extension LedgerRules {
         return .reservation(confirmed)
     }
 
-    /// Paid, and the hold has expired: take all of it again, or give one distinct error.
+    /// Reserves all lines of an expired hold again when it is confirmed late.
+    ///
+    /// If any line is unavailable, the result is always `reservationExpired`.
     private static func retake<State: LedgerRows>(
         _ expired: Reservation,
         _ state: inout State,
@@ -108,7 +110,7 @@ extension LedgerRules {
         }
     }
 
-    /// What becomes of units that were open.
+    /// The two ways in which a reservation's open units are closed: fulfilled or released.
     private enum Settlement {
         case handedOver
         case givenBack

@@ -1,6 +1,6 @@
-/// Taking a hold.
+/// The rule that creates a hold.
 extension LedgerRules {
-    /// All lines or none; the replaced hold is given back in the same step, before the check.
+    /// Reserves all lines or none; the units of a replaced hold are released first, so the new hold can use them.
     static func reserve<State: LedgerRows>(
         _ command: Reserve,
         _ origin: CommandOrigin,
@@ -13,10 +13,10 @@ extension LedgerRules {
         }
         var replaced: Reservation?
         if let id = command.replaces {
-            // Someone else's hold is as unknown as one that never was.
+            // Another owner's hold is reported as not found, exactly like one that doesn't exist.
             guard let found = try current(id, &state, &changes), found.owner == command.owner
             else { return .refused(.reservationNotFound(id)) }
-            // Only a hold can be swapped for another; an order has been promised already.
+            // Only a hold can be replaced, because a confirmed order is already promised to the customer.
             guard found.state != .confirmed else {
                 return .refused(.reservationClosed(id, .confirmed))
             }
@@ -64,7 +64,7 @@ extension LedgerRules {
         return .reservation(reservation)
     }
 
-    /// Takes all lines into the owner's bucket, or says why not.
+    /// Reserves all lines for the owner, or returns the refusal if any line lacks stock.
     static func take<State: LedgerRows>(
         _ lines: [MergedLine],
         for owner: Owner,
@@ -77,7 +77,7 @@ extension LedgerRules {
         return try add(lines, for: owner, &state, &pending)
     }
 
-    /// Takes lines that are known to be there.
+    /// Reserves lines whose availability has already been checked.
     private static func add<State: LedgerRows>(
         _ lines: [MergedLine],
         for owner: Owner,
@@ -114,7 +114,7 @@ extension LedgerRules {
 }
 
 extension Reservation {
-    /// Everything open given back: RELEASED, or FULFILLED when something had been handed over.
+    /// Returns the reservation with all open units released; it is FULFILLED if any unit was, and otherwise RELEASED.
     func releasedWhole() -> Reservation {
         var released = self
         for index in released.lines.indices {
@@ -125,7 +125,7 @@ extension Reservation {
         return released
     }
 
-    /// Ends a reservation of which nothing is open: FULFILLED if any unit was, RELEASED if none.
+    /// Closes the reservation if no units are open: as FULFILLED if any unit was fulfilled, and otherwise as RELEASED.
     mutating func closeIfDone() {
         guard lines.allSatisfy({ $0.open == 0 }) else { return }
         state = lines.contains { $0.fulfilled > 0 } ? .fulfilled : .released

@@ -1,4 +1,4 @@
-/// What is over retires, a day at a time, and comes back for a return.
+/// The rules that retire closed documents once a day, and reopen one when goods are returned to it.
 extension LedgerRules {
     static func setRetention<State: LedgerRows>(
         _ command: SetRetention,
@@ -10,10 +10,10 @@ extension LedgerRules {
         return .done
     }
 
-    /// With the first entry of a day.
+    /// Advances the retention horizon; the first entry of each day calls this.
     ///
-    /// Never beyond the day of the entry before: the copies in a request are as of that, however long the ledger has
-    /// rested since.
+    /// The horizon never passes the day of the previous entry. The document snapshots in a request date from that
+    /// entry, and must stay valid however long the ledger has been idle.
     static func moveHorizon<State: LedgerRows>(
         after previous: LogTime,
         _ state: inout State
@@ -25,10 +25,10 @@ extension LedgerRules {
         state.setStoreRecord(.retention(retention), key: .retention)
     }
 
-    /// Makes documents anew of those copies in a request whose originals have retired, each with a row.
+    /// Restores retired documents from the request's snapshots, and journals each one.
     ///
-    /// What is retired hasn't changed since the horizon, so a copy as of then or later is what it last was. If two
-    /// returns bring the same copy, the second finds what the first has made of it.
+    /// A retired document hasn't changed since the horizon, so a snapshot from then or later is its final state. If two
+    /// returns carry the same snapshot, the second one uses the document that the first one restored.
     static func reopen<State: LedgerRows>(
         for request: Request,
         _ state: inout State
@@ -56,7 +56,7 @@ extension LedgerRules {
         }
     }
 
-    /// The promises of a level that were made since the horizon: of older ones nodes may have the rows or not.
+    /// Returns a level's reservations that were created since the horizon, because not every node has older rows.
     static func promises<State: LedgerRows>(
         at level: LevelKey,
         in wanted: Reservation.State,

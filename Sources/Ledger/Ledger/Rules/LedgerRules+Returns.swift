@@ -1,17 +1,17 @@
-/// What can still come back of one line.
+/// The number of units of one sold line that can still be returned.
 private struct Returnable {
     let sku: SKU
     let location: LocationID
     let left: Quantity
 }
 
-/// What a return gives back to each line of the sale, or why it can't.
+/// The quantity that a return gives back to each line of the original sale, or the return's refusal.
 private enum ReturnMatch {
     case quantities([Quantity])
     case refused(Refusal)
 }
 
-/// What was sold comes back, each unit once.
+/// The rules for customer returns, which ensure that each sold unit is returned at most once.
 extension LedgerRules {
     static func returnGoods<State: LedgerRows>(
         _ command: ReturnGoods,
@@ -56,7 +56,7 @@ extension LedgerRules {
         }
     }
 
-    /// Matches what comes back with what was sold, and brings it in.
+    /// Checks the returned quantities against those sold, and adds the goods to stock.
     private static func bringBack<State: LedgerRows>(
         _ command: ReturnGoods,
         of sold: [Returnable],

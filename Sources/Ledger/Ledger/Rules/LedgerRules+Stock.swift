@@ -1,4 +1,4 @@
-/// Stock that comes, goes or is corrected outside of any reservation.
+/// The rules that receive, adjust and sell stock without a reservation.
 extension LedgerRules {
     static func receive<State: LedgerRows>(
         _ command: Receive,
@@ -42,9 +42,9 @@ extension LedgerRules {
         }
     }
 
-    /// What cannot be had in full, with what there is.
+    /// Returns the lines whose full quantity can't be promised, each with the available quantity.
     ///
-    /// For the digital channel (`online`) there is nothing at a location that doesn't sell online.
+    /// If `online` is true, a location that doesn't sell online counts as having no stock.
     static func shortages<State: LedgerRows>(
         _ lines: [MergedLine],
         online: Bool = false,
@@ -92,9 +92,9 @@ extension LedgerRules {
 }
 
 extension StockLevel {
-    /// Whether this many units may be promised: `available` may fall to `−backorderLimit`, not lower.
+    /// Whether `quantity` units can be promised without taking `available` below `−backorderLimit`.
     ///
-    /// To the digital channel (`online`) safety stock is not promised.
+    /// If `online` is true, safety stock is excluded.
     public func canPromise(_ quantity: Quantity, online: Bool = false) -> Bool {
         (online ? availableOnline : available) + backorderLimit >= quantity
     }

@@ -1,6 +1,6 @@
-/// Goods that move from one location to another.
+/// The rules for transfers of goods between locations.
 ///
-/// Invariant: in transit everywhere = what is `incoming` at the destinations.
+/// Invariant: the units in transit in all transfers equal the `incoming` units at their destinations.
 extension LedgerRules {
     static func createTransfer<State: LedgerRows>(
         _ command: CreateTransfer,
@@ -33,7 +33,7 @@ extension LedgerRules {
         return .transfer(transfer)
     }
 
-    /// Goods leave the source; what is not there can't be shipped, whatever may be promised.
+    /// Ships goods from the source; only available units can be shipped, whatever the backorder limit is.
     static func shipTransfer<State: LedgerRows>(
         _ command: ShipTransfer,
         _ state: inout State,
@@ -114,10 +114,10 @@ extension LedgerRules {
         return nil
     }
 
-    /// Goods arrived, or never will.
+    /// Books goods in transit as arrived or lost.
     ///
-    /// Neither location nor item can have been closed or archived since they were shipped: what is
-    /// incoming is stock that remains.
+    /// The destination can't have been closed, nor the item archived, since the shipment, because incoming units
+    /// prevent both.
     static func receiveTransfer<State: LedgerRows>(
         _ command: ReceiveTransfer,
         _ state: inout State,
@@ -162,7 +162,7 @@ extension LedgerRules {
         return .transfer(transfer)
     }
 
-    /// Ends a transfer; what is in transit is on hand at the source again, as if never shipped.
+    /// Ends a transfer, and puts its goods in transit back on hand at the source as if they had never been shipped.
     static func cancelTransfer<State: LedgerRows>(
         _ command: CancelTransfer,
         _ state: inout State,
@@ -230,7 +230,7 @@ extension ItemLine {
 }
 
 extension ArrivalLine {
-    /// All units that are not in transit any more.
+    /// The total number of units that this line takes out of transit.
     fileprivate var sum: Quantity { ok + rejected + lost }
 
     fileprivate func at(_ location: LocationID, _ quantity: Quantity) -> StockLine {

@@ -1,15 +1,13 @@
-/// The rules of stock: what each entry of the log does to the rows of a `LedgerState`.
+/// The business rules, which apply each log entry to a `LedgerState`.
 ///
-/// Pure and deterministic: equal entries at equal positions leave equal rows and give equal answers
-/// on every node. A refusal is an answer like any other; only a failing state throws, and then the
-/// node stops.
+/// They are pure and deterministic: the same entries produce the same rows and answers on every node. A refusal is an
+/// ordinary answer. The rules throw only if the storage fails, and then the node halts.
 public enum LedgerRules {
-    /// Applies the entry at `position`.
+    /// Applies the log entry at `position`.
     ///
-    /// The entry's time comes first, then the holds that are due by then expire, then its command is
-    /// executed. The keys of everything that changed are appended to `changes`.
-    ///
-    /// - Precondition: `position` is after that of the state.
+    /// It advances the ledger's time, expires the holds that are due, and then executes the entry's command. The keys
+    /// of all changed rows are appended to `changes`.
+    /// - Precondition: `position` is greater than the state's position.
     public static func apply<State: LedgerState>(
         _ entry: LedgerEntry,
         at position: Position,
@@ -36,10 +34,10 @@ public enum LedgerRules {
         }
     }
 
-    /// What the answer to a request would be, if it were applied now; nothing is done or remembered.
+    /// Returns the answer that a request would get now, without changing or remembering anything.
     ///
-    /// It holds at the state's position and time: what would expire meanwhile has not. With `usingStoreLinks` it
-    /// assumes that connected stores return what is recalled from them.
+    /// The dry run uses the state's current position and time, so holds that are about to expire still count. With
+    /// `usingStoreLinks`, it assumes that connected stores return any recalled allotments.
     public static func validate<State: LedgerState>(
         _ request: Request,
         usingStoreLinks: Bool = false,
@@ -69,10 +67,10 @@ public enum LedgerRules {
         return answer
     }
 
-    /// Executes a request on staged rows, which are dropped.
+    /// Executes a request on a staged state, and discards its writes.
     ///
-    /// With `recalling` it runs as if all connected stores had returned their allotments, and also returns the
-    /// levels at which it needed them.
+    /// With `recalling`, it runs as if all connected stores had returned their allotments, and also returns the levels
+    /// at which it needed those units.
     static func dryRun<State: LedgerState>(
         _ request: Request,
         _ origin: CommandOrigin,
@@ -93,7 +91,7 @@ public enum LedgerRules {
         return (outcome, needed)
     }
 
-    /// Gives the remembered answer to a repeated request; executes, journals and remembers a new one.
+    /// Returns the stored answer to a repeated request, or executes and journals a new request.
     private static func answer<State: LedgerState>(
         _ request: Request,
         _ digest: UInt64,
@@ -129,7 +127,7 @@ public enum LedgerRules {
         return Answer(position: position, logTime: logTime, outcome: outcome)
     }
 
-    /// An answer as old as the horizon is forgotten, whether or not the state still has it.
+    /// Returns the stored answer to a request, ignoring one that has expired even if the state still has it.
     private static func remembered<State: LedgerState>(
         _ id: RequestID,
         _ state: inout State
@@ -147,7 +145,7 @@ public enum LedgerRules {
         header: LedgerHeader
     ) -> Answer {
         guard remembered.digest == digest else {
-            // Not remembered: the id goes on meaning what it meant first.
+            // This refusal is not stored, so the id stays bound to its original command.
             return Answer(
                 position: header.position,
                 logTime: header.logTime,
@@ -159,7 +157,7 @@ public enum LedgerRules {
         return answer
     }
 
-    /// Executes a command and appends its row to the journal, also when it is refused.
+    /// Executes a command and appends its journal row, even if the command is refused.
     static func perform<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,
@@ -172,7 +170,7 @@ public enum LedgerRules {
         return outcome
     }
 
-    /// Executes a command; the levels that it changes stay in the sheet.
+    /// Checks the quantity bound and executes a command, leaving its stock changes in `pending`.
     private static func decide<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,
@@ -188,7 +186,7 @@ public enum LedgerRules {
         return try execute(command, origin, &state, &pending, &changes)
     }
 
-    /// Writes the levels of a command that was done, and the journal row in any case.
+    /// Writes the pending stock levels unless the command was refused, and always appends its journal row.
     private static func record<State: LedgerRows>(
         _ command: Command,
         _ origin: CommandOrigin,
@@ -206,14 +204,14 @@ public enum LedgerRules {
 }
 
 extension LedgerHeader {
-    /// Answers given at or before it are forgotten.
+    /// The time at or before which remembered answers have expired.
     var answerHorizon: LogTime { logTime.earlier(by: LedgerLimits.answerRetention) }
 }
 
 extension LogTime {
-    /// The time of the entry after the one at this time: the stamp, but never the same or earlier.
+    /// Returns the log time of the next entry: its `stamp`, but at least one microsecond after this time.
     ///
-    /// A stamp beyond the year 9999 is cut off, so that no clock can use up the time there is.
+    /// The stamp is capped at the end of the year 9999, so that a faulty clock can't make the time overflow.
     func next(stamp: LogTime) -> LogTime {
         let bounded = min(stamp.microseconds, LedgerLimits.stampMax.microseconds)
         return LogTime(microseconds: max(microseconds + 1, bounded))

@@ -1,29 +1,29 @@
-/// How many commands entries have done or refused, and what became of holds.
+/// Counters of accepted and refused commands, expired holds and repeated facts.
 ///
-/// Counted where the rules decide, so that every node which applies the same entries counts the same.
+/// The rules do the counting, so all nodes that apply the same entries get the same numbers.
 public struct LedgerTally: Equatable, Sendable {
-    /// Commands that were done, by the raw value of their kind; the parts of a batch, and the batch.
+    /// The number of accepted commands by the raw value of their kind; a batch and each of its parts count.
     public private(set) var done = [UInt64](repeating: 0, count: Self.kinds)
-    /// Commands that were refused, by reason; of a refused batch the batch alone.
+    /// The number of refused commands by the raw value of the reason; a refused batch counts once.
     public private(set) var refused = [UInt64](repeating: 0, count: Refusal.Reason.allCases.count)
-    /// Those of them that asked for a hold.
+    /// The number of refused `Reserve` commands by the raw value of the reason.
     public private(set) var holdsRefused = [UInt64](
         repeating: 0,
         count: Refusal.Reason.allCases.count
     )
-    /// Holds whose time was over.
+    /// The number of holds that expired.
     public private(set) var expired: UInt64 = 0
-    /// Facts that were sent again, and had been taken in before.
+    /// The number of facts that an agent sent again after the ledger had accepted them.
     public private(set) var repeatedFacts: UInt64 = 0
 
     private static let kinds = JournalRow.Kind.allCases.count + 1
 
     public init() {}
 
-    /// Commands of a kind that were done.
+    /// The number of accepted commands of this kind.
     public subscript(kind: JournalRow.Kind) -> UInt64 { done[Int(kind.rawValue)] }
 
-    /// A command had its outcome.
+    /// Counts one command as accepted or refused.
     mutating func count(_ kind: JournalRow.Kind, _ outcome: Outcome) {
         guard case .refused(let refusal) = outcome else {
             done[Int(kind.rawValue)] += 1
@@ -38,7 +38,7 @@ public struct LedgerTally: Equatable, Sendable {
 
     mutating func countRepeatedFact() { repeatedFacts += 1 }
 
-    /// Adds what was counted elsewhere.
+    /// Adds another tally's counters to this one's.
     public mutating func add(_ other: LedgerTally) {
         for index in done.indices { done[index] += other.done[index] }
         for index in refused.indices { refused[index] += other.refused[index] }
@@ -47,7 +47,7 @@ public struct LedgerTally: Equatable, Sendable {
         repeatedFacts += other.repeatedFacts
     }
 
-    /// Counts from zero again, in the same room.
+    /// Resets all counters to zero without reallocating the arrays.
     public mutating func clear() {
         for index in done.indices { done[index] = 0 }
         for index in refused.indices { refused[index] = 0 }
@@ -58,14 +58,14 @@ public struct LedgerTally: Equatable, Sendable {
 }
 
 extension Refusal.Reason {
-    /// A word for metrics, like `insufficient_stock`.
+    /// The reason as a metric label, such as `insufficient_stock`.
     public var label: String {
         self == .maxTTLReached ? "max_ttl_reached" : snakeCase("\(self)")
     }
 }
 
 extension JournalRow.Kind {
-    /// A word for metrics, like `ship_transfer`.
+    /// The kind as a metric label, such as `ship_transfer`.
     public var label: String {
         snakeCase("\(self)")
     }

@@ -1,9 +1,9 @@
-/// The levels that one command touches, as it would leave them.
+/// Buffers the changes that one command makes to stock levels.
 ///
-/// Nothing reaches the state before the command has passed all its checks, so that all lines are
-/// done or none, and a level that is touched twice has one movement.
+/// Nothing is written to the state until the command has passed all its checks. So all lines take effect or none does,
+/// and a level that is changed twice gets one movement.
 struct PendingLevels {
-    /// The bucket that a step adds to.
+    /// Names one of the quantities of a stock level.
     enum Bucket {
         case onHand
         case reserved
@@ -12,26 +12,25 @@ struct PendingLevels {
         case incoming
     }
 
-    /// The fact that is booked: then nothing is refused for want of stock, or for the state of a
-    /// place.
+    /// The fact being booked, if any; a fact is never refused for lack of stock or for a location's state.
     let cause: FactMark?
 
-    /// A reason for the journal row, in place of the command's own.
+    /// A reason code that replaces the command's own in the journal row.
     var reason: Reference?
     private(set) var movements: [Movement] = []
     private var table = SlotTable<LevelKey>()
-    /// Whether every level in the sheet counts as changed, though none of its buckets has.
+    /// Whether every buffered level counts as changed, even if none of its buckets has moved.
     private var isEdit = false
 
     init(cause: FactMark? = nil) { self.cause = cause }
 
-    /// Whether a fact is booked, which has happened whatever the ledger says.
+    /// Whether the command is a store's fact, which has already happened and so must be booked.
     var isFact: Bool { cause != nil }
 
-    /// What lines are resolved to: a fact's are booked wherever they are.
+    /// Returns `purpose`, or `.record` for a fact, whose lines are booked whatever the location's state.
     func purpose(_ purpose: LinePurpose) -> LinePurpose { isFact ? .record : purpose }
 
-    /// The place of a level in the sheet, loaded at its first use.
+    /// Returns the index of a level in the buffer, loading the level on first use.
     mutating func slot<State: LedgerRows>(
         of key: LevelKey,
         _ state: inout State
@@ -41,15 +40,15 @@ struct PendingLevels {
         return movements.count - 1
     }
 
-    /// The level as the command would leave it.
+    /// Returns the buffered level with the command's changes so far.
     func level(_ slot: Int) -> StockLevel { movements[slot].after }
 
-    /// Adds to a bucket; false, and nothing done, when it would leave its bounds.
+    /// Adds `delta` to a bucket, or returns false and changes nothing if the result would be out of range.
     mutating func add(_ delta: Quantity, to bucket: Bucket, _ slot: Int) -> Bool {
         movements[slot].add(delta, to: bucket)
     }
 
-    /// Units that may be placed at a level as the command would leave it; it gets no place in the sheet.
+    /// Returns the units that an online order may take from a level, including pending changes, without buffering it.
     mutating func capacity<State: LedgerRows>(
         _ key: LevelKey,
         backorders: Bool,
@@ -61,8 +60,7 @@ struct PendingLevels {
         return try state.levelToPlace(key)?.capacity(backorders: backorders) ?? 0
     }
 
-    /// Changes the settings of the only level in the sheet: a version of its own, without a movement
-    /// of any bucket.
+    /// Changes the stock policy of the only buffered level, which gets a new version although no bucket moves.
     mutating func setPolicy(safetyStock: Quantity?, backorderLimit: Quantity?, _ slot: Int) {
         precondition(movements.count == 1, "settings change alone")
         if let safetyStock { movements[slot].after.safetyStock = safetyStock }
@@ -70,7 +68,7 @@ struct PendingLevels {
         countAllAsChanged()
     }
 
-    /// A command's last step: levels whose buckets are as they were get a version and a movement too.
+    /// Gives unchanged levels a new version and a movement too; this must be the command's last step.
     mutating func countAllAsChanged() {
         for slot in movements.indices where !movements[slot].changes {
             movements[slot].after.version += 1
@@ -78,7 +76,7 @@ struct PendingLevels {
         isEdit = true
     }
 
-    /// Stores what changed and names it in `changes`; conflicts about levels open and end with it.
+    /// Stores the changed levels, adds their keys to `changes`, and opens or closes their conflicts.
     func write<State: LedgerRows>(
         to state: inout State,
         _ changes: inout LedgerChanges
@@ -93,14 +91,14 @@ struct PendingLevels {
         }
     }
 
-    /// The journal's movements: of the levels that really changed.
+    /// The movements to write to the journal, which omit levels that don't count as changed.
     var changedMovements: [Movement] {
         isEdit || movements.allSatisfy(\.changes) ? movements : movements.filter(\.changes)
     }
 }
 
 extension Movement {
-    /// The buckets before it; the settings are those after it.
+    /// The level with its buckets as they were before this movement; its policy and version are those after it.
     fileprivate var before: StockLevel {
         var before = after
         before.onHand -= onHand
@@ -111,7 +109,7 @@ extension Movement {
         return before
     }
 
-    /// Whether any bucket moved.
+    /// Whether the movement changes any bucket.
     var changes: Bool {
         onHand | reserved | allotted | unavailable | incoming != 0
     }
@@ -126,7 +124,7 @@ extension Movement {
             case .unavailable: Self.add(delta, &unavailable, &after.unavailable)
             case .incoming: Self.add(delta, &incoming, &after.incoming)
             }
-        // One version more however often the command touches the level, none if nothing is left of it.
+        // The version rises once however often the command changes the level, and not at all if the changes cancel.
         switch (changedBefore, changes) {
         case (false, true): after.version += 1
         case (true, false): after.version -= 1

@@ -1,5 +1,4 @@
-/// Follows what rows say of reservations, sales, transfers and offers, and holds it against what they
-/// moved.
+/// Tracks reservations, sales, transfers and offers through the journal, and checks them against the movements.
 struct DocumentAudit {
     struct OfferName: Hashable {
         let sku: SKU
@@ -12,7 +11,7 @@ struct DocumentAudit {
     private var reservations: [ReservationID: Reservation] = [:]
     private var replaced: Set<ReservationID> = []
 
-    /// Notes a row that is no refusal, and gives what is wrong with it.
+    /// Records a journal row that is not a refusal, and returns its violations.
     mutating func follow(_ row: JournalRow) -> [LedgerViolation] {
         var found: [LedgerViolation] = []
         if let reservation = row.reservation {
@@ -41,7 +40,7 @@ struct DocumentAudit {
         return found
     }
 
-    /// Whether the reservation is what the journal last said of it.
+    /// Whether the reservation matches its last state in the journal.
     func explains(_ reservation: Reservation) -> Bool {
         guard let known = reservations[reservation.id] else { return false }
         return known == reservation
@@ -91,7 +90,7 @@ struct DocumentAudit {
 }
 
 extension JournalRow {
-    /// What all its movements together did to a bucket.
+    /// Returns the total change of one bucket over all of the row's movements.
     fileprivate func sum(_ bucket: KeyPath<Movement, Quantity>) -> Quantity {
         movements.reduce(0) { $0 + $1[keyPath: bucket] }
     }

@@ -1,12 +1,12 @@
-/// Open holds in the order in which they expire: a binary heap.
+/// A binary heap of open holds, ordered by expiry time.
 ///
-/// A hold that was extended or closed leaves its old place behind; `prune` drops such places from the
-/// top, so that the top is always true.
+/// Extending or closing a hold leaves a stale entry in the heap. `prune` removes stale entries from the top, so that
+/// the top entry is always valid.
 struct ExpiryQueue: Sendable {
-    /// When which hold expires.
+    /// A hold and its expiry time.
     struct Entry: Equatable, Comparable, Sendable {
         let time: LogTime
-        /// The order of creation settles equal times.
+        /// The hold's creation number, which breaks ties between equal expiry times.
         let creation: UInt64
         let id: ReservationID
 
@@ -30,7 +30,7 @@ struct ExpiryQueue: Sendable {
         }
     }
 
-    /// Drops places from the top until one is current.
+    /// Removes stale entries from the top of the heap until the top entry is valid.
     mutating func prune(while isStale: (Entry) -> Bool) {
         while let top = heap.first, isStale(top) { removeFirst() }
     }

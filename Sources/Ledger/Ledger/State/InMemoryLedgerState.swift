@@ -1,20 +1,17 @@
-/// A ledger in memory, for tests and simulation; a value, so that a copy is a snapshot.
+/// An in-memory ledger for tests and simulation; it is a value type, so copying it takes a snapshot.
 ///
-/// The order of its dictionaries reaches nothing: they are only looked up, and where all of their
-/// rows are visited, in the order of keys.
+/// Dictionary order never affects its results, because every iteration is sorted by key.
 public struct InMemoryLedgerState: LedgerState, Sendable {
-    /// Memory doesn't fail.
     public typealias Failure = Never
 
     private struct StoredReservation: Sendable {
         var reservation: Reservation
-        /// 1, 2, 3, … in the order in which they were first stored.
+        /// The reservation's number in creation order, counted from 1.
         let creation: UInt64
-        /// The time of the row that carries it as it is; nil when none does.
+        /// The time of the journal row that contains this version of the reservation, or nil if no row does.
         var carriedAt: LogTime?
     }
 
-    /// The counters and clocks.
     public var header = LedgerHeader()
 
     private var itemKeys: [SKU: ItemKey] = [:]
@@ -27,21 +24,20 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     private var creations: UInt64 = 0
     private var expiries = ExpiryQueue()
     private var openHoldCounts: [Owner: Int] = [:]
-    /// The rows of the journal, by sequence less one.
+    /// The journal's rows; the row with sequence number n is at index n − 1.
     public private(set) var journal: [JournalRow] = []
-    /// Where in the journal a request was answered.
+    /// The index in `journal` of each request's answer.
     private var answeredAt: [RequestID: Int] = [:]
-    /// Rows from the beginning of the journal whose answers are forgotten.
+    /// The number of rows at the start of the journal whose answers have been dropped.
     private var forgottenRows = 0
     private var offers: [LevelKey: Offer] = [:]
     private var transfers: [TransferID: (transfer: Transfer, time: LogTime)] = [:]
-    /// Where in the journal a sale was made.
+    /// The index in `journal` of the row that created each sale.
     private var soldAt: [SaleID: Int] = [:]
-    /// The sales of which something came back.
+    /// The sales that have had a return, each with the time of its last change.
     private var changedSales: [SaleID: (sale: Sale, time: LogTime)] = [:]
     private var storeRecords: [StoreRecordKey: StoreRecord] = [:]
 
-    /// An empty ledger, before the first entry.
     public init() {}
 
     public func itemKey(_ sku: SKU) -> ItemKey? { itemKeys[sku] }
@@ -87,7 +83,6 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         }
     }
 
-    /// The first of the locations at which lines may be placed.
     public func onlineLocations(limit: Int) -> [OnlineLocation] {
         let online = locations.enumerated().compactMap { index, location in
             OnlineLocation(location, key: LocationKey(UInt32(index + 1)))
@@ -95,33 +90,31 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         return Array(online.sorted(by: OnlineLocation.isTriedBefore).prefix(limit))
     }
 
-    /// The level, all zeros when it was never written.
     public func level(_ key: LevelKey) -> StockLevel { levels[key] ?? StockLevel() }
 
-    /// Stores a level.
     public mutating func setLevel(_ level: StockLevel, key: LevelKey) { levels[key] = level }
 
-    /// The item's levels that were ever written, by key.
+    /// Returns every level of the item that was ever written, sorted by key.
     public func levels(ofItem key: ItemKey) -> [(key: LevelKey, level: StockLevel)] {
         levels.filter { $0.key.item == key }.sorted { $0.key < $1.key }
             .map { (key: $0.key, level: $0.value) }
     }
 
-    /// Whether a bucket of the item is not zero anywhere, but for some levels.
+    /// Whether any of the item's levels outside `ignored` has a non-zero bucket.
     public func holdsStock(item: ItemKey, besides ignored: Set<LevelKey>) -> Bool {
         levels.contains {
             $0.key.item == item && $0.value.holdsStock && !ignored.contains($0.key)
         }
     }
 
-    /// Whether a bucket is not zero at the location, but for some levels.
+    /// Whether any of the location's levels outside `ignored` has a non-zero bucket.
     public func holdsStock(location: LocationKey, besides ignored: Set<LevelKey>) -> Bool {
         levels.contains {
             $0.key.location == location && $0.value.holdsStock && !ignored.contains($0.key)
         }
     }
 
-    /// The reservation as it was last stored.
+    /// Returns the reservation, or nil if it doesn't exist or is retired.
     public func reservation(_ id: ReservationID) -> Reservation? {
         guard let stored = reservations[id] else { return nil }
         let found = stored.reservation
@@ -139,7 +132,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         document.isRetired(changed: changed, horizon: horizon)
     }
 
-    /// Stores a reservation, and keeps the order of expiry and the counts of open holds.
+    /// Stores a reservation, and updates the expiry queue and the owner's count of open holds.
     public mutating func setReservation(_ reservation: Reservation, previous: Reservation?) {
         precondition(
             self.reservation(reservation.id) == previous,
@@ -169,7 +162,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
                 )
             )
         }
-        // The top can only have become stale if it is this one's.
+        // The top of the expiry queue can only have become stale if it belongs to this reservation.
         guard previous?.state == .held, expiries.first?.id == reservation.id else { return }
         expiries.prune { [reservations] entry in
             let current = reservations[entry.id]?.reservation
@@ -177,19 +170,17 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         }
     }
 
-    /// The hold that expires first, if it does so by `time`.
+    /// Returns the hold that expires first, if it is due by `time`.
     public func nextExpired(at time: LogTime) -> Reservation? {
         guard let first = expiries.first, first.time <= time else { return nil }
         return reservations[first.id]?.reservation
     }
 
-    /// When the next hold expires.
     public var earliestExpiry: LogTime? { expiries.first?.time }
 
-    /// How many HELD or CONFIRMED reservations the owner has.
+    /// Returns the number of HELD or CONFIRMED reservations that the owner has.
     public func openHolds(of owner: Owner) -> Int { openHoldCounts[owner] ?? 0 }
 
-    /// What a request was answered the first time.
     public func rememberedAnswer(_ id: RequestID) -> RememberedAnswer? {
         guard let index = answeredAt[id],
             case .request(_, let digest, _, let outcome) = journal[index].cause
@@ -201,7 +192,6 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         )
     }
 
-    /// Appends the next row of the journal.
     public mutating func append(_ row: JournalRow) {
         precondition(row.sequence == UInt64(journal.count) + 1, "the journal has no gaps")
         if case .request(let id, _, _, _) = row.cause { answeredAt[id] = journal.count }
@@ -210,10 +200,10 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         journal.append(row)
     }
 
-    /// How many answers are kept.
+    /// The number of answers that have not been dropped yet.
     public var rememberedAnswerCount: Int { answeredAt.count }
 
-    /// Forgets the oldest answers, a bounded number of rows at a time.
+    /// Drops expired answers, oldest first, examining a bounded number of journal rows per call.
     public mutating func forgetAnswers(through horizon: LogTime) {
         let end = min(journal.count, forgottenRows + LedgerLimits.answersForgottenPerEntryMax)
         while forgottenRows < end, journal[forgottenRows].logTime <= horizon {
@@ -228,54 +218,50 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
 }
 
 extension InMemoryLedgerState {
-    /// What is different about an item at one location.
     public func offer(_ key: LevelKey) -> Offer? { offers[key] }
 
-    /// Stores an offer.
     public mutating func setOffer(_ offer: Offer, key: LevelKey) { offers[key] = offer }
 
-    /// The sale as it is now.
+    /// Returns the sale including any returns, or nil if it doesn't exist or is retired.
     public func sale(_ id: SaleID) -> Sale? {
         if let (sale, time) = changedSales[id] { return time < horizon ? nil : sale }
         guard let index = soldAt[id], journal[index].logTime >= horizon else { return nil }
         return journal[index].madeSale
     }
 
-    /// The row that makes it is known by what it says itself.
+    /// Clears any retired sale with this id; `append` registers the new sale from its journal row.
     public mutating func createSale(_ id: SaleID) {
         precondition(sale(id) == nil, "a sale is made once")
         changedSales[id] = nil
     }
 
-    /// Stores a sale of which something came back.
+    /// Stores a sale after a return of goods.
     public mutating func setSale(_ sale: Sale) {
         precondition(soldAt[sale.id] != nil, "only what was sold comes back")
         changedSales[sale.id] = (sale, header.logTime)
     }
 
-    /// The transfer as it was last stored.
+    /// Returns the transfer, or nil if it doesn't exist or is retired.
     public func transfer(_ id: TransferID) -> Transfer? {
         guard let (transfer, time) = transfers[id], !isRetired(.transfer(transfer), time)
         else { return nil }
         return transfer
     }
 
-    /// Stores a transfer.
     public mutating func setTransfer(_ transfer: Transfer) {
         transfers[transfer.id] = (transfer, header.logTime)
     }
 }
 
 extension InMemoryLedgerState {
-    /// A row that is kept for store agents.
     public func storeRecord(_ key: StoreRecordKey) -> StoreRecord? { storeRecords[key] }
 
-    /// Stores or forgets such a row.
+    /// Stores the record, or deletes it if `record` is nil.
     public mutating func setStoreRecord(_ record: StoreRecord?, key: StoreRecordKey) {
         storeRecords[key] = record
     }
 
-    /// Those of a kind, by key.
+    /// Returns all store records of one kind, sorted by key.
     public func storeRecords(
         _ kind: StoreRecordKey.Kind
     ) -> [(key: StoreRecordKey, record: StoreRecord)] {
@@ -283,7 +269,7 @@ extension InMemoryLedgerState {
             .map { (key: $0.key, record: $0.value) }
     }
 
-    /// The reservations that hold units of a level, found from the newest row of the journal back.
+    /// Returns the open reservations that hold units of a level, searching the journal from its newest row.
     public func promises(at level: LevelKey, reserved: Quantity, limit: Int) -> [Reservation] {
         var search = PromiseSearch(level: level, reserved: reserved, limit: limit)
         for row in journal.reversed() where row.takes(at: level) {
@@ -300,7 +286,7 @@ extension InMemoryLedgerState {
 }
 
 extension InMemoryLedgerState {
-    /// Shows every row to the visitor, each kind in the order of its keys.
+    /// Passes every row to the visitor, with the rows of each kind in key order.
     public func visit(_ visitor: inout some LedgerVisitor) {
         for (index, item) in items.enumerated() {
             visitor.visit(item, key: ItemKey(UInt32(index + 1)))
@@ -325,7 +311,7 @@ extension InMemoryLedgerState {
         visitor.visit(header)
     }
 
-    /// The digest of everything in it.
+    /// Computes the digest of the whole ledger.
     public func digest() -> LedgerDigest {
         var digester = LedgerDigester()
         visit(&digester)
@@ -334,7 +320,7 @@ extension InMemoryLedgerState {
 }
 
 extension InMemoryLedgerState {
-    /// Does a command by the rules, and keeps no row of it in the journal: for rows that were copied from a ledger.
+    /// Executes a command without keeping its journal row, for a dry run on rows that were copied from a real ledger.
     package mutating func rehearse(_ command: Command) -> Outcome {
         let request = Request(
             id: RequestID(unchecked: "-"),

@@ -1,4 +1,4 @@
-/// What rows may move, and that they say what they left behind.
+/// Checks that each journal row's movements suit its kind and add up to the levels that it records.
 extension JournalAudit {
     mutating func checkSum(_ movement: Movement, _ row: JournalRow) {
         var sum = sums[movement.key] ?? StockLevel()
@@ -21,10 +21,10 @@ extension JournalAudit {
         }
     }
 
-    /// Each kind of row moves its own buckets, in its own direction.
+    /// Checks that the movement changes only the buckets that the row's kind may change, in the allowed direction.
     mutating func checkBuckets(_ movement: Movement, _ row: JournalRow) {
         if !movement.isAllowed(in: row) { report(6, row, "moves \(movement)") }
-        // What has happened may take what was promised; a conflict says so.
+        // A fact may use up stock that was promised; the ledger opens a conflict in that case.
         if case .fact = row.cause { return }
         guard movement.breaksPromises(in: row.kind) else { return }
         report(4, row, "\(movement.key.text): available is \(movement.after.available)")
@@ -33,18 +33,18 @@ extension JournalAudit {
 
 extension Movement {
     var promised: Quantity { reserved + allotted }
-    /// Whether it leaves promises and goods in transit alone.
+    /// Whether the movement leaves the total of promised units and the incoming units unchanged.
     var isOfGoods: Bool { promised == 0 && incoming == 0 }
-    /// Whether it leaves unavailable goods and goods in transit alone.
+    /// Whether the movement leaves the unavailable and incoming units unchanged.
     var isOfPromises: Bool { unavailable == 0 && incoming == 0 }
-    /// Whether it leaves everything but allotments alone.
+    /// Whether the movement changes no bucket other than `allotted`.
     var isOfAllotments: Bool { onHand | reserved | unavailable | incoming == 0 }
 
     private func isAllowed(in kind: JournalRow.Kind) -> Bool {
         kind == .expire ? Release.allows(self) : kind.commandType?.allows(self) ?? false
     }
 
-    /// Whether a promise took what was not there.
+    /// Whether the movement reduces the available stock further than a command of this kind may.
     func breaksPromises(in kind: JournalRow.Kind) -> Bool {
         guard onHand - reserved - allotted - unavailable < 0 else { return false }
         switch kind {
@@ -54,7 +54,7 @@ extension Movement {
         }
     }
 
-    /// A fact moves rights beside what its command moves.
+    /// Whether `row` may contain this movement; a fact may change `allotted` in addition to its command's buckets.
     func isAllowed(in row: JournalRow) -> Bool {
         let replacesHold = row.kind == .reserve && row.document != nil
         if replacesHold, !changes { return true }
@@ -62,7 +62,7 @@ extension Movement {
         var alone = self
         alone.allotted = 0
         switch row.kind {
-        // Nothing was missing, or nothing moved but rights.
+        // A count that found no difference, like a returned allotment, changes only `allotted`.
         case .count where isOfAllotments, .returnAllotment where isOfAllotments: return true
         default: return alone.isAllowed(in: row.kind)
         }

@@ -1,14 +1,13 @@
-/// Follows the journal row by row: the part of the audit that needs nothing but the rows.
+/// The part of the audit that needs only the journal, which it replays row by row.
 struct JournalAudit {
     private(set) var violations: [LedgerViolation] = []
-    /// The levels as the rows left them: buckets as the deltas add up, versions counted, settings as
-    /// they were set.
+    /// The stock levels as recomputed from the rows so far, including their versions and policies.
     var sums: [LevelKey: StockLevel] = [:]
-    /// Goods everywhere together, on hand or in transit: receipts − sales + returns ± adjustments.
+    /// The total of all goods on hand or in transit: receipts − sales + returns ± adjustments.
     var goods: Quantity = 0
     private(set) var last: JournalRow?
 
-    /// When a request was answered last.
+    /// The time at which each request id was last answered.
     private var answered: [RequestID: LogTime] = [:]
     private var batch = BatchAudit()
     var documents = DocumentAudit()
@@ -27,7 +26,7 @@ struct JournalAudit {
         last = row
     }
 
-    /// What is wrong when no more rows come.
+    /// Reports a violation if the journal ends in the middle of a batch.
     mutating func finish() {
         if !batch.isComplete, let last { report(10, last, "the rest of a batch is missing") }
     }
@@ -85,14 +84,14 @@ struct JournalAudit {
     }
 }
 
-/// Follows batches: the rows of the parts come first, in their order, then that of the whole.
+/// Checks that the rows of a batch's commands come in order, followed by the row of the batch itself.
 private struct BatchAudit {
     private var id: RequestID?
     private var outcomes: [Outcome] = []
 
     var isComplete: Bool { id == nil }
 
-    /// False when the row has no place here.
+    /// Records the next journal row, and returns false if it is out of order or doesn't match the batch.
     mutating func follow(_ row: JournalRow) -> Bool {
         switch row.cause {
         case .expiry, .fact, .cure: return true

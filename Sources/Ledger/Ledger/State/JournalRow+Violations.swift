@@ -1,10 +1,10 @@
-/// What a row of the journal says of itself that can't be, whatever else there is.
+/// The checks that need only a single journal row.
 extension JournalRow {
     private var isFact: Bool {
         if case .fact = cause { true } else { false }
     }
 
-    /// The row's own violations; those that take other rows to be seen are for an audit.
+    /// Returns the violations that are visible in this row alone; ``LedgerAudit`` finds those that span rows.
     public func violations() -> [LedgerViolation] {
         var found: [LedgerViolation] = []
         func report(_ invariant: Int, _ detail: String) {

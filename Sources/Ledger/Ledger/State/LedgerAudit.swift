@@ -1,38 +1,34 @@
 /// A broken invariant.
 public struct LedgerViolation: Equatable, Sendable, CustomStringConvertible {
-    /// Its number in docs/rules.md.
+    /// The invariant's number in docs/rules.md.
     public var invariant: Int
-    /// What is wrong, and where.
+    /// A description of the problem and of the row that has it.
     public var detail: String
 
-    /// Names the invariant and what breaks it.
     public init(invariant: Int, detail: String) {
         self.invariant = invariant
         self.detail = detail
     }
 
-    /// The number and the detail.
     public var description: String { "invariant \(invariant): \(detail)" }
 }
 
-/// Recomputes a ledger's books from its journal and its reservations and compares.
+/// Checks the ledger's invariants by recomputing its stock from the journal and the reservations.
 ///
-/// 1. `reserved` and `allotted` are the sums of what is open.
-/// 2. Every bucket is the sum of its journal deltas.
-/// 3. Per line, requested = open + fulfilled + released, each ≥ 0.
-/// 4. Only facts take `available` below `−backorderLimit`; a conflict is open exactly where that is
-///    so, or where less than nothing is on hand.
-/// 5. Transfers: shipped = received + rejected + lost + in transit, which is what is incoming.
-/// 6. Everywhere together: on hand + in transit = receipts − sales + returns ± adjustments.
-/// 7. What came back is no more than what was sold, per line.
-/// 8. One request id, one answer, for as long as answers are kept; each fact of a store once, without
-///    a gap.
-/// 9. No hold outlives its expiry, and log time rises.
-/// 10. Each change has a journal row with its cause, and its reason where one is needed.
+/// 1. `reserved` and `allotted` equal the sums of the open reservations and allotments.
+/// 2. Every bucket equals the sum of its movements in the journal.
+/// 3. For each reservation line, requested = open + fulfilled + released, and no term is negative.
+/// 4. Only facts take `available` below `−backorderLimit`. A conflict is open exactly while that is the case, or while
+///    on-hand stock is negative.
+/// 5. For transfers, shipped = received + rejected + lost + in transit, and `incoming` equals the units in transit.
+/// 6. Over all locations, on hand + in transit = receipts − sales + returns ± adjustments.
+/// 7. No line has more units returned than sold.
+/// 8. A request id has one answer while answers are retained, and each store's facts occur once and without gaps.
+/// 9. No hold outlives its expiry, and the log time increases.
+/// 10. Each change has a journal row with its cause, and with a reason where one is required.
 ///
-/// The eleventh, equal digests at equal positions, takes two ledgers.
-///
-/// Rows are shown to it in the visitor's order; what is found comes out of `finish()`.
+/// Invariant 11, equal digests at equal positions, needs two ledgers and isn't checked here. Pass the rows in the order
+/// that ``LedgerVisitor`` specifies, then call `finish()` for the violations.
 public struct LedgerAudit: LedgerVisitor {
     var violations: [LedgerViolation] = []
 
@@ -49,58 +45,47 @@ public struct LedgerAudit: LedgerVisitor {
     private var journal = JournalAudit()
     private var header = LedgerHeader()
 
-    /// Nothing seen yet.
     public init() {}
 
-    /// Everything that is wrong with the ledger.
+    /// Audits a whole in-memory ledger and returns all violations.
     public static func check(_ state: InMemoryLedgerState) -> [LedgerViolation] {
         var audit = LedgerAudit()
         state.visit(&audit)
         return audit.finish()
     }
 
-    /// Notes an item.
     public mutating func visit(_ item: Item, key: ItemKey) {
         itemKeys[item.sku] = key
         itemVersions.append((item, key))
     }
 
-    /// Notes a location.
     public mutating func visit(_ location: Location, key: LocationKey) {
         locationKeys[location.id] = key
         locationVersions.append((location, key))
     }
 
-    /// Notes a level.
     public mutating func visit(_ level: StockLevel, key: LevelKey) { levels[key] = level }
 
-    /// Notes a reservation.
     public mutating func visit(_ reservation: Reservation) { reservations.append(reservation) }
 
-    /// Notes an offer.
     public mutating func visit(_ offer: Offer, key: LevelKey) { offers.append(offer) }
 
-    /// Notes a sale of which something came back.
     public mutating func visit(_ sale: Sale) { sales.append(sale) }
 
-    /// Notes a transfer.
     public mutating func visit(_ transfer: Transfer) { transfers.append(transfer) }
 
-    /// Notes a row that is kept for store agents.
     public mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
         stores.visit(record, key: key)
     }
 
-    /// Follows the journal.
     public mutating func visit(_ row: JournalRow) {
         journal.follow(row)
         stores.follow(row)
     }
 
-    /// Notes the header.
     public mutating func visit(_ header: LedgerHeader) { self.header = header }
 
-    /// Compares the books, and gives everything that is wrong.
+    /// Runs the checks that need all rows, and returns every violation found.
     public consuming func finish() -> [LedgerViolation] {
         journal.finish()
         violations = journal.violations
@@ -230,7 +215,7 @@ public struct LedgerAudit: LedgerVisitor {
         }
     }
 
-    /// Sales, transfers and offers are as the journal left them, all of them.
+    /// Checks that the stored sales, transfers and offers match the journal, and that none is missing.
     private mutating func checkDocuments() {
         let known = journal.documents
         for sale in sales where known.sales[sale.id] != sale {
@@ -263,7 +248,7 @@ extension LevelKey {
 }
 
 extension StockLevel {
-    /// Whether the buckets that movements change are equal.
+    /// Whether two levels have equal quantities in all five buckets, ignoring policy and version.
     func sameBuckets(as other: StockLevel) -> Bool {
         onHand == other.onHand && reserved == other.reserved && allotted == other.allotted
             && unavailable == other.unavailable && incoming == other.incoming

@@ -1,31 +1,30 @@
-/// A fingerprint of a ledger: equal histories have equal digests, whatever keeps the rows.
+/// A fingerprint of a ledger; equal histories give equal digests, however the rows are stored.
 ///
-/// A part for each kind of row, so that two nodes that differ can see where.
+/// It has one hash for each kind of row, which shows where two nodes differ.
 public struct LedgerDigest: Equatable, Sendable, CustomStringConvertible {
-    /// Where in the log it was taken.
+    /// The log position at which the digest was taken.
     public var position = Position(0)
     public var items: UInt64 = 0
     public var locations: UInt64 = 0
-    /// Of the levels that are not all zeros.
+    /// The hash of the stock levels that are not all zeros.
     public var levels: UInt64 = 0
-    /// Of the reservations, in any state.
+    /// The hash of the reservations in every state.
     public var reservations: UInt64 = 0
     public var offers: UInt64 = 0
-    /// Of the sales of which something came back; the journal has all of them.
+    /// The hash of the sales that have had a return; the journal's hash covers all other sales.
     public var sales: UInt64 = 0
-    /// Of the transfers, in any state.
+    /// The hash of the transfers in every state.
     public var transfers: UInt64 = 0
-    /// Of what is kept for store agents.
+    /// The hash of all ``StoreRecord`` rows.
     public var stores: UInt64 = 0
-    /// Of the journal, and so of every answer.
+    /// The hash of the journal, which includes every answer.
     public var journal: UInt64 = 0
-    /// Of the counters and clocks.
+    /// The hash of the ``LedgerHeader``.
     public var header: UInt64 = 0
 
-    /// The digest of an empty ledger that has no header yet.
     public init() {}
 
-    /// All parts in one number.
+    /// A single hash of all parts of the digest.
     public var combined: UInt64 {
         var hash = MixHash(domain: 7)
         let parts = [
@@ -36,17 +35,16 @@ public struct LedgerDigest: Equatable, Sendable, CustomStringConvertible {
         return hash.value
     }
 
-    /// The combined digest: sixteen hexadecimal digits.
+    /// The combined hash as 16 hexadecimal digits.
     public var description: String {
         let digits = String(combined, radix: 16)
         return String(repeating: "0", count: 16 - digits.count) + digits
     }
 }
 
-/// Computes a `LedgerDigest` from rows in any order: each row's hash is added to its part's sum.
+/// Computes a `LedgerDigest` by summing the hashes of the rows of each kind.
 ///
-/// Sums need no order, so a store may read its tables as it likes, and may later keep them up to date
-/// row by row instead of reading everything.
+/// Addition is commutative, so a database may pass its rows in any order, or update the sums incrementally.
 public struct LedgerDigester: LedgerVisitor {
     private enum Domain {
         static let item: UInt64 = 1
@@ -55,7 +53,7 @@ public struct LedgerDigester: LedgerVisitor {
         static let reservation: UInt64 = 4
         static let row: UInt64 = 5
         static let header: UInt64 = 6
-        /// 7 is that of the combined digest.
+        /// Domain 7 is skipped because the combined digest uses it.
         static let offer: UInt64 = 8
         static let sale: UInt64 = 9
         static let transfer: UInt64 = 10
@@ -65,7 +63,6 @@ public struct LedgerDigester: LedgerVisitor {
     private var digest = LedgerDigest()
     private var buffer: [UInt8] = []
 
-    /// No rows yet.
     public init() {}
 
     public mutating func visit(_ item: Item, key: ItemKey) {
@@ -76,7 +73,7 @@ public struct LedgerDigester: LedgerVisitor {
         digest.locations &+= hash(location, key: UInt64(key.rawValue), Domain.location)
     }
 
-    /// Adds a level; one that is all zeros counts as never written.
+    /// Adds a level to the digest, unless it is all zeros and so counts as never written.
     public mutating func visit(_ level: StockLevel, key: LevelKey) {
         guard level != StockLevel() else { return }
         digest.levels &+= hash(level, key: key.rawValue, Domain.level)
@@ -90,7 +87,6 @@ public struct LedgerDigester: LedgerVisitor {
         digest.offers &+= hash(offer, key: key.rawValue, Domain.offer)
     }
 
-    /// Adds a sale of which something came back.
     public mutating func visit(_ sale: Sale) {
         digest.sales &+= hash(sale, key: 0, Domain.sale)
     }
@@ -99,7 +95,6 @@ public struct LedgerDigester: LedgerVisitor {
         digest.transfers &+= hash(transfer, key: 0, Domain.transfer)
     }
 
-    /// Adds a row that is kept for store agents.
     public mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
         buffer.removeAll(keepingCapacity: true)
         record.encode(into: &buffer)
@@ -112,12 +107,11 @@ public struct LedgerDigester: LedgerVisitor {
         digest.stores &+= hash.value
     }
 
-    /// Adds a row of the journal.
     public mutating func visit(_ row: JournalRow) {
         digest.journal &+= hash(row, key: 0, Domain.row)
     }
 
-    /// Adds a row of the journal by its bytes, for a store that keeps just those.
+    /// Adds an encoded journal row to the digest, which spares the database decoding it.
     public mutating func visit(encodedRow: RawSpan) {
         var hash = MixHash(domain: Domain.row)
         hash.add(0)
@@ -125,7 +119,6 @@ public struct LedgerDigester: LedgerVisitor {
         digest.journal &+= hash.value
     }
 
-    /// Adds the header.
     public mutating func visit(_ header: LedgerHeader) {
         digest.position = header.position
         var hash = MixHash(domain: Domain.header)
@@ -137,7 +130,7 @@ public struct LedgerDigester: LedgerVisitor {
         digest.header = hash.value
     }
 
-    /// The digest of all that was added.
+    /// Returns the digest of all rows added so far.
     public func finalize() -> LedgerDigest { digest }
 
     private mutating func hash(

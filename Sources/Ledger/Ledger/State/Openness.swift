@@ -1,10 +1,10 @@
 extension Reservation {
-    /// Whether it holds stock and counts against its owner's quota: HELD or CONFIRMED.
+    /// Whether the reservation is HELD or CONFIRMED, and so holds stock and counts against its owner's quota.
     public var isOpen: Bool { state == .held || state == .confirmed }
 }
 
 extension StockLevel {
-    /// Whether any bucket of goods or promises is not zero.
+    /// Whether any of the level's five buckets is non-zero.
     public var holdsStock: Bool {
         onHand | reserved | allotted | unavailable | incoming != 0
     }

@@ -1,6 +1,7 @@
-/// Finds the holds that should have expired (invariant 9), among all rows of a ledger.
+/// Finds the holds that should have expired (invariant 9), given all rows of a ledger.
 ///
-/// Only its ``ExpiryBatchSize`` lets the last entry leave any: then it has ended one, or has met a long one.
+/// Overdue holds are allowed only if the last entry was limited by its ``ExpiryBatchSize``, which means that it ended
+/// at least one hold or stopped at a long one.
 package struct OverdueHolds: Sendable {
     private static let namedMax = 64
 
@@ -10,7 +11,7 @@ package struct OverdueHolds: Sendable {
 
     package init() {}
 
-    /// In the order of the journal.
+    /// Records when a hold last ended; call it for each journal row, in order.
     package mutating func follow(_ row: JournalRow) {
         switch row.cause {
         case .expiry, .cure: lastEnd = row.logTime
@@ -24,7 +25,10 @@ package struct OverdueHolds: Sendable {
         if due.count < Self.namedMax { due.append(reservation.id) }
     }
 
-    /// The last entry is known by its time: those of consensus move the position, and end nothing.
+    /// Returns the holds that are wrongly overdue at the log time `now`.
+    ///
+    /// The last entry is identified by its time, because Raft's own entries advance the position without expiring
+    /// holds.
     package func found(at now: LogTime) -> [ReservationID] {
         lastEnd == now || isLongOneDue ? [] : due
     }

@@ -1,22 +1,24 @@
-/// Looks for the reservations that hold units of a level, row by row from the newest back: the same
-/// on every state, so that all nodes find the same.
+/// Searches the journal backwards for the reservations that hold units of a level.
+///
+/// Every implementation of the state uses this search, so that all nodes find the same reservations.
 public struct PromiseSearch {
-    /// What was found: the newest first.
+    /// The reservations found so far, newest first.
     public private(set) var found: [Reservation] = []
     private let level: LevelKey
     private let limit: Int
     private var missing: Quantity
     private var rows = 0
 
-    /// Begins a search for the promises that make up what is reserved of a level.
+    /// Starts a search for the reservations that account for `reserved` units of the level.
     public init(level: LevelKey, reserved: Quantity, limit: Int) {
         self.level = level
         self.limit = limit
         missing = reserved
     }
 
-    /// Notes the reservation, as it is now, of the next row in which one was taken that moved the
-    /// level; true when there is nothing more to look for.
+    /// Examines the reservation of the next older `reserve` row for the level, and returns true if the search is done.
+    ///
+    /// Pass the reservation in its current state.
     public mutating func isDone<Failure>(
         after reservation: Reservation?,
         key: (ReservationLine) throws(Failure) -> LevelKey?
@@ -37,13 +39,13 @@ public struct PromiseSearch {
 }
 
 extension LedgerRows {
-    /// What a search finds for all that is reserved of a level.
+    /// Returns the reservations that account for a level's reserved units, as far as a ``PromiseSearch`` finds them.
     public mutating func allPromises(at key: LevelKey) throws(Failure) -> [Reservation] {
         let reserved = try level(key).reserved
         return try promises(at: key, reserved: reserved, limit: LedgerLimits.promiseRowsMax)
     }
 
-    /// With a whole search each time.
+    /// Returns the level's first `limit` reservations in `state`, by running a full search on each call.
     public mutating func promises(
         at level: LevelKey,
         in state: Reservation.State,
@@ -54,7 +56,7 @@ extension LedgerRows {
 }
 
 extension JournalRow {
-    /// Whether a reservation was taken in it that moved the level.
+    /// Whether the row created a reservation and has a movement for the level.
     public func takes(at level: LevelKey) -> Bool {
         kind == .reserve && movements.contains { $0.key == level }
     }

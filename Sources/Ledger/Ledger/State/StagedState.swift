@@ -1,19 +1,19 @@
-/// Rows over those of a ledger: writes are kept aside, reads see them, and all are kept or dropped.
+/// An overlay on a ledger that buffers writes, so that they can be committed or discarded together.
 ///
-/// Besides the rows themselves it notes the writes in their order, and commits them in that order, so
-/// that the ledger below sees exactly the calls that it would have seen without it.
+/// Reads see the buffered writes. A commit replays the writes in order, so the underlying ledger receives exactly the
+/// calls that it would have received without the overlay.
 struct StagedState<Base: LedgerState>: LedgerRows {
     typealias Failure = Base.Failure
 
-    /// The ledger, as it was but for what was committed.
+    /// The underlying ledger, which changes only on a commit.
     private(set) var base: Base
-    /// Whether levels read as if connected stores had returned their allotments.
+    /// Whether levels are read as if connected stores had returned their allotments.
     ///
-    /// Such rows are never committed.
+    /// A state with this assumption is never committed.
     var assumesRecalls = false
-    /// The units that were assumed to be returned, and what was available with them.
+    /// For each level, the units that are assumed to be returned, and the available stock including them.
     private var assumed: [LevelKey: (units: Quantity, available: Quantity)] = [:]
-    /// The levels that were left with too few units to do without the assumed ones, in the order of their writes.
+    /// The levels at which the writes needed units from an assumed recall, in the order of those writes.
     private(set) var levelsNeedingRecall: [LevelKey] = []
     private var writes = StagedWrites()
 
@@ -27,18 +27,18 @@ struct StagedState<Base: LedgerState>: LedgerRows {
     private var reservations: [ReservationID: Reservation] = [:]
     private var openHoldDeltas: [Owner: Int] = [:]
     private var sales: [SaleID: Sale] = [:]
-    /// The sale that the next row makes.
+    /// The id of the sale that the next journal row will create.
     private var expectedSale: SaleID?
     private var transfers: [TransferID: Transfer] = [:]
     private var storeRecords: [StoreRecordKey: StoreRecord?] = [:]
 
-    /// Takes the ledger over; it is found in `base` afterwards.
+    /// Takes ownership of the ledger, which the caller gets back from `base` afterwards.
     init(over base: consuming Base) {
         stagedHeader = base.header
         self.base = base
     }
 
-    /// Does to the ledger what was done here.
+    /// Replays the buffered writes on the underlying ledger.
     mutating func commit() throws(Failure) {
         precondition(!assumesRecalls, "only an agent returns its allotment")
         for write in writes.all { try commit(write) }
@@ -53,7 +53,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
         case .level(let level, let key): base.setLevel(level, key: key)
         case .offer(let offer, let key): base.setOffer(offer, key: key)
         case .reservation(let reservation, let previous):
-            // A ledger may rely on a row being read before it is changed.
+            // The underlying ledger may rely on a row being read before it is changed.
             if previous != nil { _ = try base.reservation(reservation.id) }
             base.setReservation(reservation, previous: previous)
         case .newSale(let id): base.createSale(id)
@@ -132,7 +132,7 @@ extension StagedState {
 
     mutating func onlineLocations(limit: Int) throws(Failure) -> [OnlineLocation] {
         guard !locations.isEmpty else { return try base.onlineLocations(limit: limit) }
-        // As many more as may have been changed here.
+        // Fetch one extra for each staged location, because staged changes may remove locations from the list.
         var found = try base.onlineLocations(limit: limit + locations.count)
         found.removeAll { locations[$0.key] != nil }
         for (key, location) in locations {
@@ -256,7 +256,9 @@ extension StagedState {
         writes.append(.storeRecord(record, key))
     }
 
-    /// Of the ledger below, as they are here; what was taken here is no promise that anybody was told.
+    /// Returns the underlying ledger's reservations at a level, with any staged changes applied.
+    ///
+    /// Reservations that were created in the overlay are omitted, because no client knows of them yet.
     mutating func promises(
         at level: LevelKey,
         reserved: Quantity,

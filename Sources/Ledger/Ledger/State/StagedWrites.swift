@@ -1,8 +1,8 @@
-/// What a ``StagedState`` has kept aside, in its order, and the levels as that leaves them.
+/// The ordered writes of a ``StagedState``, with an index of the last write to each level.
 ///
-/// It is not generic, so that a batch's 100,000 levels ask the runtime about no type.
+/// The type is not generic, so that a batch with 100,000 levels needs no runtime type lookups.
 struct StagedWrites {
-    /// Each would take the room of the largest case.
+    /// One buffered write; the large cases are indirect so that they don't inflate the size of every element.
     enum Write {
         case level(StockLevel, LevelKey)
         case newSale(SaleID)

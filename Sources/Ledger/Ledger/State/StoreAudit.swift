@@ -1,4 +1,4 @@
-/// Holds what is kept for store agents against levels, against each other, and against the journal.
+/// Checks the store records against the stock levels, against each other and against the journal.
 struct StoreAudit {
     private var agents: [LocationKey: StoreAgent] = [:]
     private var allotments: [LevelKey: Allotment] = [:]
@@ -6,13 +6,13 @@ struct StoreAudit {
     private var closed: [StoreRecordKey: ClosedEpoch] = [:]
     private var facts: [StoreRecordKey: FactFate] = [:]
     private var quarantined: Set<StoreRecordKey> = []
-    /// The last fact of each epoch of a store that the journal tells of.
+    /// The last journaled fact of each store and epoch.
     private var lastFacts: [FactMark: FactTrace] = [:]
     private var violations: [LedgerViolation] = []
 
     var allotmentKeys: [LevelKey] { allotments.keys.sorted() }
 
-    /// What is allotted of a level to the store's agent.
+    /// Returns the number of units of a level that are allotted to the store's agent.
     func allotted(_ key: LevelKey) -> Quantity { allotments[key]?.allotted ?? 0 }
 
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
@@ -29,14 +29,14 @@ struct StoreAudit {
         }
     }
 
-    /// Each fact comes once, without a gap; a replay comes later again, for a fact that came before.
+    /// Checks that each store's facts are journaled without gaps; a replay may repeat an earlier sequence number.
     mutating func follow(_ row: JournalRow) {
         guard case .fact(let trace, actor: _, outcome: _) = row.cause else { return }
         var epoch = trace.mark
         epoch.sequence = 0
         let last = lastFacts[epoch]?.mark.sequence ?? 0
         if trace.mark.sequence > last {
-            // The agent that was told of a new epoch goes on where it was in the one before.
+            // After a revocation the agent continues its numbering, so an epoch's first fact may have any number.
             if trace.mark.sequence != last + 1, lastFacts[epoch] != nil {
                 report(8, "\(trace.mark) came after fact \(last)")
             }
@@ -84,7 +84,7 @@ struct StoreAudit {
                 report(1, "\(agent.location): \(agent.allottedUnits) allotted, rows say \(sum)")
             }
             let epoch = FactMark(location: agent.location, epoch: agent.epoch, sequence: 0)
-            // None came yet in an epoch that has just begun.
+            // An epoch that has just begun has no facts yet.
             guard let last = lastFacts[epoch] else { continue }
             if last.mark.sequence != agent.lastSequence || last.hash != agent.lastHash {
                 report(8, "\(agent.location) is at \(agent.lastSequence), not \(last.mark)")

@@ -1,40 +1,40 @@
-/// Something that a late fact left for people to look at.
+/// A discrepancy for people to review, usually caused by a fact that a store reported late.
 public struct Conflict: Equatable, Sendable {
     public enum Kind: UInt8, CaseIterable, Sendable {
-        /// More is promised than there is: open for exactly as long as that is so.
+        /// More units are promised than exist; the conflict closes by itself when that ends.
         case oversold = 1
-        /// Less than nothing is on hand: open for exactly as long as that is so.
+        /// On-hand stock is negative; the conflict closes by itself when that ends.
         case negativeOnHand = 2
-        /// A fact names an item that is not in the catalogue; its units wait here.
+        /// A fact names an item that is not in the catalogue, so its units remain unbooked in this conflict.
         case unknownItem = 3
-        /// A fact names a document that is not as it says; what moved was booked as a correction.
+        /// A fact doesn't match the document that it names, so its movement was booked as an adjustment.
         ///
-        /// With the mismatch `countOutdated` the document is a count, which may include what moved already.
+        /// If `mismatch` is `countOutdated`, the conflict instead warns that a count may already include a booked
+        /// movement.
         case unmatched = 4
-        /// The same price was changed on both sides; the ledger's stands.
+        /// Both the store and the cluster changed the same price, and the ledger kept the cluster's.
         case edit = 5
-        /// Two databases speak for one store, or an old copy of one; the store is frozen.
+        /// A clone or an outdated copy of the agent's database has reported facts, so the store is frozen.
         case fork = 6
     }
 
     public var kind: Kind
-    /// At which store.
     public var location: LocationID
-    /// With which item; nil: with the store itself.
+    /// The item concerned, or nil if the conflict concerns the whole store.
     public var sku: SKU?
-    /// Where in the log it was opened.
+    /// The position of the log entry that opened the conflict.
     public var openedAt: Position
-    /// When.
+    /// The log time at which the conflict was opened.
     public var openedTime: LogTime
-    /// The fact that opened it; nil: another command did.
+    /// The fact that opened the conflict, or nil if an ordinary command did.
     public var cause: FactMark?
-    /// Units: how many are missing, or what waits to be booked (below zero: to be taken away).
+    /// The number of missing units, or the pending change of on-hand stock, which may be negative.
     public var quantity: Quantity = 0
-    /// Promises at risk, the newest holds first, then the newest orders; the first of them.
+    /// The first few reservations at risk: holds and then confirmed orders, each newest first.
     public var promises: [ReservationID] = []
-    /// Why the document didn't match; nil for other kinds.
+    /// The reason why the fact didn't match its document, or nil if the kind is not `unmatched`.
     public var mismatch: Refusal.Reason?
-    /// Of an edit: what the store wants.
+    /// The price that the store tried to set, if the kind is `edit`.
     public var wanted: Money?
 
     public init(
@@ -56,12 +56,11 @@ public struct Conflict: Equatable, Sendable {
     }
 }
 
-/// A fact that was put aside, until an admin replays it.
+/// A fact that could not be booked, and is stored until an admin replays or discards it.
 public struct QuarantinedFact: Equatable, Sendable {
     public var mark: FactMark
-    /// The fact itself.
     public var fact: SubmittedFact
-    /// When it was taken in.
+    /// The log time at which the fact was quarantined.
     public var since: LogTime
 
     public init(mark: FactMark, fact: SubmittedFact, since: LogTime) {

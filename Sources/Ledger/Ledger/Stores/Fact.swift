@@ -1,19 +1,20 @@
-/// Something that has physically happened at a store, as its agent tells it: never refused.
+/// A physical event at a store, which its agent reports and the ledger can't refuse.
 ///
-/// What happened is one of the commands about goods. The agent says besides how much of its own
-/// rights it used, or gained, so that both sides count the same however late the fact arrives.
+/// The event is a command that moves goods. The agent also reports how its allotment changed, so that both sides keep
+/// the same count however late the fact arrives.
 public struct Fact: Equatable, Sendable {
-    /// What happened: see ``Command/isPhysical``.
+    /// The event, as a command for which ``Command/isPhysical`` is true.
     public var command: Command
-    /// The epoch in which the agent held the rights that it used; those of another epoch are void.
+    /// The epoch of the allotment that the agent used; the ledger ignores `rights` unless it is the current epoch.
     public var rightsEpoch: UInt32
-    /// For each line of the command how many units of the allotment it used up; empty: none.
+    /// The number of allotted units that each line of the command used, or an empty list if no line used any.
     ///
-    /// Below zero: how many were added to it, since nobody else can have been promised them.
+    /// A negative number adds units that arrived to the allotment, which is safe because nobody else can have been
+    /// promised them.
     public var rights: [Quantity]
-    /// What a unit of each line was sold for; empty when nothing was sold.
+    /// The unit price of each line, or an empty list if nothing was sold.
     public var prices: [Money]
-    /// How a sale was paid, or a return paid back, if the till said so.
+    /// The payment for a sale or the refund for a return, if the till reported one.
     public var payment: Payment?
 
     public init(
@@ -31,20 +32,19 @@ public struct Fact: Equatable, Sendable {
     }
 }
 
-/// A fact on its way into the ledger: a link of the chain with what it says.
+/// A fact as an agent submits it, with its hash in the store's chain.
 public struct SubmittedFact: Equatable, Sendable {
-    /// What a link says.
+    /// The payload of a submitted fact, which is decoded if possible.
     public enum Content: Equatable, Sendable {
         indirect case known(Fact)
-        /// What the node that took it in can't read: kept aside as it is.
+        /// A payload that the receiving node could not decode, which the ledger quarantines unchanged.
         case unknown(UnreadFact)
     }
 
-    /// The link.
+    /// The fact's hash in the store's chain.
     public var hash: FactHash
-    /// When the agent says that it happened; decides nothing.
+    /// The time of the event according to the agent's clock, which no rule depends on.
     public var claimedTime: LogTime
-    /// What it says.
     public var content: Content
 
     public init(hash: FactHash, claimedTime: LogTime, content: Content) {
@@ -54,13 +54,13 @@ public struct SubmittedFact: Equatable, Sendable {
     }
 }
 
-/// A fact of a kind or version that isn't known, or one that breaks the limits: its bytes.
+/// The raw bytes of a fact that has an unknown kind or version, or that violates the limits.
 public struct UnreadFact: Equatable, Sendable {
-    /// What the agent calls it.
+    /// The agent's number for the kind of fact.
     public var kind: UInt32
-    /// Of the payload's form.
+    /// The version of the payload's format.
     public var version: UInt32
-    /// As the agent wrote it; never changed.
+    /// The payload, exactly as the agent wrote it.
     public var payload: [UInt8]
 
     public init(kind: UInt32, version: UInt32, payload: [UInt8]) {
@@ -70,11 +70,11 @@ public struct UnreadFact: Equatable, Sendable {
     }
 }
 
-/// Which fact of which store.
+/// Identifies a fact by its store, epoch and sequence number.
 public struct FactMark: Hashable, Sendable {
     public var location: LocationID
     public var epoch: UInt32
-    /// Counted from 1 without a gap.
+    /// The fact's number in the store's chain, counted from 1 without gaps.
     public var sequence: UInt64
 
     public init(location: LocationID, epoch: UInt32, sequence: UInt64) {
@@ -84,18 +84,18 @@ public struct FactMark: Hashable, Sendable {
     }
 }
 
-/// What the journal says of a fact beside what it moved.
+/// The details that a journal row records about a fact besides its movements.
 public struct FactTrace: Equatable, Sendable {
     public var mark: FactMark
-    /// The link of the chain.
+    /// The fact's hash in the store's chain.
     public var hash: FactHash
-    /// When the agent says that it happened.
+    /// The time of the event according to the agent's clock.
     public var claimedTime: LogTime
-    /// What a unit of each line was sold for.
+    /// The unit price of each line that was sold.
     public var prices: [Money]
-    /// What became of it.
+    /// The flags that describe how the fact was booked.
     public var fate: FactFate
-    /// How a sale was paid, or a return paid back, if the till said so.
+    /// The payment for a sale or the refund for a return, if the till reported one.
     public var payment: Payment?
 
     public init(
@@ -115,33 +115,31 @@ public struct FactTrace: Equatable, Sendable {
     }
 }
 
-/// What became of a fact, once and for all; nothing noted: it was applied as it is.
+/// Flags that record how the ledger booked a fact; an empty set means that it was booked without any problem.
 public struct FactFate: OptionSet, Hashable, Sendable {
-    /// One bit a note.
     public let rawValue: UInt16
     public init(rawValue: UInt16) { self.rawValue = rawValue }
 
-    /// Kept aside as it is: of an unknown kind or version, beyond a limit, or salvaged.
+    /// The fact was stored unbooked, because it is unreadable, violates a limit, or was salvaged from an old disk.
     public static let quarantined = FactFate(rawValue: 1)
-    /// Some items are not in the catalogue: their lines wait in a conflict each.
+    /// Some of the fact's items are not in the catalogue, and each such line opened a conflict.
     public static let unknownItem = FactFate(rawValue: 2)
-    /// The document that it names is not as it says: what moved was booked as a correction.
+    /// The fact didn't match the document that it names, so its movement was booked as an adjustment.
     public static let unmatched = FactFate(rawValue: 4)
-    /// It used more than the agent had rights to.
+    /// The fact sold more units than the agent's allotment covered.
     public static let overdrawn = FactFate(rawValue: 8)
-    /// The location is closed, or an item archived.
+    /// The fact's location is closed, or one of its items is archived.
     public static let closedPlace = FactFate(rawValue: 16)
-    /// More is promised now than there is.
+    /// The fact left more units promised than exist.
     public static let oversold = FactFate(rawValue: 32)
-    /// Less than nothing is on hand now.
+    /// The fact left on-hand stock negative.
     public static let negativeOnHand = FactFate(rawValue: 64)
-    /// Holds were released to keep what is promised within what there is.
+    /// The ledger released holds because the fact used up their stock.
     public static let curedHolds = FactFate(rawValue: 128)
 
-    /// Every note.
     public static let all = FactFate(rawValue: 255)
 
-    /// Whether a person should look at it.
+    /// Whether the fact caused a conflict that a person should review.
     public var isConflict: Bool {
         !isDisjoint(with: [.unknownItem, .unmatched, .oversold, .negativeOnHand])
     }

@@ -1,6 +1,6 @@
-/// How a sale at a store was paid, or a return paid back; amounts are minor units of one currency.
+/// The payment for a sale at a store, or the refund for a return; amounts are in minor units of one currency.
 public struct Payment: Equatable, Sendable {
-    /// An amount with a word of the shop's own.
+    /// One tender or discount: an amount with a label that the shop chooses.
     public struct Part: Equatable, Sendable {
         public var label: Reference
         public var amount: Int64
@@ -11,19 +11,19 @@ public struct Payment: Equatable, Sendable {
         }
     }
 
-    /// The one way of paying that gives change.
+    /// The label of a cash tender, the only kind from which change can be given.
     public static let cash = Reference(unchecked: "CASH")
-    /// Tenders of one payment, and discounts.
+    /// The maximum number of tenders in one payment, and also the maximum number of discounts.
     public static let partsMax = 8
 
-    /// The short number for people: shop, day, counter.
+    /// The short receipt number that people see, made of the shop, the day and a counter.
     public var receipt: Reference
     public var currency: String
-    /// What was handed over, by way of payment.
+    /// The amounts that were handed over, one for each payment method.
     public var tenders: [Part]
-    /// The cash that was given back.
+    /// The change that was given back in cash.
     public var change: Int64
-    /// What was taken off the sum of the lines, by reason.
+    /// The amounts that were deducted from the total of the lines, each labelled with its reason.
     public var discounts: [Part]
 
     public init(

@@ -1,44 +1,43 @@
-/// What the ledger knows of the agent that runs at a store.
+/// The ledger's record of the agent that runs at a store.
 public struct StoreAgent: Equatable, Sendable {
-    /// Where it stands.
+    /// Whether the ledger accepts the agent's facts.
     public enum State: UInt8, Sendable {
         case active = 1
-        /// Its chain forked: a clone or an old copy of its database has spoken. It takes an operator.
+        /// A clone or an outdated copy of the agent's database forked its chain, and an operator must intervene.
         case frozen = 2
     }
 
     public var location: LocationID
-    /// Raised whenever rights are revoked or another agent takes over; 1 at first.
+    /// The epoch, which starts at 1 and increases whenever allotments are revoked or another agent takes over.
     public var epoch: UInt32
-    /// The database of the agent that holds the store: minted with it.
+    /// The unique id that was generated when the registered agent's database was created.
     public var instance: Reference
-    /// Where it stands.
     public var state: State
     public var settings: StoreSettings
-    /// The last fact that was taken in; 0: none yet.
+    /// The sequence number of the last accepted fact, or 0 if there is none yet.
     public var lastSequence: UInt64 = 0
-    /// Its link.
+    /// The chain hash of the last accepted fact.
     public var lastHash = FactHash.start
-    /// When it was last heard of.
+    /// The log time of the agent's last registration or submission of facts.
     public var lastSeen: LogTime
-    /// Everything that happened at the store until then is known here.
+    /// The time up to which the ledger has all of the store's facts.
     public var knownThrough = LogTime(microseconds: 0)
     /// Whether the cluster can reach the agent.
     package var link = StoreLink()
-    /// When somebody other than the agent last counted at the store and found a difference.
+    /// The time of the last count at the store that found a difference and did not come from the agent.
     package var lastCountTime = LogTime(microseconds: 0)
-    /// Units that are allotted to it, those of earlier epochs too.
+    /// The total number of units allotted to the store, including the frozen units of earlier epochs.
     public var allottedUnits: Quantity = 0
-    /// Facts taken in.
+    /// The number of accepted facts.
     public var factCount: UInt64 = 0
-    /// Those of them that opened a conflict.
+    /// The number of accepted facts that caused a conflict.
     public var conflictCount: UInt64 = 0
-    /// Those of them that were put aside.
+    /// The number of facts that were quarantined.
     public var quarantineCount: UInt64 = 0
-    /// One more with each change.
+    /// The version, which starts at 1 and increases with each change.
     public var version: UInt64 = 1
 
-    /// A new one.
+    /// Creates the record of an active agent that has no facts yet.
     public init(
         location: LocationID,
         epoch: UInt32,
@@ -55,34 +54,34 @@ public struct StoreAgent: Equatable, Sendable {
     }
 }
 
-/// What an admin decides about a store.
+/// The settings that an admin chooses for a store with an agent.
 public struct StoreSettings: Equatable, Sendable {
-    /// Percent of what is on hand that stays out of allotments, for the digital channel; 0: the whole
-    /// shelf is the store's.
+    /// The percentage of on-hand stock that is kept out of allotments for the digital channel.
+    ///
+    /// With 0, the store's agent may be allotted the whole shelf.
     public var onlineShare: UInt8
-    /// Whether holds are released when a late fact has taken what was promised.
+    /// Whether the ledger releases holds automatically when a late fact uses up their stock.
     public var releasesHolds: Bool
 
-    /// The usual ones.
     public init(onlineShare: UInt8 = 0, releasesHolds: Bool = true) {
         self.onlineShare = onlineShare
         self.releasesHolds = releasesHolds
     }
 
-    /// The most that may be allotted of a level, so that the online share stays free.
+    /// Returns the largest allotment of a level that leaves the online share free.
     package func allotmentMax(onHand: Quantity) -> Quantity {
         let percent = Quantity(100 - min(onlineShare, 100))
         return onHand / 100 * percent + onHand % 100 * percent / 100
     }
 }
 
-/// How far an epoch that is over had come; kept for good, so that an old disk's facts can be salvaged.
+/// The last fact of an ended epoch, which is retained permanently so that facts from an old disk can be salvaged.
 public struct ClosedEpoch: Equatable, Sendable {
-    /// The database of the agent that held the store then.
+    /// The id of the database of the agent that was registered during the epoch.
     public var instance: Reference
-    /// The last fact of it that was taken in, or salvaged.
+    /// The sequence number of the epoch's last accepted or salvaged fact.
     public var lastSequence: UInt64
-    /// Its link.
+    /// The chain hash of the epoch's last accepted or salvaged fact.
     public var lastHash: FactHash
 
     public init(instance: Reference, lastSequence: UInt64, lastHash: FactHash) {
@@ -92,30 +91,30 @@ public struct ClosedEpoch: Equatable, Sendable {
     }
 }
 
-/// The rights of a store's agent to one item: what it may sell without asking.
+/// The units of one item that a store's agent may sell without contacting the cluster.
 ///
-/// Both sides count upwards and never set: what the ledger granted, and what facts used up. So a
-/// repeated or late message changes nothing, and a lost one strands units until the next.
+/// Both sides keep running totals of the units granted and used, instead of setting a balance. So a repeated or late
+/// message changes nothing, and a lost one only leaves units unused until the next message.
 public struct Allotment: Equatable, Sendable {
-    /// The epoch in which these counters hold.
+    /// The epoch to which `granted` and `used` belong.
     public var epoch: UInt32
-    /// All that was granted in this epoch.
+    /// The total number of units granted in this epoch.
     public var granted: Quantity = 0
-    /// What facts used up or gave back; below zero when more goods came in than went out.
+    /// The total number of units that facts used or returned, which is negative if more goods came in than went out.
     public var used: Quantity = 0
-    /// What the ledger would like to have back.
+    /// The number of units that the cluster has asked the agent to return.
     public var recalled: Quantity = 0
-    /// Rights of earlier epochs, which nobody can use: a count frees them, or an admin.
+    /// The units allotted in earlier epochs, which nobody can use until a count or an admin frees them.
     public var frozen: Quantity = 0
 
     public init(epoch: UInt32) { self.epoch = epoch }
 
-    /// What the agent may still use.
+    /// The number of units that the agent may still sell.
     public var open: Quantity { granted - used }
-    /// What is not available to anybody else.
+    /// The number of units that are withheld from everybody else: the open and the frozen ones.
     public var allotted: Quantity { open + frozen }
 
-    /// The same in a later epoch: what was open is frozen.
+    /// Returns the allotment as of `epoch`; if that is a new epoch, all units that were open become frozen.
     public func rolled(to epoch: UInt32) -> Allotment {
         guard epoch != self.epoch else { return self }
         var rolled = Allotment(epoch: epoch)
@@ -124,10 +123,9 @@ public struct Allotment: Equatable, Sendable {
     }
 }
 
-/// An allotment with its item, as answers show it.
+/// An allotment together with its item's SKU, as it appears in answers.
 public struct AllotmentView: Equatable, Sendable {
     public var sku: SKU
-    /// Its counters.
     public var allotment: Allotment
     public init(sku: SKU, allotment: Allotment) {
         self.sku = sku
@@ -139,11 +137,11 @@ public struct AllotmentView: Equatable, Sendable {
 public struct FactsReceipt: Equatable, Sendable {
     public var location: LocationID
     public var epoch: UInt32
-    /// The last fact that was taken in, by this submission or before.
+    /// The sequence number of the store's last accepted fact, from this submission or an earlier one.
     public var lastSequence: UInt64
-    /// Its link.
+    /// The chain hash of the store's last accepted fact.
     public var lastHash: FactHash
-    /// What became of each fact of the submission, now or when it came first.
+    /// The fate of each submitted fact; a duplicate reports the fate from its first submission.
     public var fates: [FactFate]
 
     public init(

@@ -1,15 +1,15 @@
-/// Whether the cluster can reach a store's agent, as the log has decided.
+/// Records whether the cluster can reach a store's agent, as decided through the log.
 ///
-/// It is replicated so that all nodes show the same availability, and so that a change reaches caches and event
-/// streams as any other change does. No promise depends on it: a wrong value only costs a refusal or a wait.
+/// The state is replicated so that all nodes show the same availability, and so that a change reaches caches and event
+/// streams like any other. Safety doesn't depend on it: a wrong value only causes a refusal or a wait.
 package struct StoreLink: Equatable, Sendable {
     package var isConnected = false
-    /// The entry that last changed ``isConnected``.
+    /// The position of the entry that last changed ``isConnected``.
     package var since = Position(0)
-    /// The number of changes so far.
+    /// The number of times that ``isConnected`` has changed.
     package var version: UInt64 = 0
 
-    /// Records the state, and returns true if it has changed.
+    /// Sets ``isConnected``, and returns true if its value changed.
     @discardableResult
     mutating func set(isConnected: Bool, at position: Position) -> Bool {
         guard isConnected != self.isConnected else { return false }
@@ -19,12 +19,12 @@ package struct StoreLink: Equatable, Sendable {
 }
 
 extension StoreAgent {
-    /// Whether facts may still arrive that happened before the last count.
+    /// Whether facts that happened before the store's last count may still arrive.
     package var hasUnorderedCount: Bool { lastCountTime > knownThrough }
 }
 
 extension Reference {
-    /// The reason of the journal row in which a store's submission of facts made it connected.
+    /// The reason code of the journal row in which a submission of facts marked the store as connected.
     package static let storeConnected = Reference(unchecked: "CONNECTED")
 }
 
@@ -39,7 +39,7 @@ extension JournalRow {
             case (.disconnectStore, .store?), (.revokeAllotment, .allotments?),
                 (.submitFacts, .refused(.forked)?):
                 true
-            // The first agent of a store, and one that takes over, have no facts yet.
+            // A store's first agent, like one that takes over, has no facts yet.
             case (.registerStore, .store(let agent)?): agent.lastSequence == 0
             default: false
             }

@@ -1,26 +1,24 @@
-/// One of the rows that the ledger keeps for store agents.
+/// A small row that the ledger keeps about a store's agent, an access grant or the retention setting.
 ///
-/// They are few kinds of small rows that are only ever found by their key, so a store of rows need
-/// know one kind of row for all of them.
+/// These rows are only looked up by key, so one type lets the database handle them all in the same way.
 public enum StoreRecord: Equatable, Sendable {
     indirect case agent(StoreAgent)
     case closedEpoch(ClosedEpoch)
     case allotment(Allotment)
-    /// Of one of the last facts: its link and its fate.
+    /// The chain hash and the fate of a recent fact.
     case fact(hash: FactHash, fate: FactFate)
     indirect case conflict(Conflict)
     indirect case quarantined(QuarantinedFact)
-    /// Some of the grants; this and the next are of no store.
+    /// One hash bucket of access grants; like `retention`, this record belongs to no store.
     case access([AccessGrant])
     case retention(Retention)
-    /// When somebody other than the store's agent last counted a level and found a difference.
+    /// The time of the last count of a level that found a difference and did not come from the store's agent.
     case lastCount(LogTime)
 }
 
-/// Where a `StoreRecord` is kept: a kind and two numbers, in an order in which those of a store are
-/// neighbours.
+/// The key of a `StoreRecord`, ordered so that one store's records of the same kind are adjacent.
 public struct StoreRecordKey: Hashable, Comparable, Sendable {
-    /// The kinds; a number is never used again for something else.
+    /// The kinds of record; raw values are stored, so a number must never be reused.
     public enum Kind: UInt8, CaseIterable, Sendable {
         case agent = 1
         case closedEpoch = 2
@@ -37,16 +35,15 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case lastCount = 13
     }
 
-    /// What is kept there.
     public let kind: Kind
-    /// The location in the upper half; an item's key or an epoch in the lower.
+    /// The location's key in the upper 32 bits, and an item's key or an epoch in the lower 32 bits.
     public let place: UInt64
-    /// The sequence of a fact, or 0.
+    /// The sequence number of the fact that the record concerns, or 0.
     public let sequence: UInt64
-    /// The line of the fact, or 0.
+    /// The index of the fact's line that the record concerns, or 0.
     public let line: UInt16
 
-    /// Puts the parts together, for a store that reads them.
+    /// Rebuilds a key from the parts that the database stores.
     public init(kind: Kind, place: UInt64, sequence: UInt64, line: UInt16) {
         self.kind = kind
         self.place = place
@@ -67,29 +64,29 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         self.line = UInt16(clamping: line)
     }
 
-    /// Of the store's agent.
+    /// Returns the key of the record of a store's agent.
     public static func agent(_ location: LocationKey) -> Self { Self(.agent, location, 0) }
-    /// Of an epoch that is over.
+    /// Returns the key of the record of a store's ended epoch.
     public static func closedEpoch(_ location: LocationKey, _ epoch: UInt32) -> Self {
         Self(.closedEpoch, location, epoch)
     }
-    /// Of the rights to an item.
+    /// Returns the key of a store's allotment of an item.
     public static func allotment(_ level: LevelKey) -> Self {
         Self(.allotment, level.location, level.item.rawValue)
     }
-    /// Of one of the last facts.
+    /// Returns the key of the hash and fate of a recent fact.
     public static func fact(_ location: LocationKey, _ epoch: UInt32, _ sequence: UInt64) -> Self {
         Self(.fact, location, epoch, sequence)
     }
-    /// Of a level of which more is promised than there is.
+    /// Returns the key of the conflict about a level at which more units are promised than exist.
     public static func oversold(_ level: LevelKey) -> Self {
         Self(.oversold, level.location, level.item.rawValue)
     }
-    /// Of a level of which less than nothing is on hand.
+    /// Returns the key of the conflict about a level with negative on-hand stock.
     public static func negativeOnHand(_ level: LevelKey) -> Self {
         Self(.negativeOnHand, level.location, level.item.rawValue)
     }
-    /// Of a conflict about a line of a fact.
+    /// Returns the key of the conflict about one line of a fact.
     public static func factConflict(
         _ location: LocationKey,
         _ epoch: UInt32,
@@ -98,25 +95,26 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     ) -> Self {
         Self(.factConflict, location, epoch, sequence, line: line)
     }
-    /// Of the last count of a level.
+    /// Returns the key of the record of when a level was last counted.
     static func lastCount(_ level: LevelKey) -> Self {
         Self(.lastCount, level.location, level.item.rawValue)
     }
 
-    /// Of a level whose count can't be ordered against its movements.
+    /// Returns the key of the conflict about a count that may already include some of the level's movements.
     ///
-    /// It is filed with the conflicts about facts, which clients of every release can read. No fact has sequence 0.
+    /// It uses the kind `factConflict`, which clients of every release can read. It can't collide with a fact's
+    /// conflict, because no fact has sequence number 0.
     package static func countConflict(_ level: LevelKey) -> Self {
         Self(.factConflict, level.location, level.item.rawValue)
     }
 
-    /// Of a price that was changed on both sides.
+    /// Returns the key of the conflict about a price that both the store and the cluster changed.
     public static func editConflict(_ level: LevelKey) -> Self {
         Self(.editConflict, level.location, level.item.rawValue)
     }
-    /// Of a store whose chain forked.
+    /// Returns the key of the conflict about a store whose chain of facts has forked.
     public static func fork(_ location: LocationKey) -> Self { Self(.fork, location, 0) }
-    /// Of a fact that was put aside.
+    /// Returns the key of a quarantined fact.
     public static func quarantined(
         _ location: LocationKey,
         _ epoch: UInt32,
@@ -127,7 +125,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
 
     public var location: LocationKey { LocationKey(UInt32(truncatingIfNeeded: place >> 32)) }
 
-    /// Whether a conflict is kept there.
+    /// Whether the record under this key is a conflict.
     public var isConflict: Bool {
         switch kind {
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
@@ -136,22 +134,21 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         }
     }
 
-    /// By kind, then store, then the rest.
+    /// Orders keys by kind, then by store, and then by the remaining parts.
     public static func < (left: Self, right: Self) -> Bool {
         (left.kind.rawValue, left.place, left.sequence, left.line)
             < (right.kind.rawValue, right.place, right.sequence, right.line)
     }
 }
 
-/// The name of a conflict for people and programs: `kind-place-sequence-line`, in hexadecimal.
+/// Converts a key to and from the public id of a conflict: `kind-place-sequence-line`, in hexadecimal.
 extension StoreRecordKey: LosslessStringConvertible {
-    /// The name.
     public var description: String {
         let rest = [UInt64(kind.rawValue), place, sequence, UInt64(line)]
         return rest.map { String($0, radix: 16) }.joined(separator: "-")
     }
 
-    /// The key that has exactly this name; nil when none has.
+    /// Parses a conflict id, or returns nil unless the text is in exactly the canonical form.
     public init?(_ description: String) {
         let parts = description.split(separator: "-", omittingEmptySubsequences: false)
         let numbers = parts.compactMap { UInt64($0, radix: 16) }

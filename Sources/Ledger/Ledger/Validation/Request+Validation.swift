@@ -1,15 +1,14 @@
 extension Request {
-    /// Every field that breaks a limit or a form, at most `violationsMax`; empty when it may enter
-    /// the log.
+    /// Returns up to `violationsMax` invalid fields; the request may enter the log only if there are none.
     ///
-    /// What depends on the state of the ledger, such as an unknown SKU, is left to apply.
+    /// Checks that depend on the ledger's state, such as for an unknown SKU, happen when the entry is applied.
     public func validate() -> [FieldViolation] {
         var validation = Validation(limit: LedgerLimits.violationsMax)
         validation.check(self)
         return validation.violations
     }
 
-    /// The first violation, for apply: what came round the edge is refused and does no harm.
+    /// Returns the first invalid field, so that the rules can refuse a request that bypassed the API's validation.
     func firstViolation() -> FieldViolation? {
         var validation = Validation(limit: 1)
         validation.check(self)

@@ -60,7 +60,7 @@ extension Validation {
 }
 
 extension Fact {
-    /// Everything that keeps it from being booked at a store; then it is put aside unread.
+    /// Returns the violations that prevent booking the fact at a store; a fact with any is quarantined.
     public func violations(at location: LocationID) -> [FieldViolation] {
         var validation = Validation(limit: LedgerLimits.violationsMax)
         validation.check(self, at: location)

@@ -1,5 +1,5 @@
 extension Validation {
-    /// Where a sale has prices, the money must add up to them.
+    /// Validates a fact's payment; if a sale has prices, the payment must add up to their total.
     mutating func check(_ payment: Payment, of fact: Fact) {
         require(
             [.sell, .returnGoods].contains(fact.command.kind),
@@ -20,7 +20,7 @@ extension Validation {
             )
             for part in parts { check(amount: part.amount, "payment.\(name).amount") }
         }
-        // Only what is within its limits can be added up without overflow.
+        // The sums below are safe from overflow only if all amounts are within their limits.
         guard violations.isEmpty else { return }
         func sum(_ parts: [Payment.Part]) -> Int128 { parts.reduce(0) { $0 + Int128($1.amount) } }
         let change = Int128(payment.change)

@@ -1,8 +1,10 @@
-/// Collects violations; texts are made only for fields that break a rule.
+/// Collects the invalid fields of a request, and builds message strings only for checks that fail.
+///
+/// The descriptions can be stored in the journal as `Refusal.malformed`, so all nodes must produce the same text.
 struct Validation: CommandVisitor {
     let limit: Int
     private(set) var violations: [FieldViolation] = []
-    /// Before every field: which command of a batch.
+    /// The prefix of each field's path, which identifies the current command of a batch.
     private var prefix = ""
 
     init(limit: Int) { self.limit = limit }
@@ -114,7 +116,7 @@ struct Validation: CommandVisitor {
         }
     }
 
-    /// Lines that name an item alone.
+    /// Validates lines that name an item but no location.
     mutating func check(
         items lines: [ItemLine],
         _ field: String,
@@ -176,14 +178,14 @@ struct Validation: CommandVisitor {
 func isControl(_ byte: UInt8) -> Bool { byte < 0x20 || byte == 0x7F }
 
 extension String {
-    /// Three capital letters, as ISO 4217 has them.
+    /// Whether the string has the form of an ISO 4217 code: three capital letters.
     var isCurrency: Bool {
         utf8.count == 3 && utf8.allSatisfy { (0x41...0x5A).contains($0) }
     }
 }
 
 extension Command {
-    /// Lines that the ledger is to place.
+    /// The number of lines for which the ledger must choose a location.
     fileprivate var unplacedCount: Int {
         if case .reserve(let command) = self { command.unplaced.count } else { 0 }
     }

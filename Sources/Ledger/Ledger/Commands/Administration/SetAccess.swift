@@ -1,14 +1,14 @@
 import Bytes
 
-/// Gives a name a role, changes it, or takes everything from it.
+/// Grants a role to a name, changes that role, or revokes all of the name's access.
 public struct SetAccess: Equatable, Sendable {
-    /// Whose access.
+    /// The caller whose access changes.
     public var name: Actor
-    /// Nil: none any more.
+    /// The new role, or nil to revoke all access.
     public var role: AccessRole?
-    /// Of a store: where it may act.
+    /// The locations at which a caller with the `store` role may act.
     public var locations: [LocationID]
-    /// A further token; nil: those that there are.
+    /// The hash of a token to add, or nil to leave the caller's tokens unchanged.
     public var token: TokenDigest?
     public init(
         name: Actor,
@@ -77,9 +77,9 @@ extension SetAccess: LedgerCommand {
 }
 
 extension SetAccess {
-    /// The reason of its journal row.
+    /// The reason code for the command's journal row.
     ///
-    /// These words are stored, so they never change.
+    /// These codes are stored, so they must never change.
     var reason: Reference {
         let word =
             switch role {
@@ -95,6 +95,6 @@ extension SetAccess {
 }
 
 extension AccessRole {
-    /// Whether strangers may have it.
+    /// Whether the role may be granted to anonymous callers.
     fileprivate var isPublic: Bool { self == .channel || self == .reader }
 }

@@ -1,8 +1,8 @@
 import Bytes
 
-/// Chooses how many days are kept in the database; it counts from the next midnight, UTC.
+/// Sets how many days of history the database retains, starting from the next midnight UTC.
 public struct SetRetention: Equatable, Sendable {
-    /// Within ``Retention/days-swift.type.property``; 0: everything from now on.
+    /// The number of days, within ``Retention/days-swift.type.property``, or 0 to retire nothing further.
     public var days: UInt32
 
     public init(days: UInt32) { self.days = days }

@@ -1,19 +1,19 @@
 import Bytes
 
-/// Changes what an item costs, and how it is described, at one location.
+/// Overrides an item's price or attributes at one location.
 public struct SetOffer: Equatable, Sendable {
-    /// The parts of an offer that can be replaced alone.
+    /// The fields of an offer that can be replaced individually.
     public struct Fields: OptionSet, Sendable {
         public let rawValue: UInt8
         public init(rawValue: UInt8) { self.rawValue = rawValue }
-        /// The price with its currency.
+        /// The price together with its currency.
         public static let price = Fields(rawValue: 1)
-        /// The named properties, all of them.
+        /// The whole list of attributes.
         public static let attributes = Fields(rawValue: 2)
         public static let all: Fields = [.price, .attributes]
     }
 
-    /// Its version is of no account.
+    /// The new field values; their `version` is ignored.
     package var values: Offer
     public var sku: SKU {
         get { values.sku }
@@ -23,33 +23,33 @@ public struct SetOffer: Equatable, Sendable {
         get { values.location }
         set { values.location = newValue }
     }
-    /// Nil, when it is to be replaced: the item's own price holds.
+    /// The new price; replacing the price with nil makes the item's own price apply again.
     public var price: Money? {
         get { values.price }
         set { values.price = newValue }
     }
-    /// Empty, when they are to be replaced: the item's own attributes hold.
+    /// The new attributes; replacing them with an empty list makes the item's own attributes apply again.
     public var attributes: [Attribute] {
         get { values.attributes }
         set { values.attributes = newValue }
     }
-    /// The fields to replace; empty: all of them.
+    /// The fields to replace; an empty set replaces all of them.
     public var fields: Fields
-    /// 0: must not exist; nil: whatever is there.
+    /// The version that the offer must have: 0 if it must not exist yet, or nil to skip the check.
     public var expectedVersion: UInt64?
-    /// The price that a store saw when it changed it, maybe long ago.
+    /// The price that the store saw when it made this change, possibly long ago while offline.
     ///
-    /// If it is another by now, the ledger's stands and a conflict keeps both. Nil: the price is set
-    /// whatever it was.
+    /// If the ledger's price has changed since, the ledger keeps its price and opens a conflict that records the
+    /// store's. Nil sets the price unconditionally.
     public var basePrice: BasePrice?
 
-    /// What a price was based on.
+    /// The state of an offer's price that a store saw before changing it.
     public enum BasePrice: Equatable, Sendable {
         /// The offer had no price of its own.
         case nothing
         case price(Money)
 
-        /// The price, if there was one.
+        /// The price, or nil if the offer had none.
         public var money: Money? {
             if case .price(let money) = self { money } else { nil }
         }

@@ -1,32 +1,35 @@
-/// Creates an item, or replaces what is in it, or only some of its fields.
+/// Creates an item, or replaces all or some of its fields.
 @dynamicMemberLookup
 public struct UpsertItem: Equatable, Sendable {
-    /// The parts of an item that can be replaced alone.
+    /// The fields of an item that can be replaced individually.
     public struct Fields: OptionSet, Sendable {
         public let rawValue: UInt8
         public init(rawValue: UInt8) { self.rawValue = rawValue }
         public static let title = Fields(rawValue: 1)
-        /// The named properties, all of them.
+        /// The whole list of attributes.
         public static let attributes = Fields(rawValue: 2)
-        /// The price with its currency.
+        /// The price together with its currency.
         public static let price = Fields(rawValue: 4)
         public static let state = Fields(rawValue: 8)
-        /// The four above, which an edit without a mask always replaces.
+        /// The four original fields, which an edit without a field mask always replaces.
         public static let all: Fields = [.title, .attributes, .price, .state]
         public static let barcodes = Fields(rawValue: 16)
         public static let image = Fields(rawValue: 32)
         public static let cases = Fields(rawValue: 64)
     }
 
-    /// Its version is of no account.
+    /// The new field values; their `version` is ignored.
     package var values: Item
-    /// 0: must not exist; nil: whatever is there.
+    /// The version that the item must have: 0 if it must not exist yet, or nil to skip the check.
     public var expectedVersion: UInt64?
-    /// The fields to replace; empty: `all`, and the others where they have a value.
+    /// The fields to replace.
     ///
-    /// With some, the item must exist.
+    /// An empty set replaces `Fields.all` and any other field that has a value. A non-empty set requires the item to
+    /// exist.
     public var fields: Fields
-    /// The barcodes and cases that `fields` names are added to those that are there; a store may do that.
+    /// Whether the barcodes and cases are added to the item's existing ones instead of replacing them.
+    ///
+    /// The `store` role may send such an edit.
     public var addsCodes = false
     public init(
         sku: SKU,
@@ -51,7 +54,7 @@ public struct UpsertItem: Equatable, Sendable {
         self.fields = fields
     }
 
-    /// The item's fields, as if they were its own.
+    /// Exposes the item's fields as properties of the command.
     public subscript<Value>(dynamicMember path: WritableKeyPath<Item, Value>) -> Value {
         get { values[keyPath: path] }
         set { values[keyPath: path] = newValue }
@@ -66,7 +69,7 @@ extension UpsertItem: LedgerCommand {
         addsCodes ? .shops : max(fieldsVersion, values.sku.featureVersion)
     }
     var reach: Set<CommandReach>? {
-        // Unknown codes turn up at tills, and adding one changes nothing that exists.
+        // Stores may add barcodes, because unknown codes are found at tills and adding one overwrites nothing.
         onlyAddsCodes ? [] : nil
     }
     var namedDocuments: [Document.Name] { [] }

@@ -1,28 +1,27 @@
-/// Creates a location, or replaces what is in it, or only some of its fields.
+/// Creates a location, or replaces all or some of its fields.
 @dynamicMemberLookup
 public struct UpsertLocation: Equatable, Sendable {
-    /// The parts of a location that can be replaced alone.
+    /// The fields of a location that can be replaced individually.
     public struct Fields: OptionSet, Sendable {
         public let rawValue: UInt8
         public init(rawValue: UInt8) { self.rawValue = rawValue }
         public static let name = Fields(rawValue: 1)
         public static let kind = Fields(rawValue: 2)
-        /// When it is tried.
         public static let priority = Fields(rawValue: 4)
-        /// Whether the digital channel may sell its stock.
         public static let sellsOnline = Fields(rawValue: 8)
         public static let state = Fields(rawValue: 16)
         public static let all: Fields = [.name, .kind, .priority, .sellsOnline, .state]
         public static let quantityBound = Fields(rawValue: 32)
     }
 
-    /// Its version is of no account.
+    /// The new field values; their `version` is ignored.
     package var values: Location
-    /// 0: must not exist; nil: whatever is there.
+    /// The version that the location must have: 0 if it must not exist yet, or nil to skip the check.
     public var expectedVersion: UInt64?
-    /// The fields to replace; empty: `all`, and the bound if there is one.
+    /// The fields to replace.
     ///
-    /// With some, the location must exist.
+    /// An empty set replaces `Fields.all`, and the quantity bound if one is given. A non-empty set requires the
+    /// location to exist.
     public var fields: Fields
     public init(
         id: LocationID,
@@ -47,7 +46,7 @@ public struct UpsertLocation: Equatable, Sendable {
         self.fields = fields
     }
 
-    /// The location's fields, as if they were its own.
+    /// Exposes the location's fields as properties of the command.
     public subscript<Value>(dynamicMember path: WritableKeyPath<Location, Value>) -> Value {
         get { values[keyPath: path] }
         set { values[keyPath: path] = newValue }

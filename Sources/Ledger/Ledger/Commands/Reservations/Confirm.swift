@@ -1,11 +1,11 @@
 import Bytes
 
-/// Turns a hold into a promise without an end.
+/// Turns a hold into a confirmed reservation, which doesn't expire.
 public struct Confirm: Equatable, Sendable {
     public var reservation: ReservationID
-    /// The order it is promised to.
+    /// The reference of the order that the stock is reserved for.
     public var order: Reference?
-    /// With one, the ledger gives a number to an order that has none.
+    /// The order's recipient; if this is set and `order` is nil, the ledger generates an order number.
     public var recipient: Recipient?
     public init(reservation: ReservationID, order: Reference? = nil, recipient: Recipient? = nil) {
         self.reservation = reservation

@@ -1,9 +1,9 @@
 import Bytes
 
-/// Moves the expiry of a hold to `ttl` from now.
+/// Changes a hold so that it expires `ttl` after the current log time.
 public struct Extend: Equatable, Sendable {
     public var reservation: ReservationID
-    /// How long from now.
+    /// The hold's new lifetime, counted from the current log time.
     public var ttl: Milliseconds
     public init(reservation: ReservationID, ttl: Milliseconds) {
         self.reservation = reservation

@@ -1,9 +1,9 @@
 import Bytes
 
-/// The goods left: `reserved −= k, on_hand −= k`.
+/// Hands over reserved goods: `reserved −= k, on_hand −= k`.
 public struct Fulfill: Equatable, Sendable {
     public var reservation: ReservationID
-    /// Empty: everything that is open.
+    /// The units to hand over; an empty list means all open units.
     public var lines: [StockLine]
     public init(reservation: ReservationID, lines: [StockLine] = []) {
         self.reservation = reservation

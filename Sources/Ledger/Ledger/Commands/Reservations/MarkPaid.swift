@@ -45,7 +45,7 @@ extension LedgerRules {
         guard let order = try current(id, &state, &changes) else {
             return .refused(.reservationNotFound(id))
         }
-        // The same reference is refused too, so that the journal has one accepted row for each payment.
+        // Even a repeat of the same reference is refused, so that the journal has one accepted row per payment.
         if let earlier = order.payment { return .refused(.alreadyPaid(id, earlier.reference)) }
         switch order.state {
         case .confirmed, .fulfilled: break

@@ -1,11 +1,11 @@
 import Bytes
 
-/// Gives stock back: `reserved −= k`.
+/// Makes reserved stock available again: `reserved −= k`.
 public struct Release: Equatable, Sendable {
     public var reservation: ReservationID
-    /// Empty: everything that is open.
+    /// The units to release; an empty list means all open units.
     public var lines: [StockLine]
-    /// Why, as a code.
+    /// The reason code for the journal.
     public var reason: Reference?
     public init(reservation: ReservationID, lines: [StockLine] = [], reason: Reference? = nil) {
         self.reservation = reservation

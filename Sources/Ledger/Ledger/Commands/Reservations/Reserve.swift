@@ -1,20 +1,21 @@
 import Bytes
 
-/// Takes a hold on all lines, or on none.
+/// Takes a hold atomically: either every line is reserved, or none is.
 public struct Reserve: Equatable, Sendable {
     public var reservation: ReservationID
     public var owner: Owner
     public var lines: [StockLine]
-    /// How long from now.
+    /// The hold's lifetime, counted from the current log time.
     public var ttl: Milliseconds
-    /// Released in the same step, so that nobody is blocked by a hold of their own.
+    /// An earlier hold to release in the same step, so that the owner's old hold doesn't block the new one.
     public var replaces: ReservationID?
-    /// Lines whose location the ledger chooses, among ACTIVE ones that sell online, by priority.
+    /// Lines without a location; the ledger chooses among the ACTIVE locations that sell online, by priority.
     public var unplaced: [ItemLine]
-    /// How it chooses.
+    /// The strategy for choosing the locations of the `unplaced` lines.
     public var placement: Placement
-    /// For the digital channel: at named locations too safety stock is kept back, and there is nothing at
-    /// one that doesn't sell online, as it always is for unplaced lines.
+    /// Whether the digital channel's limits also apply to `lines`, as they always do to `unplaced`.
+    ///
+    /// Safety stock is then excluded, and a location that doesn't sell online counts as having no stock.
     public var online: Bool
     public init(
         reservation: ReservationID,
@@ -37,11 +38,11 @@ public struct Reserve: Equatable, Sendable {
     }
 }
 
-/// How the ledger chooses locations for lines that name none.
+/// The strategy by which the ledger chooses locations for order lines that name none.
 public enum Placement: UInt8, Sendable {
-    /// One location for all of them together.
+    /// Takes all lines from a single location.
     case whole = 1
-    /// Line by line, a line's units from several locations if need be.
+    /// Places each line separately, and splits it across several locations if necessary.
     case split = 2
 }
 
@@ -61,7 +62,7 @@ extension Reserve: LedgerCommand {
     var hasOptions: Bool { online || placement != .whole || !unplaced.isEmpty }
 
     static func allows(_ move: Movement) -> Bool {
-        // A replaced hold may give back more than the new one takes.
+        // The change may be negative, because a replaced hold can release more than the new hold takes.
         move.isOfPromises && move.onHand == 0 && move.promised != 0
     }
 
@@ -80,7 +81,7 @@ extension Reserve: LedgerCommand {
     }
 
     func write(to bytes: inout [UInt8]) {
-        // Only what is used is captured: the closures would copy the whole command.
+        // Capture only the fields that are used, or the closures would copy the whole command.
         bytes.append(addingCapacity: FieldBytes.identifier + FieldBytes.owner) {
             [reservation, owner] in
             $0.append(identifier: reservation)

@@ -1,13 +1,13 @@
 import Bytes
 
-/// A correction with a reason: `on_hand += Δ`, where Δ ≠ 0 may be negative.
+/// Corrects on-hand stock, with a reason: `on_hand += Δ`, where Δ is positive or negative.
 public struct Adjust: Equatable, Sendable {
     public var lines: [StockLine]
-    /// Why, as a code.
+    /// The reason code for the journal.
     public var reason: Reference?
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
-    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    /// Confirms that the quantities are intended, even if they exceed ``Location/quantityBound``.
     public var really: Bool
     public init(
         lines: [StockLine],

@@ -1,12 +1,12 @@
 import Bytes
 
-/// A stock-take: `on_hand += counted − book`, so that sales made since counting began stay counted.
+/// Records a stock-take: `on_hand += counted − book`, which preserves the sales made since counting began.
 public struct Count: Equatable, Sendable {
-    /// One per (sku, location).
+    /// The counted quantities, with at most one line per SKU and location.
     public var lines: [CountLine]
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
-    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    /// Confirms that the quantities are intended, even if they exceed ``Location/quantityBound``.
     public var really: Bool
     public init(lines: [CountLine], document: Reference? = nil, really: Bool = false) {
         self.really = really
@@ -15,15 +15,15 @@ public struct Count: Equatable, Sendable {
     }
 }
 
-/// What was counted of one item at one location.
+/// The result of counting one item at one location.
 public struct CountLine: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
-    /// How many units are there.
+    /// The number of units that were found.
     public var counted: Quantity
-    /// What was shown as on hand when counting began.
+    /// The on-hand quantity that the system showed when counting began.
     public var book: Quantity
-    /// The level's version when counting began; nil: apply the difference whatever happened since.
+    /// The level's version when counting began; the line is skipped if it has changed, and nil disables that check.
     public var bookVersion: UInt64?
     public init(
         sku: SKU,
@@ -73,7 +73,7 @@ extension Count: FactCommand {
                 "lines[\(index)].book",
                 "must be at most \(LedgerLimits.bucketMax) up or down"
             )
-            // Two counts of one level would each be held against the whole book value.
+            // Two counts of the same level would each subtract the whole book quantity, so duplicates are invalid.
             let isNew = names.insert(LineName(sku: line.sku, location: line.location)).inserted
             validation.require(isNew, "lines[\(index)]", "must not come twice")
         }

@@ -1,11 +1,11 @@
 import Bytes
 
-/// Units that are there but damaged or on hold: `unavailable += Δ`, where Δ ≠ 0 may be negative.
+/// Marks on-hand units as unsellable, for example when damaged, or reverses that: `unavailable += Δ`.
 public struct MarkUnavailable: Equatable, Sendable {
     public var lines: [StockLine]
-    /// Why, as a code.
+    /// The reason code for the journal.
     public var reason: Reference?
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
     public init(lines: [StockLine], reason: Reference?, document: Reference? = nil) {
         self.lines = lines

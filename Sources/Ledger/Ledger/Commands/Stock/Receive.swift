@@ -1,11 +1,11 @@
 import Bytes
 
-/// Goods arrived: `on_hand += q` for each line.
+/// Records a delivery of goods: `on_hand += q` for each line.
 public struct Receive: Equatable, Sendable {
     public var lines: [StockLine]
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
-    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    /// Confirms that the quantities are intended, even if they exceed ``Location/quantityBound``.
     public var really: Bool
     public init(lines: [StockLine], document: Reference? = nil, really: Bool = false) {
         self.really = really

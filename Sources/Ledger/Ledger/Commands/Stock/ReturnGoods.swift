@@ -1,31 +1,28 @@
 import Bytes
 
-/// What was sold came back: `on_hand += q`, and `unavailable += q` when it is damaged.
+/// Records a customer's return: `on_hand += q`, and also `unavailable += q` if the goods are damaged.
 ///
-/// Each line names what it undoes, so that nothing is restocked twice.
+/// Each line is matched against the original sale or reservation, so that no unit is restocked twice.
 public struct ReturnGoods: Equatable, Sendable {
-    /// What the goods were sold by.
+    /// The sale or reservation through which the returned goods were sold.
     public enum Origin: Equatable, Sendable {
         case sale(SaleID)
         case reservation(ReservationID)
     }
 
-    /// In what condition they came back.
+    /// The condition of returned goods.
     public enum Disposition: UInt8, Sendable {
-        /// Fit to be sold again.
+        /// The goods can be sold again.
         case restock = 1
         case damaged = 2
     }
 
-    /// What the goods were sold by.
     public var origin: Origin
-    /// What came back, and where.
     public var lines: [ReturnLine]
-    /// In what condition.
     public var disposition: Disposition
-    /// Why, as a code.
+    /// The reason code for the journal.
     public var reason: Reference?
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
     public init(
         origin: Origin,
@@ -42,13 +39,13 @@ public struct ReturnGoods: Equatable, Sendable {
     }
 }
 
-/// Units that came back.
+/// The returned units of one item.
 public struct ReturnLine: Equatable, Sendable {
     public var sku: SKU
-    /// Where they had been sold.
+    /// The location that sold the units.
     public var soldAt: LocationID
     public var quantity: Quantity
-    /// Where they came back; nil: where they had been sold.
+    /// The location that took the units back, or nil if it is `soldAt`.
     public var location: LocationID?
     public init(sku: SKU, soldAt: LocationID, quantity: Quantity, location: LocationID? = nil) {
         self.sku = sku

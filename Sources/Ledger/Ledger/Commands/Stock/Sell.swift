@@ -1,11 +1,13 @@
 import Bytes
 
-/// The decrement of a connected till: all lines or none.
+/// Records a sale by a till that is online: either every line is sold, or none is.
 public struct Sell: Equatable, Sendable {
     public var lines: [StockLine]
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
-    /// Names the sale for what may come back; nil: the request's id, in a batch with `#` and the index.
+    /// The id by which returns refer to the sale.
+    ///
+    /// The default is the request id, followed in a batch by `#` and the command's index.
     public var sale: SaleID?
     public init(lines: [StockLine], document: Reference? = nil, sale: SaleID? = nil) {
         self.lines = lines

@@ -1,14 +1,14 @@
 import Bytes
 
-/// Changes how much of a level may be promised.
+/// Sets a level's safety stock and backorder limit, which control how many units may be promised.
 public struct SetStockPolicy: Equatable, Sendable {
     public var sku: SKU
     public var location: LocationID
-    /// Kept back from the digital channel; nil: as it is.
+    /// The number of units withheld from the digital channel, or nil to leave it unchanged.
     public var safetyStock: Quantity?
-    /// How far below zero promises may take what is available; nil: as it is.
+    /// The number of units that may be promised beyond the available stock, or nil to leave it unchanged.
     public var backorderLimit: Quantity?
-    /// The version of the level that this was decided on; nil: whatever is there.
+    /// The version that the level must have, or nil to skip the check.
     public var expectedVersion: UInt64?
     public init(
         sku: SKU,

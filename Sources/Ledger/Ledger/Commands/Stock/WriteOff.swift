@@ -1,11 +1,11 @@
 import Bytes
 
-/// Unavailable units are gone for good: `unavailable −= q, on_hand −= q`.
+/// Permanently removes unavailable units from stock: `unavailable −= q, on_hand −= q`.
 public struct WriteOff: Equatable, Sendable {
     public var lines: [StockLine]
-    /// Why, as a code.
+    /// The reason code for the journal.
     public var reason: Reference?
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
     public init(lines: [StockLine], reason: Reference?, document: Reference? = nil) {
         self.lines = lines

@@ -5,13 +5,13 @@ import Bytes
 /// The agent counts as connected again as soon as it reports that it has sent all its facts.
 public struct DisconnectStore: Equatable, Sendable {
     package var location: LocationID
-    /// The version of the agent that was found silent.
+    /// The version that the agent's record had when the agent timed out.
     ///
-    /// If it has changed since, the command is refused.
+    /// The command is refused if the version has changed since.
     package var expectedVersion: UInt64
-    /// The time up to which the store's sales are in the ledger.
+    /// The time up to which all of the store's sales are in the ledger.
     ///
-    /// Nodes know it from heartbeats, which aren't logged.
+    /// Nodes learn this time from the agent's heartbeats, which aren't written to the log.
     package var knownThrough: LogTime
 
     package init(location: LocationID, expectedVersion: UInt64, knownThrough: LogTime) {

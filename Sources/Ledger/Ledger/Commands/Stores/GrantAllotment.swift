@@ -1,11 +1,11 @@
 import Bytes
 
-/// Asks for rights to sell without asking; less may be granted than was asked for.
+/// Requests units that a store's agent may sell without contacting the cluster; the ledger may grant fewer.
 public struct GrantAllotment: Equatable, Sendable {
     public var location: LocationID
-    /// The epoch of the agent that asks.
+    /// The current epoch of the requesting agent.
     public var epoch: UInt32
-    /// Each item once.
+    /// The requested units, with at most one line per item.
     public var lines: [ItemLine]
     public init(location: LocationID, epoch: UInt32, lines: [ItemLine]) {
         self.location = location

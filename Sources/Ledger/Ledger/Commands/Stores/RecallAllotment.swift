@@ -1,9 +1,9 @@
 import Bytes
 
-/// Asks an agent to give rights back, when it is heard of next.
+/// Asks a store's agent to return allotted units the next time that it is in contact with the cluster.
 public struct RecallAllotment: Equatable, Sendable {
     public var location: LocationID
-    /// Each item once.
+    /// The units to return, with at most one line per item.
     public var lines: [ItemLine]
     public init(location: LocationID, lines: [ItemLine]) {
         self.location = location

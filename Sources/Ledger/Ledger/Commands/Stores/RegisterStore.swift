@@ -1,13 +1,13 @@
 import Bytes
 
-/// Makes a store's agent known, renews what is known of it, or lets another take over.
+/// Registers a store's agent, renews its registration, or lets a new agent take over the store.
 public struct RegisterStore: Equatable, Sendable {
     public var location: LocationID
-    /// The agent's database, by the name that was minted with it.
+    /// The unique id that was generated when the agent's database was created.
     public var instance: Reference
-    /// Whether another agent than the one that is known may take over: an operator's word.
+    /// Whether an operator allows this agent to replace a different agent that is registered for the store.
     public var takeover: Bool
-    /// Nil: as they are, or the usual ones.
+    /// The new settings, or nil to keep the current ones (the defaults for a new store).
     public var settings: StoreSettings?
     public init(
         location: LocationID,

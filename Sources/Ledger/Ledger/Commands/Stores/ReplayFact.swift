@@ -1,13 +1,13 @@
 import Bytes
 
-/// Settles a fact that was put aside, now that it can be read.
+/// Books a quarantined fact that has become readable, or discards it.
 public struct ReplayFact: Equatable, Sendable {
     public var mark: FactMark
-    /// The link: that of the fact that was put aside.
+    /// The chain hash of the quarantined fact.
     public var hash: FactHash
-    /// What its payload says, as the node read it that took the command in; nil: drop the fact.
+    /// The fact as decoded by the node that received this command, or nil to discard the fact.
     public var fact: Fact?
-    /// Why.
+    /// The reason code for the journal.
     public var reason: Reference?
     public init(mark: FactMark, hash: FactHash, fact: Fact?, reason: Reference?) {
         self.mark = mark

@@ -1,19 +1,18 @@
 import Bytes
 
-/// A person's word on a conflict.
+/// Closes a conflict according to a person's decision.
 public struct ResolveConflict: Equatable, Sendable {
-    /// What is done with what waits.
+    /// The ways in which a person can resolve a conflict.
     public enum Decision: UInt8, Sendable {
-        /// Nothing: what the ledger has, stands.
+        /// Closes the conflict and leaves the ledger's stock and prices unchanged.
         case dismiss = 1
-        /// The units are booked, or the store's price is taken.
+        /// Books the conflict's pending units, or adopts the store's price.
         case apply = 2
     }
 
     public var conflict: StoreRecordKey
-    /// What is done.
     public var decision: Decision
-    /// Why.
+    /// The reason code for the journal.
     public var reason: Reference?
     public init(conflict: StoreRecordKey, decision: Decision, reason: Reference?) {
         self.conflict = conflict

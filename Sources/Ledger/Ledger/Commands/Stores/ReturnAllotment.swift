@@ -1,8 +1,8 @@
 import Bytes
 
-/// Units of its allotment that an agent gives back.
+/// Returns unused units of a store's allotment to the cluster.
 public struct ReturnAllotment: Equatable, Sendable {
-    /// Each item once.
+    /// The returned units, with at most one line per item.
     public var lines: [StockLine]
     public init(lines: [StockLine]) { self.lines = lines }
 }

@@ -1,16 +1,17 @@
 import Bytes
 
-/// Takes rights from an agent that can't be asked: an admin's word, since it may have used them.
+/// Takes back the allotments of an unreachable agent.
 ///
-/// Naming the current epoch ends it; the rights of ended epochs to the items named are made
-/// available. Naming an ended one only does the second.
+/// Only an admin may do this, because the agent may already have sold the units.
+/// If `epoch` is the current epoch, that epoch ends. In either case, the units of the listed items that were allotted
+/// in ended epochs become available.
 public struct RevokeAllotment: Equatable, Sendable {
     public var location: LocationID
-    /// The last epoch whose rights are revoked.
+    /// The last epoch whose allotments are revoked.
     public var epoch: UInt32
-    /// Whose rights are freed; may be empty.
+    /// The items whose allotted units become available; the list may be empty.
     public var skus: [SKU]
-    /// Why.
+    /// The reason code for the journal.
     public var reason: Reference?
     public init(location: LocationID, epoch: UInt32, skus: [SKU], reason: Reference?) {
         self.location = location

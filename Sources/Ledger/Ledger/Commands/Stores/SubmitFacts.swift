@@ -1,20 +1,21 @@
 import Bytes
 
-/// What happened at a store, in its order: each fact is taken in exactly once.
+/// Reports a store's facts in order; the ledger accepts each fact exactly once.
 public struct SubmitFacts: Equatable, Sendable {
     public var location: LocationID
     /// The epoch that the ledger gave the agent.
     public var epoch: UInt32
-    /// The sequence of the first fact; without facts, that of the next one to come.
+    /// The sequence number of the first fact, or of the agent's next fact if `facts` is empty.
     public var firstSequence: UInt64
-    /// The link before the first fact.
+    /// The chain hash of the fact that precedes `firstSequence`.
     public var previousHash: FactHash
-    /// In order, without a gap; empty: only says how things stand.
+    /// Consecutive facts, oldest first; an empty list only reports the agent's position in its chain.
     public var facts: [SubmittedFact]
-    /// When the agent has nothing more to tell: the log time of the last answer that it had before it
-    /// looked.
+    /// The log time up to which the store's facts are complete, or nil if the agent has more to send.
+    ///
+    /// It is the time of the last answer that the agent received before it found no further facts.
     public var completeThrough: LogTime?
-    /// Facts of an epoch that is over, from a disk that was thought lost: all are put aside.
+    /// Whether the facts belong to an ended epoch and come from a recovered disk, in which case all are quarantined.
     public var isSalvage: Bool
     public init(
         location: LocationID,

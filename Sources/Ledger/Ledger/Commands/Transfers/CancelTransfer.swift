@@ -1,9 +1,9 @@
 import Bytes
 
-/// Ends a transfer; what is in transit goes back to the source.
+/// Cancels a transfer, and returns any goods in transit to the source location.
 public struct CancelTransfer: Equatable, Sendable {
     public var transfer: TransferID
-    /// Why, as a code.
+    /// The reason code for the journal.
     public var reason: Reference?
     public init(transfer: TransferID, reason: Reference? = nil) {
         self.transfer = transfer

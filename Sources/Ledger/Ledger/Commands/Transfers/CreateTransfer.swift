@@ -1,16 +1,16 @@
 import Bytes
 
-/// Plans to move goods; no stock moves yet.
+/// Creates a draft transfer between two locations, without moving any stock yet.
 public struct CreateTransfer: Equatable, Sendable {
-    /// The identity that the client chose.
+    /// The identifier that the client chose.
     public var transfer: TransferID
-    /// Where the goods are.
+    /// The source location.
     public var from: LocationID
-    /// Where they are to be.
+    /// The destination location.
     public var to: LocationID
-    /// What and how many.
+    /// The items and quantities to move.
     public var lines: [ItemLine]
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
     public init(
         transfer: TransferID,

@@ -1,11 +1,13 @@
 import Bytes
 
-/// Goods arrived: `incoming −=` all three, `on_hand += ok + rejected`, `unavailable += rejected`.
+/// Records the arrival of a transfer's goods.
+///
+/// The effect is `incoming −= ok + rejected + lost`, `on_hand += ok + rejected` and `unavailable += rejected`.
 public struct ReceiveTransfer: Equatable, Sendable {
     public var transfer: TransferID
-    /// Empty: everything in transit arrived, fit to be sold.
+    /// The units that arrived or were lost; an empty list means that everything in transit arrived undamaged.
     public var lines: [ArrivalLine]
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
     public init(transfer: TransferID, lines: [ArrivalLine] = [], document: Reference? = nil) {
         self.transfer = transfer
@@ -14,14 +16,14 @@ public struct ReceiveTransfer: Equatable, Sendable {
     }
 }
 
-/// What became of goods in transit.
+/// The numbers of units of one item in transit that arrived intact, arrived damaged or were lost.
 public struct ArrivalLine: Equatable, Sendable {
     public var sku: SKU
-    /// Arrived and fit to be sold.
+    /// The number of units that arrived in sellable condition.
     public var ok: Quantity
-    /// Arrived damaged.
+    /// The number of units that arrived damaged.
     public var rejected: Quantity
-    /// Never to arrive.
+    /// The number of units that were lost in transit.
     public var lost: Quantity
     public init(sku: SKU, ok: Quantity, rejected: Quantity = 0, lost: Quantity = 0) {
         self.sku = sku

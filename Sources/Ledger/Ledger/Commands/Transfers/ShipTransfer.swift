@@ -1,11 +1,11 @@
 import Bytes
 
-/// Goods left the source: `on_hand −= k` there, `incoming += k` at the destination.
+/// Ships a transfer's goods: `on_hand −= k` at the source, and `incoming += k` at the destination.
 public struct ShipTransfer: Equatable, Sendable {
     public var transfer: TransferID
-    /// Empty: everything that has not been shipped.
+    /// The units to ship; an empty list means all units that have not been shipped yet.
     public var lines: [ItemLine]
-    /// A document elsewhere that it belongs to.
+    /// A reference to a related document in another system.
     public var document: Reference?
     public init(transfer: TransferID, lines: [ItemLine] = [], document: Reference? = nil) {
         self.transfer = transfer

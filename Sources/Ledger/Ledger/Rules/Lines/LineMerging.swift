@@ -1,4 +1,4 @@
-/// One (sku, location) of a command, with the sum of its lines.
+/// The total of all of a command's lines for one SKU and location.
 struct MergedLine {
     let sku: SKU
     let location: LocationID
@@ -6,29 +6,28 @@ struct MergedLine {
     var quantity: Quantity
 }
 
-/// What is to be done to the levels that lines name; decides which states of a place allow it.
+/// The operation that a command performs on its lines, which decides the location states that allow it.
 enum LinePurpose {
-    /// Promise what is there: only at an ACTIVE location, since a DRAINING one takes no new holds.
+    /// Reserves stock, which only an ACTIVE location allows, because a DRAINING one takes no new holds.
     case promise
-    /// Sell or ship what is there: not at a CLOSED location.
+    /// Sells or ships stock, which any location allows unless it is CLOSED.
     case take
-    /// Bring goods in: only at an ACTIVE location, since a DRAINING one is being emptied.
+    /// Receives goods, which only an ACTIVE location allows, because a DRAINING one is being emptied.
     case bring
-    /// Correct the figure: not at a CLOSED location.
+    /// Corrects a quantity, which any location allows unless it is CLOSED.
     case correct
-    /// Book what has happened: anywhere.
+    /// Books something that has already happened, which every location allows.
     case record
 }
 
-/// Lines that are known and merged, or the first reason why not.
+/// A command's lines after they were looked up and merged, or the first refusal that this found.
 enum LineResolution {
     case merged([MergedLine])
     case refused(Refusal)
 }
 
 extension LedgerRules {
-    /// Finds the level of every line and merges lines of the same (sku, location), so that the same
-    /// unit is never counted twice.
+    /// Looks up each line's level and merges lines with the same SKU and location, so that no unit is promised twice.
     static func resolve<State: LedgerRows>(
         _ lines: [StockLine],
         to purpose: LinePurpose,
@@ -54,7 +53,7 @@ extension LedgerRules {
                 return .refused(refusal)
             }
             if let slot = table.slot(of: found.key, in: merged, by: { $0.key }) {
-                // At most `linesMax` quantities of at most `quantityMax`: no overflow.
+                // The sum can't overflow: there are at most `linesMax` lines of at most `quantityMax` units.
                 merged[slot].quantity += line.quantity
             } else {
                 merged.append(found)
@@ -63,7 +62,7 @@ extension LedgerRules {
         return .merged(merged)
     }
 
-    /// Why the state of the location or of the item forbids it.
+    /// Returns a refusal if the state of the line's location or item forbids `purpose`.
     static func unusable<State: LedgerRows>(
         _ line: MergedLine,
         to purpose: LinePurpose,
@@ -79,7 +78,7 @@ extension LedgerRules {
         return try state.itemState(line.key.item) == .archived ? .itemArchived(line.sku) : nil
     }
 
-    /// The level of a line that a reservation took, so its item and location are known.
+    /// Returns the level key of a reservation's line, whose item and location must exist.
     static func levelKey<State: LedgerRows>(
         _ line: ReservationLine,
         _ state: inout State
@@ -87,7 +86,7 @@ extension LedgerRules {
         try levelKey(line.sku, line.location, &state)
     }
 
-    /// The item and the location of a level that exists.
+    /// Returns the SKU and the location id of an existing level.
     static func names<State: LedgerRows>(
         of key: LevelKey,
         _ state: inout State
@@ -98,7 +97,7 @@ extension LedgerRules {
         return (sku, location)
     }
 
-    /// The level of an item at a location that are known.
+    /// Returns the level key of an item and a location that must both exist.
     static func levelKey<State: LedgerRows>(
         _ sku: SKU,
         _ location: LocationID,

@@ -1,11 +1,11 @@
-/// What a Fulfill or a Release takes from each line of a reservation, or why it can't.
+/// The units that a `Fulfill` or `Release` takes from each line of a reservation, or the command's refusal.
 enum OpenLines {
-    /// The reservation as it is, and a quantity for each of its lines, in their order.
+    /// The current reservation, and the quantity to take from each of its lines.
     case taken(Reservation, [Quantity])
     case refused(Refusal)
 }
 
-/// What a line is about, by text.
+/// The SKU and location that identify a line.
 struct LineName: Hashable, SlotKey {
     let sku: SKU
     let location: LocationID
@@ -13,8 +13,7 @@ struct LineName: Hashable, SlotKey {
     var slotHash: Int { hashValue }
 }
 
-/// The lines of a command, added up by name: for the names that are known first, in their order, then
-/// for all others.
+/// Sums a command's lines by SKU and location; the `known` pairs come first, in their order, and then any others.
 struct LineSums {
     private(set) var names: [LineName]
     private(set) var quantities: [Quantity]
@@ -34,7 +33,7 @@ struct LineSums {
         }
     }
 
-    /// The sums that are more than is left; of an unknown name nothing is left.
+    /// Returns the sums that exceed the matching quantity in `left`, which is 0 for a line that was not known.
     func excesses(over left: [Quantity]) -> [Shortage] {
         quantities.indices.compactMap { slot in
             let available = slot < left.count ? left[slot] : 0
@@ -50,7 +49,7 @@ struct LineSums {
 }
 
 extension LedgerRules {
-    /// Matches the lines of a command with those of the reservation; no lines mean all that is open.
+    /// Matches a command's lines with a reservation's open units; an empty list selects all open units.
     static func openLines<State: LedgerRows>(
         _ lines: [StockLine],
         of id: ReservationID,
@@ -69,7 +68,7 @@ extension LedgerRules {
         return match(lines, with: reservation)
     }
 
-    /// Sums the lines asked for by name; a name that the reservation doesn't have is open by 0.
+    /// Sums the requested lines and checks them against the open units; a line not in the reservation has none.
     private static func match(_ lines: [StockLine], with reservation: Reservation) -> OpenLines {
         let names = reservation.lines.map { LineName(sku: $0.sku, location: $0.location) }
         let sums = LineSums(lines, known: names)

@@ -1,10 +1,9 @@
-/// A location's bound on what one line may change, which keeps a barcode from being booked as a quantity.
+/// Checks a location's quantity bound, which catches a barcode that was scanned into a quantity field.
 ///
-/// It holds for the commands that neither stock nor a document limits, and never for facts.
+/// The bound applies only to commands whose quantities neither stock nor a document limits, and never to facts.
 extension Command {
-    /// The refusal of the first line beyond its location's bound, of which 0 is none.
-    ///
-    /// - Precondition: The command is valid.
+    /// Returns the refusal for the first line that exceeds its location's bound; a bound of 0 means no limit.
+    /// - Precondition: The command has passed validation.
     package func unusualQuantity<Failure>(
         _ bound: (LocationID) throws(Failure) -> Int32
     ) throws(Failure) -> Refusal? {

@@ -1,15 +1,15 @@
-/// Finds elements of a growing array by a key, without a cost for the short arrays that are usual.
+/// A hash index into an append-only array, which allocates nothing while the array is short.
 ///
-/// The array only grows, its keys are unique, and the same array is passed every time.
+/// The caller must pass the same array every time, and the array's keys must be unique.
 struct SlotTable<Key: SlotKey> {
-    /// Up to here a scan is faster than a table.
+    /// The array length up to which a linear search is faster than a hash table.
     private static var scanMax: Int { 64 }
 
-    /// Open addressing, half empty at least: an element's index plus one, at its key's home or behind it with no gap in between.
+    /// A linear-probing table that is at most half full; each bucket holds an element's index plus one, or 0 if empty.
     private var buckets: [UInt32] = []
     private var count = 0
 
-    /// The index of the element with this key.
+    /// Returns the index of the element with this key, or nil if there is none.
     mutating func slot<Element>(
         of key: Key,
         in elements: [Element],
@@ -32,7 +32,7 @@ struct SlotTable<Key: SlotKey> {
         return found == 0 ? nil : Int(found) - 1
     }
 
-    /// The first place from the key's home on that is free, or has a slot that matches.
+    /// Probes from the key's hash, and returns the first bucket that is empty or whose element matches.
     private func bucket(of key: Key, matches: (_ slot: Int) -> Bool) -> Int {
         let mask = buckets.count - 1
         var bucket = key.slotHash & mask
@@ -43,14 +43,14 @@ struct SlotTable<Key: SlotKey> {
     }
 }
 
-/// What a ``SlotTable`` finds elements by.
+/// A key by which a ``SlotTable`` can look up elements.
 protocol SlotKey: Equatable {
-    /// Its lowest bits count.
+    /// The key's hash, of which the table uses the lowest bits.
     var slotHash: Int { get }
 }
 
 extension LevelKey: SlotKey {
-    /// The ledger gives these numbers out, so they need none of the standard hasher's costly care.
+    /// A cheap hash, which is safe because the ledger assigns these keys and clients can't choose them.
     var slotHash: Int {
         var hash = MixHash()
         hash.add(rawValue)

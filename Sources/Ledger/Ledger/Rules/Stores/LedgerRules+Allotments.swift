@@ -1,5 +1,6 @@
-/// Rights of stores to sell without asking. Units move between them and everybody else's only here and
-/// with facts.
+/// The rules that grant, recall and revoke allotments.
+///
+/// Only these rules and the booking of facts move units into or out of an agent's allotment.
 extension LedgerRules {
     private enum FoundAgent {
         case found(StoreAgent, LocationKey)
@@ -19,8 +20,7 @@ extension LedgerRules {
         return .found(agent, key)
     }
 
-    /// Grants as much of each line as is available and as the store's share allows; nothing at all is
-    /// a refusal.
+    /// Grants as much of each line as availability and the store's share allow, and refuses only if that is nothing.
     static func grant<State: LedgerRows>(
         _ command: GrantAllotment,
         _ origin: CommandOrigin,
@@ -74,7 +74,7 @@ extension LedgerRules {
         return .allotments(epoch: agent.epoch, views)
     }
 
-    /// Notes what the ledger would like to have back; the agent gives it back with a fact.
+    /// Records the units that the cluster wants back; the agent later returns them in a fact.
     static func recall<State: LedgerRows>(
         _ command: RecallAllotment,
         _ state: inout State
@@ -103,7 +103,7 @@ extension LedgerRules {
         return .allotments(epoch: agent.epoch, views)
     }
 
-    /// Ends the current epoch, if it is the one that is named, and frees the rights of ended ones.
+    /// Ends the store's current epoch if the command names it, and frees the allotments of ended epochs.
     static func revoke<State: LedgerRows>(
         _ command: RevokeAllotment,
         _ state: inout State,
@@ -132,7 +132,7 @@ extension LedgerRules {
             guard agent.epoch < LedgerLimits.epochMax else {
                 return .refused(.storeFrozen(command.location))
             }
-            // The same agent goes on in the next epoch where it was; only its rights are gone.
+            // The same agent continues its chain of facts in the next epoch, and loses only its allotments.
             closeEpoch(agent, key, &state)
             agent.epoch += 1
             changes.stores.append(key)
@@ -155,7 +155,7 @@ extension LedgerRules {
         return .allotments(epoch: agent.epoch, views)
     }
 
-    /// A count has settled what an agent of an earlier epoch may have sold: its rights are free.
+    /// Frees the allotments of ended epochs after a count, which reflects any sales that those agents made.
     static func freeFrozen<State: LedgerRows>(
         _ key: LevelKey,
         _ slot: Int,
@@ -175,7 +175,7 @@ extension LedgerRules {
 }
 
 extension StockLevel {
-    /// How many of so many units can be allotted: what is available, within the share of the store.
+    /// Returns how many of the requested units can be allotted, given the available stock and the store's share.
     func grantable(_ requested: Quantity, _ settings: StoreSettings) -> Quantity {
         max(0, min(requested, available, settings.allotmentMax(onHand: onHand) - allotted))
     }

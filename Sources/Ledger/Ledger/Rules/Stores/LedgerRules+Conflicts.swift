@@ -1,6 +1,6 @@
-/// What late facts leave behind, and how it ends.
+/// The rules that open, update and resolve the conflicts that late facts cause.
 extension LedgerRules {
-    /// Opens, updates or ends the conflicts of a level, so that one is open exactly where it is so.
+    /// Opens, updates or closes a level's oversold and negative-stock conflicts to match its new quantities.
     static func noteConflicts<State: LedgerRows>(
         _ movement: Movement,
         _ before: StockLevel,
@@ -41,7 +41,7 @@ extension LedgerRules {
         )
     }
 
-    /// A conflict about a level that opens with this entry.
+    /// Creates a conflict about a level, with the current entry's position and time.
     static func conflict<State: LedgerRows>(
         _ kind: Conflict.Kind,
         _ quantity: Quantity,
@@ -61,17 +61,16 @@ extension LedgerRules {
         )
     }
 
-    /// The number of units by which the promises at a level exceed its stock.
+    /// The number of units by which the reservations and allotments at a level exceed its stock.
     typealias Shortfall = (level: LevelKey, units: Quantity)
 
-    /// The holds to be released so that no more is promised than there is: the newest first, as many
-    /// as it takes.
+    /// Chooses the holds to release, newest first, until the shortfalls are covered or the limit is reached.
     static func holdsToRelease<State: LedgerRows>(
         _ shortfalls: [Shortfall],
         _ state: inout State
     ) throws(State.Failure) -> [Reservation] {
         var chosen: [Reservation] = []
-        // What an earlier level's cures give back at a later one counts.
+        // A hold that is released for one level also frees units at its other levels, so track those too.
         var givenBack: [LevelKey: Quantity] = [:]
         for (key, shortfall) in shortfalls {
             let level = try state.level(key)
@@ -80,7 +79,7 @@ extension LedgerRules {
                     && chosen.count < LedgerLimits.curedHoldsMax
             }
             guard isWanting, level.reserved > 0 else { continue }
-            // Each gives a unit at least, also one that is chosen already.
+            // Each hold frees at least one unit, even if it was already chosen, so `shortfall` holds are enough.
             let limit = min(Int(shortfall), LedgerLimits.curedHoldsMax)
             for promise in try promises(at: key, in: .held, limit: limit, &state) {
                 guard isWanting else { break }
@@ -94,7 +93,7 @@ extension LedgerRules {
         return chosen
     }
 
-    /// Releases holds, each with its row, and names in the conflicts what is still at risk.
+    /// Releases and journals each hold, then lists the reservations that are still at risk in the levels' conflicts.
     static func cure<State: LedgerRows>(
         _ holds: [Reservation],
         _ levels: [LevelKey],
@@ -103,7 +102,7 @@ extension LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) {
         for hold in holds {
-            // Read as every row is before it is changed.
+            // Read the hold again, because the state requires a row to be read before it is changed.
             guard let held = try state.reservation(hold.id), held.state == .held else { continue }
             var pending = PendingLevels(cause: mark)
             try giveBack(held, &state, &pending)
@@ -135,7 +134,7 @@ extension LedgerRules {
         state.setStoreRecord(.conflict(conflict), key: recordKey)
     }
 
-    /// A person's word on what waits.
+    /// Applies a person's decision to an open conflict.
     static func resolve<State: LedgerRows>(
         _ command: ResolveConflict,
         _ state: inout State,
@@ -185,10 +184,10 @@ extension LedgerRules {
 }
 
 extension StockLevel {
-    /// How many more units are promised than there are, beyond what may be.
+    /// The number of promised units that exceed the stock plus the backorder limit.
     public var shortfall: Quantity { max(0, -backorderLimit - available) }
-    /// Whether more is promised than there is, beyond what may be.
+    /// Whether more units are promised than the stock plus the backorder limit.
     public var isOversold: Bool { available < -backorderLimit }
-    /// Whether a conflict about it is open.
+    /// Whether the level is oversold or has negative on-hand stock, either of which keeps a conflict open.
     var isAmiss: Bool { isOversold || onHand < 0 }
 }

@@ -1,13 +1,13 @@
-/// Counts at stores with an agent, whose sales may reach the ledger long after they were made.
+/// The rules for stock counts at stores with an agent, whose sales may reach the ledger long after they happen.
 ///
-/// A count books the difference between shelf and books. If a sale was made before the count and arrives after it,
-/// the difference already includes it, and booking it subtracts it again. No clock is trusted to say which came
-/// first, so the ledger books both and opens a conflict. The conflict's quantity is the correction that is due if
-/// the movements came first. A count that finds no difference can't include any movement, and needs none.
+/// A count books the difference between the shelf and the ledger. If a sale happens before the count but arrives after
+/// it, the difference already includes the sale, so booking the sale subtracts it twice. No clock is trusted to say
+/// which came first, so the ledger books both and opens a conflict. The conflict's quantity is the correction that is
+/// due if the movements came first. A count that finds no difference can't include any movement, and needs no conflict.
 extension LedgerRules {
-    /// Records a count that did not come from the store's agent.
+    /// Records a count that did not come from the store's agent, and closes the conflict of any earlier count.
     ///
-    /// It replaces the conflict of an earlier count. The state still has the level as it was before this one.
+    /// The state must still hold the level as it was before this count.
     static func noteCount<State: LedgerRows>(
         _ line: CountLine,
         at key: LevelKey,
@@ -20,13 +20,14 @@ extension LedgerRules {
         state.setStoreRecord(.agent(agent), key: .agent(key.location))
         _ = try state.storeRecord(.lastCount(key))
         state.setStoreRecord(.lastCount(agent.lastCountTime), key: .lastCount(key))
-        // These units were booked between reading the books and now.
+        // These units were booked after the book quantity was read, so the count may already include them.
         try addToCountConflict(state.level(key).onHand - line.book, at: key, cause: nil, &state)
     }
 
-    /// Notes a line of a fact that has just been booked, if it can't be ordered against a count.
+    /// Adds a fact's booked line to a conflict if the ledger can't tell whether it came before or after a count.
     ///
-    /// The fact happened after `earliest`. If it is a count itself, `book` is what the agent had on its books.
+    /// The fact is known to have happened after `earliest`. If the fact is itself a count, `book` is the agent's book
+    /// quantity.
     static func orderAgainstCount<State: LedgerRows>(
         _ change: Quantity,
         at key: LevelKey,
@@ -42,10 +43,10 @@ extension LedgerRules {
         {
             try addToCountConflict(change, at: key, cause: mark, &state)
         } else if let book {
-            // The store has counted again, against books that include any earlier count.
+            // The store has counted again, and its book quantity already includes any earlier count.
             try closeCountConflict(at: key, &state)
             guard change != 0, !agent.link.isConnected else { return }
-            // It counted while offline, so its books lack what was booked at a node meanwhile.
+            // The store counted while offline, so its book quantity lacks what the cluster booked in the meantime.
             let unseen = try state.level(key).onHand - change - book
             try addToCountConflict(unseen, at: key, cause: mark, &state)
         }
@@ -63,7 +64,7 @@ extension LedgerRules {
         if case .conflict(let open)? = try state.storeRecord(.countConflict(key)) {
             conflict = open
         }
-        // It stays open at zero: a sale may have come before the count, and its return after it.
+        // The conflict stays open at zero, because a sale may have come before the count and its return after it.
         conflict.quantity -= change
         state.setStoreRecord(.conflict(conflict), key: .countConflict(key))
     }
@@ -78,6 +79,6 @@ extension LedgerRules {
 }
 
 extension Conflict {
-    /// Whether it says that a count may already include units that were also booked as a movement.
+    /// Whether the conflict warns that a count may already include units that were also booked as a movement.
     package var isAboutCount: Bool { kind == .unmatched && mismatch == .countOutdated }
 }

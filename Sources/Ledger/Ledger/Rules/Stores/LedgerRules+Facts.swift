@@ -1,6 +1,6 @@
-/// Taking in facts: each once, in the order of its store, whatever is sent twice, late or by whom.
+/// The rules that accept each store's facts exactly once and in order, despite duplicates, delays and clones.
 extension LedgerRules {
-    /// What is sent, held against what was taken in.
+    /// The result of comparing a submitted fact with the store's accepted chain.
     private enum Link {
         case next
         case known(FactFate)
@@ -73,7 +73,7 @@ extension LedgerRules {
         )
     }
 
-    /// Notes that the agent was heard of, and until when all is known of its store.
+    /// Updates the agent's last-seen time, and the time up to which its store's facts are complete.
     ///
     /// Returns true if the agent has no further facts to send.
     private static func recordReport(
@@ -91,7 +91,7 @@ extension LedgerRules {
         return true
     }
 
-    /// Whether the fact is the next one, one that was taken in, or one of another chain.
+    /// Classifies a submitted fact as the next in the chain, a duplicate of an accepted fact, or part of a fork.
     private static func link<State: LedgerRows>(
         _ fact: SubmittedFact,
         _ sequence: UInt64,
@@ -103,8 +103,8 @@ extension LedgerRules {
         if sequence > agent.lastSequence {
             return previous == agent.lastHash ? .next : .forked
         }
-        // An agent never sends what is so old that it isn't kept: it was told that it came. A database
-        // that does is an old copy.
+        // An agent never resends a fact so old that its hash was dropped, because that fact was acknowledged long ago.
+        // Such a fact must come from an outdated copy of the agent's database.
         guard
             case .fact(let hash, let fate)? = try state.storeRecord(
                 .fact(key, agent.epoch, sequence)
@@ -113,7 +113,7 @@ extension LedgerRules {
         return .known(fate)
     }
 
-    /// Whether an agent that has nothing to tell stands on another chain.
+    /// Whether a submission without facts shows that the agent's chain differs from the accepted one.
     private static func isFork<State: LedgerRows>(
         before sequence: UInt64,
         _ previous: FactHash,
@@ -123,12 +123,12 @@ extension LedgerRules {
     ) throws(State.Failure) -> Bool {
         guard sequence <= agent.lastSequence else { return previous != agent.lastHash }
         let record = try state.storeRecord(.fact(key, agent.epoch, sequence - 1))
-        // What isn't kept can't be told apart, and no fact is lost by that: the next one will.
+        // If the hash was dropped, a fork can't be detected yet. No fact is lost, and the next one reveals it.
         guard case .fact(let hash, _)? = record else { return false }
         return hash != previous
     }
 
-    /// Takes the next fact in: books it or puts it aside, and moves the watermark, all in one entry.
+    /// Books or quarantines the next fact and advances the agent's last sequence number, within the same entry.
     private static func take<State: LedgerRows>(
         _ fact: SubmittedFact,
         _ mark: FactMark,
@@ -164,9 +164,9 @@ extension LedgerRules {
         return fate
     }
 
-    /// Two databases speak for one store: nothing more is taken in until a person decides.
+    /// Freezes a store whose chain has forked, so that no more facts are accepted until a person intervenes.
     ///
-    /// The one refusal with an effect: nobody may go on as if it hadn't been noticed.
+    /// This is the only refusal that changes the state, because a fork must not go unnoticed.
     private static func freeze<State: LedgerRows>(
         _ agent: StoreAgent,
         _ key: LocationKey,
@@ -194,7 +194,7 @@ extension LedgerRules {
         return .refused(.forked(agent.location, sequence: sequence))
     }
 
-    /// Puts aside what an old disk has to tell beyond what was taken in of its epoch.
+    /// Quarantines the facts from a recovered disk that follow the last accepted fact of its ended epoch.
     private static func salvage<State: LedgerRows>(
         _ command: SubmitFacts,
         _ agent: StoreAgent,
@@ -257,7 +257,7 @@ extension LedgerRules {
         )
     }
 
-    /// Keeps a fact as it is, with its row in the journal.
+    /// Journals a fact without booking it, and stores the fact for a later replay if its fate is `quarantined`.
     static func setAside<State: LedgerRows>(
         _ fact: SubmittedFact,
         _ mark: FactMark,
@@ -292,7 +292,7 @@ extension LedgerRules {
         )
     }
 
-    /// Books a fact that was put aside, now that it can be read, or drops it.
+    /// Books a quarantined fact that has become readable, or discards it.
     static func replay<State: LedgerRows>(
         _ command: ReplayFact,
         _ origin: CommandOrigin,
@@ -313,7 +313,7 @@ extension LedgerRules {
         if let known = command.fact {
             var fact = aside.fact
             fact.content = .known(known)
-            // A fact that was put aside may be older than any count.
+            // A quarantined fact may be older than any count.
             let fate = try settle(
                 fact,
                 mark,

@@ -1,22 +1,22 @@
-/// Recall on demand: a request that lacks only units which connected stores hold is not refused.
+/// The rules for recall on demand, which serve a request that lacks only units allotted to connected stores.
 ///
 /// 1. The request gets a provisional answer that names those levels. The answer is neither journaled nor remembered.
 /// 2. Its node submits a ``RecallAllotment``, and each agent returns its allotment with a durable fact.
 /// 3. The node submits the request again, and the ordinary rules decide.
 ///
-/// Only an agent's own fact ever frees its units, so no unit is promised twice, whatever is late or lost.
+/// Only the agent's own fact frees its units, so no unit is promised twice, even if messages are late or lost.
 extension LedgerRules {
-    /// What a request that is short of stock comes to when allotments are taken into account.
+    /// The result of checking whether recalling allotments would satisfy a request that lacks stock.
     struct ShortageReview {
-        /// The outcome after a recall.
+        /// The outcome that the request would have after a recall.
         ///
-        /// A refusal names the units in stores that can't be reached.
+        /// A refusal includes the number of units at stores that can't be reached.
         var outcome: Outcome
-        /// Empty if a recall wouldn't help.
+        /// The levels whose allotments should be recalled, or an empty list if a recall wouldn't help.
         var levelsToRecall: [LevelView] = []
     }
 
-    /// Returns nil unless the outcome is a shortage of items that agents hold units of.
+    /// Checks whether a recall would help a refused request; returns nil unless it lacks items that are allotted.
     static func reviewShortage<State: LedgerState>(
         _ outcome: Outcome,
         of request: Request,
@@ -24,7 +24,7 @@ extension LedgerRules {
         _ state: inout State
     ) throws(State.Failure) -> ShortageReview? {
         guard origin.usesStoreLinks, case .refused(let refusal) = outcome else { return nil }
-        // An agent asks for a grant because it lacks the units itself.
+        // Never recall for a grant, because the agent that requests it is itself short of units.
         if case .grantAllotment = request.command { return nil }
         let unrecalled = try namingUnreachable(in: refusal, recalling: false, &state)
         guard unrecalled != refusal else { return nil }
@@ -46,7 +46,7 @@ extension LedgerRules {
         return review
     }
 
-    /// Adds to each line of a shortage the units that agents hold; with `recalling`, only those that no recall frees.
+    /// Adds the units allotted to agents to each shortage; with `recalling`, only those that a recall can't free.
     private static func namingUnreachable<State: LedgerRows>(
         in refusal: Refusal,
         recalling: Bool,
@@ -73,7 +73,7 @@ extension LedgerRules {
         }
     }
 
-    /// The levels that could have served a line and have allotted units.
+    /// Returns the levels that could have supplied the short line and that have allotted units.
     private static func allottedLevels<State: LedgerRows>(
         of shortage: Shortage,
         limit: Int,
@@ -96,7 +96,7 @@ extension LedgerRules {
 }
 
 extension LedgerRows {
-    /// The agent of a level's store with its allotment of the item; nil if the store has no agent.
+    /// Returns the agent of the level's store and its allotment of the item, or nil if the store has no agent.
     package mutating func agentAllotment(
         _ key: LevelKey
     ) throws(Failure) -> (agent: StoreAgent, allotment: Allotment)? {

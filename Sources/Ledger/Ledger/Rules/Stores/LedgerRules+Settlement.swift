@@ -1,14 +1,14 @@
-/// Booking what has happened: never refused, but for what can't be counted.
+/// The rules that book a store's facts, which are never refused; a fact that would overflow is quarantined.
 extension LedgerRules {
     /// A line of a fact whose item is in the catalogue.
     private struct KnownLine {
         let index: Int
         let level: LevelKey
-        /// What came, or went (below zero), on hand.
+        /// The change of on-hand stock, which is negative when goods left.
         let change: Quantity
     }
 
-    /// What a fact did to the books, before its row is written.
+    /// The result of booking a fact, from which its journal row is built.
     private struct Booking {
         var kind: JournalRow.Kind
         var outcome: Outcome
@@ -17,9 +17,9 @@ extension LedgerRules {
         var sale: SaleID?
     }
 
-    /// Books a fact with its row, and opens the conflicts that it leaves.
+    /// Books and journals a fact, and opens any conflicts that it causes.
     ///
-    /// The fact is known to have happened after `earliest`, by the ledger's time.
+    /// The fact is known to have happened after the log time `earliest`.
     static func settle<State: LedgerRows>(
         _ submitted: SubmittedFact,
         _ mark: FactMark,
@@ -45,7 +45,7 @@ extension LedgerRules {
             if try isClosed(known, at: key, &state) { fate.insert(.closedPlace) }
             booked = try book(command, mark, key, &fate, origin, &state, &pending, &changes)
             if booked == nil {
-                // Beyond what a level can count: kept until somebody has looked at it.
+                // The fact would overflow a stock level, so quarantine it for a person to review.
                 try setAside(submitted, mark, [.quarantined], origin, key, &state)
                 return [.quarantined]
             }
@@ -79,7 +79,7 @@ extension LedgerRules {
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
         var shortfalls: [Shortfall] = []
         for movement in amiss {
-            // The agent returns the units that its shelf can't cover, so no customer loses a hold to them.
+            // The agent will return the allotted units that its shelf can't cover, so no hold is released for them.
             let unused =
                 origin.usesStoreLinks
                 ? try allotment(movement.key, epoch: agent.epoch, &state).open : 0
@@ -88,7 +88,7 @@ extension LedgerRules {
         }
         let oversold = shortfalls.map { $0.level }
         if !oversold.isEmpty { fate.insert(.oversold) }
-        // What is to be cured is told in rows after this one, but this one says that it is.
+        // Choose the holds to release first: this row's fate must mention them, although their rows come later.
         var cures: [Reservation] = []
         if agent.settings.releasesHolds, !oversold.isEmpty {
             cures = try holdsToRelease(shortfalls, &state)
@@ -119,7 +119,7 @@ extension LedgerRules {
         return fate
     }
 
-    /// The lines of items that are in the catalogue, and the others.
+    /// Splits a fact's lines into those whose items are in the catalogue and the indices of the others.
     private static func sort<State: LedgerRows>(
         _ lines: [PhysicalLine],
         at location: LocationKey,
@@ -139,8 +139,7 @@ extension LedgerRules {
         return (known, unknown)
     }
 
-    /// Books the command as it is, or as a correction when its document is not as it says; nil when a
-    /// level would leave its bounds.
+    /// Books a fact's command, or an adjustment if it doesn't match its document; returns nil on overflow.
     private static func book<State: LedgerRows>(
         _ command: Command,
         _ mark: FactMark,
@@ -202,7 +201,7 @@ extension LedgerRules {
         )
     }
 
-    /// Whether anything that the fact names is closed or archived; it is booked all the same.
+    /// Whether the fact's location is closed or any of its items is archived; the fact is booked regardless.
     private static func isClosed<State: LedgerRows>(
         _ lines: [KnownLine],
         at location: LocationKey,
@@ -232,8 +231,10 @@ extension LedgerRules {
         }
     }
 
-    /// Moves the rights that a line of the fact used, gained or gave back, as the agent counted them; a
-    /// count frees those of earlier epochs besides.
+    /// Updates the store's allotment by the units that a fact's line used, gained or returned, as the agent counted
+    /// them.
+    ///
+    /// A count also frees the frozen allotments of earlier epochs.
     private static func use<State: LedgerRows>(
         _ line: KnownLine,
         of fact: Fact,
@@ -254,18 +255,18 @@ extension LedgerRules {
             if fact.isReturnOfAllotment { allotment.recalled = max(0, allotment.recalled - used) }
             if fact.isSale, used < -line.change { fate.insert(.overdrawn) }
         } else {
-            // Nobody gains more than came in.
+            // An allotment can't grow by more than the number of units that arrived.
             allotment.used -= min(-allotmentUsed, max(0, line.change))
         }
         guard allotment != before else { return }
         let change = allotment.allotted - before.allotted
         let slot = try pending.slot(of: line.level, &state)
-        // Rights that no bucket could count are not taken: the units are everybody's.
+        // If `allotted` would overflow, skip the change and leave the units available to everybody.
         guard pending.add(change, to: .allotted, slot) else { return }
         set(allotment, line.level, change: change, of: &agent, &state)
     }
 
-    /// Keeps a line whose item isn't known until somebody knows it.
+    /// Opens a conflict that holds a fact's line with an unknown item until a person resolves it.
     private static func suspend<State: LedgerRows>(
         _ line: PhysicalLine,
         _ index: Int,
@@ -290,13 +291,13 @@ extension LedgerRules {
 }
 
 extension Fact {
-    /// The rights that a line used up, or gained (below zero).
+    /// Returns the number of allotted units that a line used, which is negative if the allotment grew.
     fileprivate func allotmentUsed(_ index: Int) -> Quantity {
         if case .returnAllotment(let command) = command { return command.lines[index].quantity }
         return rights.isEmpty ? 0 : rights[index]
     }
 
-    /// What the agent had on its books for a line of a count; nil for any other fact.
+    /// Returns the agent's book quantity for a line of a count, or nil if the fact is not a count.
     fileprivate func countedBook(_ index: Int) -> Quantity? {
         if case .count(let count) = command { count.lines[index].book } else { nil }
     }
@@ -315,7 +316,7 @@ extension Fact {
 }
 
 extension Command {
-    /// The document of the ledger that it is about.
+    /// The id of the sale, reservation or transfer that the command concerns.
     fileprivate var subject: Reference? {
         switch namedDocuments.first {
         case .sale(let id): Reference(to: id)

@@ -1,6 +1,6 @@
-/// Agents of stores: who speaks for a store, and in which epoch.
+/// The rules that track which agent is registered for each store, and in which epoch.
 extension LedgerRules {
-    /// Makes an agent known, renews what is known of it, or hands the store to another.
+    /// Registers a store's agent, renews its registration, or lets a new agent take over the store.
     static func register<State: LedgerRows>(
         _ command: RegisterStore,
         _ state: inout State,
@@ -45,7 +45,7 @@ extension LedgerRules {
             changes.stores.append(key)
             state.setStoreRecord(nil, key: .fork(key))
         } else if agent.state == .frozen {
-            // Of the two that share this name nobody knows which one it is.
+            // After a fork, two databases share this instance id, and the ledger can't tell which one is calling.
             return .refused(.storeFrozen(command.location))
         }
         agent.settings = command.settings ?? agent.settings
@@ -55,7 +55,7 @@ extension LedgerRules {
         return .store(agent)
     }
 
-    /// Marks a store as unreachable, unless its agent has been active since it was found silent.
+    /// Marks a store as disconnected, unless its agent has been active since it timed out.
     static func disconnect<State: LedgerRows>(
         _ command: DisconnectStore,
         _ state: inout State,
@@ -81,7 +81,7 @@ extension LedgerRules {
         return .store(agent)
     }
 
-    /// Keeps how far an epoch has come.
+    /// Records the last accepted fact of the agent's current epoch, which is about to end.
     static func closeEpoch<State: LedgerRows>(
         _ agent: StoreAgent,
         _ key: LocationKey,
@@ -95,7 +95,6 @@ extension LedgerRules {
         state.setStoreRecord(.closedEpoch(closed), key: .closedEpoch(key, agent.epoch))
     }
 
-    /// The agent of a store.
     static func agent<State: LedgerRows>(
         _ key: LocationKey,
         _ state: inout State
@@ -104,7 +103,7 @@ extension LedgerRules {
         return agent
     }
 
-    /// The rights of a store to an item, as of its epoch.
+    /// Returns a store's allotment of an item in `epoch`, in which units from earlier epochs count as frozen.
     static func allotment<State: LedgerRows>(
         _ key: LevelKey,
         epoch: UInt32,
@@ -116,7 +115,7 @@ extension LedgerRules {
         return allotment.rolled(to: epoch)
     }
 
-    /// Stores rights, and keeps the sum of the store in step.
+    /// Stores an allotment, and adds `change` to the agent's total of allotted units.
     static func set<State: LedgerRows>(
         _ allotment: Allotment,
         _ key: LevelKey,
