@@ -1,109 +1,114 @@
 /// The sizes, rates and timeouts of the ledger's database.
 package struct DatabaseLimits: Equatable, Sendable {
-    /// Bytes of a page of the database file; a power of two, fixed when the file is created.
+    /// The database's page size in bytes, a power of two that is fixed when the file is created.
     package var pageBytes = 4_096
-    /// SQLite's page cache of the connection that the replica's thread reads with.
+    /// The size of SQLite's page cache for each reading connection.
     package var readCacheBytes = 16 << 20
-    /// SQLite's page cache of the writer's connection.
+    /// The size of SQLite's page cache for the writer's connection.
     package var writeCacheBytes = 64 << 20
 
-    /// Clean rows kept in memory, per table; rows not yet committed are kept beside them.
+    /// The maximum number of clean items in the cache; uncommitted rows don't count against any cache limit.
     package var itemsMax = 131_072
-    /// Keys of items in memory, by SKU: every line of a command names one.
+    /// The maximum number of cached SKU-to-key mappings, which is large because every line of a command needs one.
     package var itemKeysMax = 2_097_152
-    /// See ``itemsMax``.
+    /// The maximum number of clean locations in the cache.
     package var locationsMax = 8_192
-    /// See ``itemsMax``.
+    /// The maximum number of clean stock levels in the cache.
     package var levelsMax = 524_288
-    /// See ``itemsMax``.
+    /// The maximum number of clean reservations in the cache.
     package var reservationsMax = 65_536
-    /// See ``itemsMax``; of all that is kept for store agents, but for their facts' links.
+    /// The maximum number of clean store records in the cache, not counting the hashes of facts.
     package var storeRecordsMax = 65_536
-    /// See ``itemsMax``; every fact writes a link, and only one that is sent again reads it.
+    /// The maximum number of cached fact hashes, which is small because only a resent fact reads its hash.
     package var factLinksMax = 4_096
 
-    /// Identities that may wait in memory before they are merged into the index on disk.
+    /// The number of identity index entries that may always stay in memory before they are merged into the disk index.
     package var identitiesPendingMin = 262_144
-    /// If that is more, one in so many of those that there are may wait.
+    /// In a large ledger, one in this many identity index entries may stay unmerged, if that exceeds the minimum.
     package var identitiesPendingFraction = 8
-    /// Identities merged with one write batch, beyond twice those that it brings.
+    /// The minimum limit on identity entries that one write batch merges; a large batch may merge twice what it adds.
     package var identitiesMergedMin = 8_192
-    /// Answers are forgotten by so many rows of the journal at a time.
+    /// The number of journal rows whose expired answers are dropped in one step.
     package var forgottenStrideRows = 4_096
-    /// The most that the filter of known identities may take; beyond it, it errs more often.
+    /// The maximum size of the Bloom filter of known identifiers; at this size, its false positives increase.
     package var filterBytesMax = 512 << 20
-    /// Bits of an identity's hash that are used; fewer make collisions, for tests.
+    /// The number of hash bits that the identity index uses; tests lower it to force collisions.
     package var identityHashBits = 63
 
-    /// Changes of levels during which each level's own row is brought up to date once.
+    /// The bounds on the number of level changes per sweep; each sweep brings every row of `level` up to date once.
     ///
-    /// As many wait in `level_pending`, and keep their levels in memory. It is one in
-    /// ``levelSweepFraction`` of the levels that there can be, within these bounds.
+    /// About that many changes wait in `level_pending` and pin their levels in memory. Within these bounds, the number
+    /// is items × locations ÷ ``levelSweepFraction``.
     package var levelSweepChanges = 65_536...1_048_576
-    /// See ``levelSweepChanges``.
+    /// The divisor that turns the number of possible levels into the length of a sweep; see ``levelSweepChanges``.
     package var levelSweepFraction = 8
 
-    /// Rows of the journal whose index entries wait before they are sorted into a segment of its index.
+    /// The number of journal rows after which their pending index entries are sorted into a segment.
     package var indexSegmentRows = 131_072
-    /// Traces that wait at most, where rows have many lines: they are sorted in memory, and a reader's first question reads them.
+    /// The number of pending index entries that forces a new segment early, which matters when rows have many lines.
+    ///
+    /// The entries are sorted in memory, and each reader's first query reads them all.
     package var indexSegmentEntries = 1_048_576
 
-    /// A volume ends with its day, or with the entry that has so many rows together.
+    /// The target number of rows per volume; a volume ends with the log entry that reaches it, or at the end of its
+    /// day.
     package var volumeRows: UInt64 = 262_144
-    /// Bytes of rows that are packed together, and unpacked to read one of them.
+    /// The uncompressed size of a volume's block of rows; reading one row decompresses its whole block.
     package var volumeBlockBytes = 64 << 10
-    /// Rows that leave the database in one transaction.
+    /// The number of archived journal rows that one transaction deletes from the database.
     package var cutRows: UInt64 = 2_048
-    /// So often it is looked whether a volume is due, missing or too old.
+    /// The interval between checks for volumes that must be sealed, fetched or dropped.
     package var volumeRoundMilliseconds = 10_000
-    /// So long a call to a directory of volumes that somebody has named is waited for, if it reads.
+    /// The timeout for a read from a volume directory that the operator has configured.
     package var volumeReadTimeout = Duration.seconds(3)
-    /// And if it writes: only the keeper waits then, and a sync may send a whole volume.
+    /// The timeout for a write to a volume directory that the operator has configured.
+    ///
+    /// It is long because only ``VolumeManager`` waits, and a sync may transfer a whole volume.
     package var volumeWriteTimeout = Duration.seconds(60)
 
-    /// A page of a list ends after about so many bytes: an answer by gRPC has 64 MiB at most.
+    /// The approximate maximum size of a page of a list, which keeps it below gRPC's limit of 64 MiB.
     package var pageBytesMax = 56 << 20
 
-    /// Write batches handed to the writer that it has not committed; the caller waits at the bound.
+    /// The maximum number of write batches that the writer has not committed yet; at this limit the caller waits.
     package var writeBatchesMax = 64
-    /// Bytes of those.
+    /// The maximum total size of the write batches that the writer has not committed yet.
     package var backlogBytesMax = 256 << 20
 
-    /// Journal rows in one transaction, when several write batches wait for the writer.
+    /// The maximum number of journal rows in a transaction that combines several write batches.
     package var transactionEntriesMax = 16_384
 
-    /// Pages in the write-ahead log from which a checkpoint is due.
+    /// The size of the write-ahead log, in pages, at which a checkpoint is due.
     package var walPagesDue = 8_000
-    /// So much of the write-ahead log keeps its room on the disk when it begins anew.
+    /// The number of pages of disk space that the write-ahead log keeps when it restarts.
     package var walPagesRetained = 32_000
-    /// Pages in the write-ahead log at which the writer waits for a checkpoint.
+    /// The size of the write-ahead log, in pages, at which the writer stops until a checkpoint completes.
     package var walPagesMax = 262_144
-    /// A checkpoint comes at the latest so long after something was committed.
+    /// The maximum delay between a commit and the next checkpoint.
     package var checkpointMilliseconds = 5_000
-    /// How long a checkpoint that readers stood in the way of waits before it tries again.
+    /// The delay before retrying a checkpoint that readers blocked.
     package var checkpointPauseMilliseconds = 500
-    /// How long a checkpoint waits for the writer to end the transaction that it is at.
+    /// The time for which a checkpoint waits for the writer to finish its current transaction.
     package var holdMilliseconds: Int32 = 1_000
-    /// How long a statement waits for a lock that another connection holds.
+    /// The time for which a statement waits for a lock that another connection holds.
     package var busyMilliseconds: Int32 = 10_000
-    /// Milliseconds before a transaction that found the disk full is tried again.
+    /// The delay before retrying a transaction that found the disk full.
     package var retryMilliseconds = 1_000
 
-    /// Pages of a copy that are read at once.
+    /// The number of pages that are copied into a snapshot in one step.
     package var snapshotCopyStepPages: Int32 = 64
-    /// A copy is made no faster than this, so that the log's syncs don't wait behind it.
+    /// The rate limit for writing a snapshot, which keeps it from delaying syncs of the Raft log.
     package var snapshotCopyBytesPerSecond = 64 << 20
-    /// So much of a copy may wait to be written to the disk.
+    /// The number of bytes that are written to a snapshot between two syncs.
     package var snapshotCopySyncBytes = 512 << 10
-    /// Room that a copy must leave on the disk, for the log above all.
+    /// The free disk space that must remain after a snapshot is written, mainly for the Raft log.
     package var snapshotCopyReserveBytes = 64 << 20
 
-    /// The scrubber reads no faster than this.
+    /// The rate limit for the scrubber's reads.
     package var scrubBytesPerSecond = 8 << 20
-    /// It rests so long between two rounds.
+    /// The scrubber's pause between two passes over the database.
     package var scrubPauseMilliseconds = 5_000
 
-    /// Pages that the database may have, 0: as many as there is room for (for tests).
+    /// The maximum number of pages in the database, with which tests simulate a full disk; 0 means no limit.
     package var pagesMax = 0
 
     package init() {}

@@ -1,27 +1,24 @@
-/// The rows of one table that are in memory: those not yet committed, and a bounded number of clean
-/// ones.
+/// Caches one table's rows: all uncommitted rows, and a bounded number of clean ones.
 ///
-/// Invariant (visibility): a row that is here is the newest there is. A row that was written in
-/// write batch g is *pinned* until g is committed **and** its owner has been told so; only then may it
-/// be evicted. So whoever misses here and then asks SQLite, in a read transaction that begins after
-/// the miss, sees a snapshot that has every write of every evicted row: no read ever goes back to
-/// an older row than the one that was handed to the writer.
+/// Invariant: a cached row is always the newest version. A row that a write batch changed is *pinned* until that batch
+/// is committed **and** the cache's owner has been notified. So after a cache miss, a SQLite read transaction that
+/// begins later sees every write of every evicted row, and no read returns an outdated row.
 ///
-/// Eviction is the clock's: a row that was used since the hand last passed gets a second chance.
+/// Eviction uses the clock algorithm: a row that was used since the hand last passed it gets a second chance.
 struct RowCache<Key: SlotKey, Value> {
     private struct Slot {
         var key: Key
         var value: Value
-        /// The last write batch that wrote the row; 0 for one that was only read.
+        /// The last write batch that changed the row, or 0 if the row was only read.
         var written: UInt64
-        /// The row stays until this write batch is committed.
+        /// The write batch that must be committed before the row can be evicted.
         var pinned: UInt64
         var isReferenced: Bool
     }
 
-    /// Slots looked at for one eviction before any unpinned one is taken.
+    /// The number of slots that one eviction examines before it settles for any unpinned one.
     private static var stepsMax: Int { 16 }
-    /// A cache with more rows gets room for all that it may keep.
+    /// The row count at which the cache reserves its full capacity at once.
     private static var smallMax: Int { 1_024 }
 
     private(set) var index = SlotIndex()
@@ -29,18 +26,18 @@ struct RowCache<Key: SlotKey, Value> {
     private var hand = 0
     private let countMax: Int
 
-    /// Rows of write batches up to here may be evicted.
+    /// The last committed write batch; rows that are pinned by it or by earlier batches may be evicted.
     var committed: UInt64 = 0
 
-    /// Clean rows are bounded by `countMax`; pinned ones by the writer's backlog.
+    /// Creates a cache of up to `countMax` clean rows; only the writer's backlog limits the pinned rows.
     init(countMax: Int) {
         self.countMax = max(countMax, 1)
     }
 
-    /// Rows in memory, clean or not.
+    /// The number of cached rows, whether clean or pinned.
     var count: Int { slots.count }
 
-    /// The row, if it is in memory; it stays at least until write batch `pinned` is committed.
+    /// Returns the cached row, if any, and keeps it cached at least until write batch `pinned` is committed.
     mutating func find(_ key: Key, pinning pinned: UInt64 = 0) -> Value? {
         guard let slot = slot(of: key) else { return nil }
         slots[slot].isReferenced = true
@@ -48,12 +45,12 @@ struct RowCache<Key: SlotKey, Value> {
         return slots[slot].value
     }
 
-    /// The row, if it is in memory, without any trace of the use.
+    /// Returns the cached row, if any, without marking it as recently used.
     func peek(_ key: Key) -> Value? {
         slot(of: key).map { slots[$0].value }
     }
 
-    /// Most likely the row whose key has the hash; only good for fetching ahead.
+    /// Returns the row that probably has this hash, without comparing keys; use it only for prefetching.
     func guess(_ hash: UInt64) -> Value? { index.guess(hash).map { slots[$0].value } }
 
     func prefetchRow(_ hash: UInt64) {
@@ -65,30 +62,29 @@ struct RowCache<Key: SlotKey, Value> {
         index.slot(key.slotHash) { slots[$0].key == key }
     }
 
-    /// Puts a row that was just read from SQLite.
-    ///
-    /// - Precondition: the row is not here.
+    /// Caches a row that was just read from SQLite.
+    /// - Precondition: The row is not cached yet.
     mutating func insert(_ value: Value, for key: Key, pinning pinned: UInt64 = 0) {
         put(
             Slot(key: key, value: value, written: 0, pinned: pinned, isReferenced: false)
         )
     }
 
-    /// A row before it was written, and the write batch for which it stayed.
+    /// A row's value before a write, and the write batch that pinned it then.
     struct Previous {
         var value: Value
         var pinned: UInt64
     }
 
-    /// What writing a row found.
+    /// Says whether a write is the first to its row in the current write batch.
     enum Written {
-        /// The row's first write in its write batch, and what was in memory of it before.
+        /// This is the batch's first write to the row; `previous` is the value that was cached before, if any.
         case first(previous: Previous?)
-        /// The write batch has written the row before.
+        /// The same write batch has already written the row.
         case again
     }
 
-    /// Puts what is now the newest of a row; it stays until `batch`, or `pinned`, is committed.
+    /// Caches a row's new value, and pins it until write batch `pinned`, or by default `batch`, is committed.
     @discardableResult
     mutating func write(
         _ value: Value,
@@ -120,7 +116,7 @@ struct RowCache<Key: SlotKey, Value> {
         return .first(previous: previous)
     }
 
-    /// Has a row that is here stay until a write batch is committed, and no longer.
+    /// Pins a cached row until `batch` is committed, replacing any earlier pin.
     mutating func pin(_ key: Key, until batch: UInt64) {
         guard let slot = slot(of: key) else { return }
         slots[slot].pinned = batch
@@ -128,8 +124,8 @@ struct RowCache<Key: SlotKey, Value> {
 
     private mutating func put(_ slot: Slot) {
         guard slots.count >= countMax, let victim = evictable() else {
-            // Growing would move megabytes while answers wait; room that is never touched costs nothing.
-            // Pinned rows may take it past its bound.
+            // Growing the array would copy megabytes while answers wait, whereas untouched capacity costs nothing.
+            // Reserve double, because pinned rows may exceed `countMax`.
             if slots.count == Self.smallMax { slots.reserveCapacity(2 * countMax) }
             index.insert(slots.count, hash: slot.key.slotHash)
             slots.append(slot)

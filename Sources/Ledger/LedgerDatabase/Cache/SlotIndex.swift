@@ -1,35 +1,35 @@
-/// Where the elements of an array are, found by the hashes of their keys.
+/// A hash index that maps keys to slots, which are indices into the caller's array.
 ///
-/// It is what makes a dictionary slow here that it lacks: the keys stay where the elements are, and the
-/// hash is the caller's, cheaper than Swift's. Nobody walks it, so its order reaches nothing.
-///
-/// It grows by linear hashing, one small table at a time, so that no answer waits for millions of entries to move.
+/// It is faster than a `Dictionary` because the keys stay in the array and the caller supplies a cheap hash. It can't
+/// be iterated, so its order never affects a result.
+/// It grows by linear hashing, one small table at a time, so that no answer waits for millions of entries to be
+/// rehashed.
 package struct SlotIndex {
-    /// On average; a table that is next to be split has twice as many.
+    /// The average number of entries per table; the table that is next to be split has twice as many.
     private static let entriesPerTable = 8_192
-    /// The lowest bits of a hash choose the place in a table, those above them the table.
+    /// The number of low hash bits that select a bucket within a table; the bits above them select the table.
     private static let indexBits: UInt32 = 16
 
     private(set) var tables = [SlotTable()]
-    /// The least run of ones that covers the number of every table.
+    /// The smallest all-ones bit mask that covers every table's number.
     private var mask = 0
     private(set) var count = 0
 
     package init() {}
 
-    /// The slot under a hash for which `matches` holds.
+    /// Returns the slot with this hash for which `matches` is true.
     @inline(__always)
     package func slot(_ hash: UInt64, where matches: (Int) -> Bool) -> Int? {
         tables[table(hash)].slot(hash, where: matches)
     }
 
-    /// Has the processor fetch what a search for the hash begins with.
+    /// Loads the bucket at which a search for `hash` starts into the CPU cache.
     func prefetch(_ hash: UInt64) { tables[table(hash)].prefetch(hash) }
 
-    /// The first slot under a hash, which is nearly always the only one.
+    /// Returns the first slot with this hash without comparing keys; it is nearly always the only one.
     func guess(_ hash: UInt64) -> Int? { slot(hash) { _ in true } }
 
-    /// Adds a slot that is not in it.
+    /// Adds a slot, which must not be in the index yet.
     package mutating func insert(_ slot: Int, hash: UInt64) {
         tables[table(hash)].insert(slot, hash: hash)
         count += 1
@@ -46,7 +46,7 @@ package struct SlotIndex {
         return number < tables.count ? number : number & (mask >> 1)
     }
 
-    /// Splits the table that has stood in for the new one.
+    /// Adds a table, and moves its share of entries out of the table that has held them so far.
     private mutating func addTable() {
         mask |= tables.count
         let number = tables.count & (mask >> 1)

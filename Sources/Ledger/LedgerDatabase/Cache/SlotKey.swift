@@ -1,23 +1,23 @@
 import Bytes
 package import Ledger
 
-/// A key of an element that a ``SlotIndex`` finds.
+/// A key by which a ``SlotIndex`` can look up elements.
 protocol SlotKey: Equatable {
-    /// Equal for equal keys in this process; its lower half is spread evenly.
+    /// The key's hash, which is stable only within this process; its lower 32 bits must be evenly distributed.
     var slotHash: UInt64 { get }
 }
 
-/// How the bits of keys are mixed.
+/// Fast hash functions for the keys of a ``SlotIndex``.
 package enum SlotHash {
-    /// Texts are the clients' choice, and nobody outside can know which of them collide.
+    /// A random seed for hashing strings, so that clients can't choose identifiers that collide.
     private static let seed = UInt64.random(in: .min ... .max)
 
-    /// Of a number that the ledger gave.
+    /// Hashes a number that the ledger assigned, which needs no secret seed.
     package static func of(_ number: UInt64) -> UInt64 {
         fold(number ^ 0x9E37_79B9_7F4A_7C15)
     }
 
-    /// Of an identifier's text, eight bytes at a time.
+    /// Hashes an identifier's text, eight bytes at a time.
     package static func of(_ text: String) -> UInt64 {
         let units = text.utf8
         let hash = units.withContiguousStorageIfAvailable { of(UnsafeRawBufferPointer($0)) }
@@ -71,7 +71,7 @@ extension StoreRecordKey: SlotKey {
     }
 }
 
-/// The key of a reservation: a sequence of the journal.
+/// Lets a journal sequence number, which is the key of a cached document, be used in a ``SlotIndex``.
 extension UInt64: SlotKey {
     var slotHash: UInt64 { SlotHash.of(self) }
 }

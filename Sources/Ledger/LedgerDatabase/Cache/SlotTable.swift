@@ -1,12 +1,12 @@
-/// A part of a ``SlotIndex``: open addressing, one word an entry.
+/// One open-addressing hash table of a ``SlotIndex``, with one word per entry.
 ///
-/// Invariant: an entry stands at its home or behind it, with no gap in between.
+/// Invariant: there is no empty bucket between an entry and the bucket that its hash selects.
 struct SlotTable {
-    /// The lower half of the hash above the slot plus one; 0 is empty.
+    /// Each entry holds the low 32 bits of the hash in its upper half and the slot plus one in its lower; 0 is empty.
     private var entries: [UInt64]
     private(set) var count = 0
 
-    /// `capacity` is a power of two.
+    /// Creates an empty table; `capacity` must be a power of two.
     init(capacity: Int = 8) { entries = Array(repeating: 0, count: 2 * capacity) }
 
     private var mask: Int { entries.count - 1 }
@@ -19,7 +19,7 @@ struct SlotTable {
 
     private func home(_ entry: UInt64) -> Int { Int(entry >> 32) & mask }
 
-    /// The slot under a hash for which `matches` holds.
+    /// Returns the slot with this hash for which `matches` is true.
     @inline(__always)
     func slot(_ hash: UInt64, where matches: (Int) -> Bool) -> Int? {
         let wanted = Self.entry(hash, -1)
@@ -34,7 +34,7 @@ struct SlotTable {
 
     func prefetch(_ hash: UInt64) { entries.prefetch(home(Self.entry(hash, -1))) }
 
-    /// Adds a slot that is not in it.
+    /// Adds a slot, which must not be in the table yet.
     mutating func insert(_ slot: Int, hash: UInt64) {
         precondition(slot < 1 << 32 - 1, "a slot fits into its half of an entry")
         if 2 * (count + 1) > entries.count { grow() }
@@ -49,7 +49,7 @@ struct SlotTable {
             precondition(entries[hole] != 0, "only what is in it is removed")
             hole = (hole + 1) & mask
         }
-        // What stands behind the hole and may stand in it moves up.
+        // Shift later entries back into the hole where their hashes allow it, so that no probe sequence has a gap.
         var index = (hole + 1) & mask
         while entries[index] != 0 {
             if (index - home(entries[index])) & mask >= (index - hole) & mask {
@@ -62,7 +62,7 @@ struct SlotTable {
         count -= 1
     }
 
-    /// Shows each slot with the lower half of its hash.
+    /// Calls `body` with each slot and the low 32 bits of its hash.
     func visit(_ body: (_ slot: Int, _ hash: UInt64) -> Void) {
         for entry in entries where entry != 0 { body(Self.slot(entry), entry >> 32) }
     }

@@ -1,7 +1,6 @@
-/// The states of the rows of a table whose keys are 1, 2, 3, …: a byte each, so that every line of a
-/// command can ask for one without a look at the row.
+/// Caches the state of each item or location in one byte, so that a command can check it without loading the row.
 ///
-/// A state that is here is the newest; 0 is one that nobody has asked for yet.
+/// A non-zero byte is always the newest state, and 0 means that the state has not been loaded yet.
 struct StateBytes {
     private var bytes: [UInt8] = []
 

@@ -1,7 +1,7 @@
 package import SQLiteSupport
 
 extension DatabaseFile {
-    /// Starts verifying the pages of the file that is there now, which nobody may have open.
+    /// Starts verifying the page checksums of the current database file, which must not be open yet.
     package func beginChecking(report: (ChecksumGap) -> Void) throws(DatabaseError) {
         try checksumVFS?.beginChecking(
             path,

@@ -1,17 +1,17 @@
 package import Ledger
 package import SQLiteSupport
 
-/// A file and the log beside it, when nobody has them open.
+/// Operations on the database file and its write-ahead log while no connection has them open.
 extension DatabaseFile {
-    /// The write-ahead log.
+    /// The path of SQLite's write-ahead log.
     var logPath: String { path + "-wal" }
 
-    /// See ``CheckpointMarker``.
+    /// The path of the ``CheckpointMarker`` file.
     var markerPath: String { Self.markerPath(of: path) }
 
     private static func markerPath(of path: String) -> String { beside(path, "checkpoint-") }
 
-    /// See ``PageChecksums``.
+    /// Returns the path of the ``PageChecksums`` file for the database at `path`.
     static func checksumsPath(of path: String) -> String { beside(path, "sums-") }
 
     private static func beside(_ path: String, _ prefix: String) -> String {
@@ -19,28 +19,27 @@ extension DatabaseFile {
         return path[..<name] + prefix + path[name...]
     }
 
-    /// The files that belong to a database and are beside it.
+    /// Returns the paths of the auxiliary files that belong to the database at `path`.
     package static func companions(of path: String) -> [String] {
         [path + "-wal", path + "-shm", markerPath(of: path), checksumsPath(of: path)]
     }
 
-    /// Proves that file and log are one state, before anything is made of them.
+    /// Checks that the database file and its write-ahead log are consistent; call it before using either.
     ///
-    /// Where the log is damaged in a part that had been copied, the file alone is taken, as of the last checkpoint:
-    /// whoever has the entries since then applies them again.
-    ///
-    /// - Returns: The position of that checkpoint, if the log was dropped.
-    /// - Throws: `.corrupt` if the file alone is no state: a checkpoint was cut off.
+    /// If the log is damaged in a part that was already checkpointed, the log is deleted and the database goes back to
+    /// its last checkpoint. The node then applies the later Raft entries again.
+    /// - Returns: The position of the last checkpoint if the log was deleted, and otherwise nil.
+    /// - Throws: `.corrupt` if the database is inconsistent without the log, because a checkpoint was interrupted.
     package func dropDamagedLog() throws(DatabaseError) -> Position? {
-        // The last process may have ended over a failed sync. The database itself needs no eviction: the next
-        // checkpoint writes every page of the log again.
+        // Evict these files from the OS cache, because the last process may have stopped after a failed sync. The
+        // database file needs no eviction, because the next checkpoint rewrites every page of the log.
         for path in [logPath, markerPath, Self.checksumsPath(of: path)] {
             try FileOperations.evictFromCache(path)
         }
         guard let marker = try CheckpointMarker.read(markerPath),
             let log = try WALPrefix(of: logPath)
         else { return nil }
-        // Since it began anew, nothing of it was copied.
+        // Different salts mean that the log has restarted since the last checkpoint, so none of it was copied.
         if let salts = log.salts, salts != marker.salts { return nil }
         if try log.hasTransaction(), let position = try readablePosition(),
             position >= marker.position
@@ -59,7 +58,7 @@ extension DatabaseFile {
         return marker.position
     }
 
-    /// The position that file and log give together; nil when pages don't fit together.
+    /// Returns the position that the database and its log yield together, or nil if their pages are inconsistent.
     private func readablePosition() throws(DatabaseError) -> Position? {
         do throws(DatabaseError) {
             return try DatabaseHeader.read(openForReading(cacheBytes: 1 << 20)).ledger.position
@@ -69,7 +68,7 @@ extension DatabaseFile {
         }
     }
 
-    /// Brings everything into the one file, and removes the log; does nothing where somebody has it open.
+    /// Checkpoints the whole write-ahead log and removes it; the log stays if another connection has the file open.
     package func settle() throws(DatabaseError) {
         try Checkpoint(self).removeLog()
     }

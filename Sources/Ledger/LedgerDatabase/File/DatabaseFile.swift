@@ -3,16 +3,16 @@ package import SQLiteSupport
 
 /// The ledger's database file: its path, the cluster that owns it, and the ways to open it.
 package struct DatabaseFile: Sendable {
-    /// The file; others are beside it, see ``companions(of:)``.
+    /// The path of the database file; ``companions(of:)`` lists its auxiliary files.
     package let path: String
     /// The name of the cluster that the database belongs to.
     package let cluster: String
     package let limits: DatabaseLimits
-    /// Checks its pages, from ``beginChecking(report:)`` on; files that pass through have a checksum of the whole instead.
+    /// Verifies page checksums after ``beginChecking(report:)``; it is nil for snapshots, which have a file checksum.
     let checksumVFS: ChecksumVFS?
-    /// Where the rows are that have left it.
+    /// The directory of volumes, which holds the journal rows that have left the database.
     package let archive: VolumeArchive
-    /// Shared by the writer and the readers that this value and its copies open.
+    /// The record of recent item edits, shared by the writer and all readers that this value or its copies open.
     let itemEdits = ItemEdits()
 
     package init(
@@ -29,10 +29,10 @@ package struct DatabaseFile: Sendable {
         self.checksumVFS = checksumVFS
     }
 
-    /// Creates the file if it isn't there, and checks that it is this cluster's database.
+    /// Creates the file if necessary, checks that it is this cluster's database, and returns its header.
     ///
-    /// With `verifying`, SQLite looks through the whole file for damage first. Gives the header: the
-    /// log is replayed from behind its position.
+    /// With `verifying`, SQLite first checks the whole file for corruption. The node replays the Raft log from after
+    /// the header's position.
     @discardableResult
     package func prepare(verifying: Bool = false) throws(DatabaseError) -> DatabaseHeader {
         let connection = try openForWriting(user: "preparation")
@@ -41,21 +41,21 @@ package struct DatabaseFile: Sendable {
         return try DatabaseHeader.read(connection)
     }
 
-    /// Opens the state as of the last committed write batch, for the replica's thread.
+    /// Opens the ledger's state as of the last committed write batch, for use on the replica's thread.
     package func openState() throws(DatabaseError) -> SQLiteLedgerState {
         try prepare()
         let connection = try openForReading(cacheBytes: limits.readCacheBytes, user: "state")
         return SQLiteLedgerState(loading: try LoadedState(connection, limits), limits: limits)
     }
 
-    /// Opens the one writer, for a thread of its own.
+    /// Opens the database's only writer, which must run on its own thread.
     package func openWriter() throws(DatabaseError) -> TransactionWriter {
         let connection = try openForWriting(user: "writer")
         try check(connection)
         return try TransactionWriter(connection, to: self)
     }
 
-    /// Opens a reader, for any other thread.
+    /// Opens a read-only connection for queries on another thread.
     package func openReader() throws(DatabaseError) -> DatabaseReader {
         let connection = try openForReading(cacheBytes: limits.readCacheBytes)
         try check(connection, mayMigrate: false)
@@ -72,7 +72,7 @@ package struct DatabaseFile: Sendable {
             user: user,
             checksumVFS: checksumVFS
         )
-        // The page size counts only before the file's first page is written; a log's mode stays.
+        // The page size takes effect only in a new file, and the journal mode is persistent.
         try connection.execute(
             """
             PRAGMA page_size = \(limits.pageBytes);
@@ -107,8 +107,7 @@ package struct DatabaseFile: Sendable {
         return connection
     }
 
-    /// Creates the tables in an empty file, brings those of an earlier version up to date, and refuses
-    /// what is not this cluster's database.
+    /// Creates the tables in an empty file, migrates an older schema, and rejects a file that isn't this cluster's.
     func check(
         _ connection: Connection,
         mayMigrate: Bool = true
@@ -130,10 +129,10 @@ package struct DatabaseFile: Sendable {
         if mayMigrate { try connection.execute(Schema.additions) }
     }
 
-    /// Brings the tables of an earlier version up to date, as a whole or not at all.
+    /// Migrates an older schema to the current one in a single transaction.
     private func migrate(_ connection: Connection) throws(DatabaseError) {
         try connection.transaction { () throws(DatabaseError) in
-            // Another thread may have done it since this one looked.
+            // Check again, because another thread may have migrated the file in the meantime.
             let version = try connection.integer("PRAGMA user_version")
             guard version < Schema.version else { return }
             if version < 4 { try connection.execute(Schema.storeRecords) }
@@ -146,7 +145,7 @@ package struct DatabaseFile: Sendable {
         }
     }
 
-    /// Refuses a SQLite that was built without what the search of items needs.
+    /// Throws if the SQLite library lacks FTS5, which item search needs.
     private func requireSearch(_ connection: Connection) throws(DatabaseError) {
         let count = try connection.integer(
             "SELECT count(*) FROM pragma_module_list WHERE name = 'fts5'"
@@ -159,7 +158,7 @@ package struct DatabaseFile: Sendable {
         )
     }
 
-    /// Refuses what is no database, or one of another version.
+    /// Throws unless the file is a ledger database with a supported schema version.
     func requireLedgerDatabase(_ connection: Connection) throws(DatabaseError) {
         let application = try connection.integer("PRAGMA application_id")
         guard application == Schema.applicationID else {
@@ -178,7 +177,7 @@ package struct DatabaseFile: Sendable {
         )
     }
 
-    /// Refuses another cluster's database.
+    /// Throws if the database belongs to another cluster.
     func requireOwner(_ owner: String) throws(DatabaseError) {
         guard owner == cluster else {
             throw DatabaseError(
@@ -188,7 +187,7 @@ package struct DatabaseFile: Sendable {
         }
     }
 
-    /// Looks through the whole file for damage that SQLite can see.
+    /// Runs SQLite's `quick_check` on the whole file, and throws if it finds corruption.
     func quickCheck(_ connection: Connection) throws(DatabaseError) {
         // SQLite 3.44.0 to 3.45.0 try to write while they check the search index, and list the refusal as a finding.
         // That can happen once, so a second finding is always damage.
@@ -202,7 +201,7 @@ package struct DatabaseFile: Sendable {
 
     private func create(_ connection: Connection) throws(DatabaseError) {
         try createTables(connection)
-        // Without its log the file is an empty database, and not nothing.
+        // Checkpoint now, so that the file is a valid empty database even if its write-ahead log is lost.
         _ = try Checkpoint(self).copy(holding: .writer)
         try FileOperations.sync(containing: path)
     }
@@ -215,8 +214,7 @@ package struct DatabaseFile: Sendable {
             let statement = try connection.prepare(DatabaseHeader.insertion)
             DatabaseHeader().bind(to: statement, cluster: cluster)
             try statement.run()
-            // These are pages of the file too, and so within the transaction: a crash leaves an
-            // empty file or a whole database.
+            // These pragmas are part of the transaction, so a crash leaves either an empty file or a complete database.
             try connection.execute(
                 """
                 PRAGMA application_id = \(Schema.applicationID);
@@ -228,8 +226,7 @@ package struct DatabaseFile: Sendable {
 }
 
 extension SQLiteLedgerState {
-    /// A state of nothing that holds no file: it stands where a state was while that one's file is
-    /// exchanged for another.
+    /// Returns an empty in-memory state, which stands in for the real one while a snapshot replaces the database file.
     package static func placeholder() throws(DatabaseError) -> SQLiteLedgerState {
         let file = DatabaseFile(path: ":memory:", cluster: "")
         let connection = try file.openForWriting()

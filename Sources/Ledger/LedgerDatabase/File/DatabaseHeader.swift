@@ -8,11 +8,11 @@ import SQLiteSupport
 /// `ledger.position` (rule 20). The row has a checksum of its own, because a flipped bit in the position must be
 /// detected even in a file without page checksums.
 package struct DatabaseHeader: Equatable, Sendable {
-    /// The ledger's own counters and clocks, the position among them.
+    /// The ledger's position, time and counters.
     package var ledger: LedgerHeader
-    /// The term of the log entry at the position.
+    /// The Raft term of the log entry at `ledger.position`.
     package var term: UInt64
-    /// The group's configuration as of the position, in bytes that the database does not look into.
+    /// The encoded cluster membership at `ledger.position`, which is opaque to the database.
     package var membership: [UInt8]
 
     package init(
@@ -38,7 +38,7 @@ extension DatabaseHeader {
             membership, checksum FROM meta WHERE id = 1
         """
 
-    /// The header and the cluster's name, as of the read transaction that `connection` is in.
+    /// Reads the header and the cluster's name within the connection's current transaction.
     static func readWithOwner(
         _ connection: Connection
     ) throws(DatabaseError) -> (header: DatabaseHeader, cluster: String) {
@@ -58,12 +58,12 @@ extension DatabaseHeader {
         return (header, cluster)
     }
 
-    /// The header, as of the read transaction that `connection` is in.
+    /// Reads the header within the connection's current transaction.
     static func read(_ connection: Connection) throws(DatabaseError) -> DatabaseHeader {
         try readWithOwner(connection).header
     }
 
-    /// Binds everything to the parameters of ``insertion`` or ``update``.
+    /// Binds the header's fields to the parameters of ``insertion`` or ``update``.
     func bind(to statement: Statement, cluster: String) {
         statement.bind(1, cluster)
         statement.bind(2, ledger.position.rawValue)
@@ -76,7 +76,7 @@ extension DatabaseHeader {
         statement.bind(9, checksum(cluster))
     }
 
-    /// CRC-32C over the fields, numbers little-endian.
+    /// Computes the CRC-32C of the header's fields, with numbers in little-endian order.
     private func checksum(_ cluster: String) -> UInt32 {
         var checksum: UInt32 = 0
         let numbers = [

@@ -1,8 +1,9 @@
 package import Ledger
 package import SQLiteSupport
 
-/// The fields that items have got since the first release, a row a value: a further one needs no migration, and
-/// earlier programs open a file that has the table.
+/// Stores the item fields that were added after the first feature version, with one row per value.
+///
+/// A new field therefore needs no migration, and older releases can still open the file.
 package final class LaterFields {
     static let schema = """
         CREATE TABLE IF NOT EXISTS item_field (
@@ -21,7 +22,7 @@ package final class LaterFields {
     private let insert: Statement
     private let delete: Statement
 
-    /// Nil in an earlier program's file that is only looked at.
+    /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
     init?(_ connection: Connection) throws(DatabaseError) {
         guard
             try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'item_field'")

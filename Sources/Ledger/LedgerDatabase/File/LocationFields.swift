@@ -1,7 +1,8 @@
 import Ledger
 package import SQLiteSupport
 
-/// The numbers that locations have got since the first release, kept as ``LaterFields`` keeps those of items.
+/// Stores the numeric location fields that were added after the first feature version, as ``LaterFields`` does for
+/// items.
 package final class LocationFields {
     static let schema = """
         CREATE TABLE IF NOT EXISTS location_field (
@@ -15,7 +16,7 @@ package final class LocationFields {
     private let select: Statement
     private let replace: Statement
 
-    /// Nil in an earlier program's file that is only looked at.
+    /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
     package init?(_ connection: Connection) throws(DatabaseError) {
         let tables = "SELECT count(*) FROM sqlite_schema WHERE name = 'location_field'"
         guard try connection.integer(tables) == 1 else { return nil }

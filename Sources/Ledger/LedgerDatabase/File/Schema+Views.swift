@@ -1,8 +1,8 @@
 extension Schema {
-    /// The views by name, to make them anew in a file of an earlier version.
+    /// The names of the views, which a migration drops and creates again.
     static let viewNames = ["stock", "catalogue", "history", "stores", "conflicts"]
 
-    /// For people with any SQLite tool; nothing here reads them.
+    /// Views for people who inspect the database with a SQLite tool; Estoque itself never reads them.
     static let views = """
         CREATE VIEW stock AS
         WITH last (key, number) AS (SELECT key, max(number) FROM level_pending GROUP BY key),

@@ -1,44 +1,41 @@
 import Ledger
 
-/// The tables, and what they are for.
+/// The tables of the ledger's database.
 ///
-/// A simple reservation costs one appended row of `journal`, one of `level_pending`, and later its share of a
-/// page of `level`. All other
-/// tables hold only what has to be found another way, and are kept packed:
-///
+/// A simple reservation appends one row to `journal` and one to `level_pending`, and later shares a page write of
+/// `level`. The other tables store only data that must be found by another key, mostly in packed form.
 /// ```
-/// journal           what was asked, by whom, what moved, what was answered: request, reservation
-///                   and outcome are in `body` (the ledger's codec)
-/// reservation       only of reservations that changed after the row that created them: where the
-///                   newest state is. Its key is the sequence of the creating journal row
-/// document          the same of sales and transfers that changed
-/// level_pending     changes of levels that are not in their rows of `level` yet, in their order: the last
-///                   of a level is what it is
-/// offer             what is different about an item at a location, under the level's key
-/// store_record      what is kept for store agents: small rows, found by their keys
-/// hold              the open holds (HELD, CONFIRMED), packed by 64 creating sequences
-/// identity          hash of the id of a request, reservation, sale or transfer → journal sequence,
-///                   packed and sorted, a range of hashes a row; requests' are dropped after a while
-/// identity_pending  the same, not yet merged into `identity`, a write batch a row
-/// item_field        barcodes and other fields that came after the first release
-/// location_field    the same of locations
-/// item_search       the words of titles, kept by triggers (SQLite's FTS5)
-/// trace             the index of the journal: which rows concern a level, a location or a name. Packed
-///                   and sorted within a segment, a leaf a row
-/// trace_segment     the segments: the rows of the journal that each covers
-/// trace_pending     traces that are not in a segment yet, a block a row
-/// volume, …         what has left the database: see ``VolumeTables``
-/// meta              one row: the position up to which everything here is, and the counters, with a
-///                   checksum: they decide from where the log is replayed
+/// journal           every request with its sender, movements and answer, encoded in `body`
+/// reservation       for each reservation that has changed, where its newest state is. The key is the
+///                   sequence number of the journal row that created the reservation
+/// document          the same for sales and transfers that have changed
+/// level_pending     level changes that are not in `level` yet, in order; a level's last change is current
+/// offer             an item's price and attributes at one location, under the level's key
+/// store_record      small records about store agents, grants and retention, looked up by key
+/// hold              the open reservations (HELD, CONFIRMED), with one row per 64 journal rows
+/// identity          hash of a request, reservation, sale or transfer id → journal sequence number. Each
+///                   row is a sorted range of hashes; the entries of requests expire
+/// identity_pending  entries that are not merged into `identity` yet, with one row per write batch
+/// item_field        barcodes and other item fields that were added after the first feature version
+/// location_field    the same for locations
+/// item_search       the FTS5 index of item titles, maintained by triggers
+/// trace             the journal index: the rows that concern each level, location or identifier. It is
+///                   sorted within each segment, with one leaf per row
+/// trace_segment     the range of journal rows that each segment covers
+/// trace_pending     index entries that are not in a segment yet, with one block per row
+/// volume, …         the records of archived journal rows: see ``VolumeTables``
+/// meta              one checksummed row with the counters and the position from which the log is replayed
 /// ```
 package enum Schema {
-    /// "ESTQ": tells the file from other programs' SQLite files.
+    /// The SQLite application id, "ESTQ", which distinguishes the file from other programs' databases.
     static let applicationID: Int64 = 0x4553_5451
-    /// Raised with every change of the tables or of what is packed in them.
+    /// The schema version, which must be raised when the tables or their packed formats change.
     static let version: Int64 = 5
-    /// Of a file from its first volume on: earlier programs would take the rows that it lacks for damage.
+    /// The schema version of a database that has sealed a volume.
+    ///
+    /// It locks out older releases, which would mistake the archived rows for lost ones.
     static let versionWithVolumes: Int64 = 6
-    /// Files from this version on are brought up to date when they are opened for writing.
+    /// The oldest schema version that can be migrated, which happens when the file is opened for writing.
     static let oldestVersion: Int64 = 3
 
     static let tables = """
@@ -150,7 +147,7 @@ package enum Schema {
         ) STRICT;
         """
 
-    /// What a level is, wherever it is kept.
+    /// The column definitions that all tables of stock levels share.
     static let levelColumns = """
         on_hand INTEGER NOT NULL,
         reserved INTEGER NOT NULL,
@@ -162,7 +159,7 @@ package enum Schema {
         version INTEGER NOT NULL
         """
 
-    /// New in version 5: levels lie far apart, and these side by side.
+    /// The table of level changes, added in version 5; appending to it is cheaper than updating scattered rows.
     static let levelPending = """
         CREATE TABLE level_pending (
             number INTEGER PRIMARY KEY,
@@ -171,7 +168,7 @@ package enum Schema {
         ) STRICT;
         """
 
-    /// New in version 4: the rows of one store, and of one kind, are neighbours.
+    /// The table of store records, added in version 4; its key keeps one store's records of each kind adjacent.
     static let storeRecords = """
         CREATE TABLE store_record (
             kind INTEGER NOT NULL,
@@ -183,10 +180,10 @@ package enum Schema {
         ) STRICT, WITHOUT ROWID;
         """
 
-    /// What earlier programs do without, and so may be missing in a file of an earlier version: it is made
-    /// whenever a file is opened for writing.
+    /// Tables and indexes that older releases don't need, and that are created whenever a file is opened for writing.
     ///
-    /// Of an offer's key the lower half is the item. The rows that make transfers are few among all.
+    /// `offer_item` indexes the lower half of an offer's key, which is the item. `journal_transfer` is a partial index
+    /// of the few rows that create transfers.
     static let additions = """
         \(LaterFields.schema)
         \(LocationFields.schema)
@@ -195,6 +192,6 @@ package enum Schema {
         CREATE INDEX IF NOT EXISTS journal_transfer ON journal (sequence)
             WHERE kind = \(transferKind);
         """
-    /// Of the rows that make transfers, as it is written in statements that use their index.
+    /// The kind of the journal rows that create transfers; a query must inline it to use their partial index.
     package static let transferKind = JournalRow.Kind.createTransfer.rawValue
 }

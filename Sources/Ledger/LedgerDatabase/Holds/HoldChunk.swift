@@ -2,14 +2,14 @@ import Bytes
 package import Ledger
 package import SQLiteSupport
 
-/// The open holds that were created by 64 neighbouring journal rows: a row of `hold`.
+/// One row of the `hold` table: the open reservations that 64 consecutive journal rows created.
 ///
-/// Packed, each one is:
+/// Each reservation is packed into these bytes:
 /// ```
-/// 1      the creating row's place among the 64
-/// 8      when it expires, little-endian; all ones for a CONFIRMED one, which never does
+/// 1      the index of its creating row among the 64
+/// 8      its expiry time, little-endian; all ones for a CONFIRMED reservation, which never expires
 /// 1      the owner's kind
-/// 1      bytes of the owner's reference
+/// 1      the length of the owner's reference
 /// n      the owner's reference
 /// ```
 package struct HoldChunk {
@@ -22,7 +22,7 @@ package struct HoldChunk {
     package static let bits: UInt64 = 6
     package static let never = LogTime(microseconds: .max)
 
-    /// Sorted by place.
+    /// The chunk's holds, sorted by slot.
     private(set) var holds: [Hold] = []
 
     package static func chunk(of key: UInt64) -> UInt64 { key >> bits }
@@ -33,7 +33,7 @@ package struct HoldChunk {
         position(of: slot).found.map { holds[$0] }
     }
 
-    /// Puts a hold, in place of the one at its place.
+    /// Inserts a hold, replacing any hold in the same slot.
     mutating func put(_ hold: Hold) {
         let position = position(of: hold.slot)
         if let found = position.found {
@@ -49,7 +49,7 @@ package struct HoldChunk {
         if let found = position(of: slot).found { holds.remove(at: found) }
     }
 
-    /// From the back, where new holds are put.
+    /// Finds a slot's index or insertion point, searching from the end because new holds are added there.
     private func position(of slot: UInt8) -> (found: Int?, insertion: Int) {
         var index = holds.count
         while index > 0, holds[index - 1].slot >= slot {
@@ -76,7 +76,7 @@ package struct HoldChunk {
         return bytes
     }
 
-    /// A hold as it is on disk.
+    /// A hold as decoded from the `hold` table, with its full owner.
     package struct Packed {
         package var slot: UInt8
         package var expireTime: LogTime

@@ -1,23 +1,23 @@
 import Ledger
 
-/// The owners of open holds, each once, with how many they have.
+/// Interns the owners of open holds, and counts each owner's holds.
 ///
-/// Holds refer to them by a small number, which is used again once an owner has no open hold left.
+/// A hold refers to its owner by a small number, which is reused once that owner has no open holds.
 struct HoldOwners {
     private struct Entry {
         var owner: Owner
         var count: UInt32 = 1
-        /// Of an unused entry: the next one.
+        /// The next entry in the free list, if this entry is unused.
         var nextUnused: UInt32?
     }
 
     private static let entriesPerPage = 4_096
 
     private(set) var index = SlotIndex()
-    /// Each cart is an owner; one array of them all would move megabytes when it grows.
+    /// The entries, split into pages because every cart is an owner and growing one array would copy megabytes.
     private var pages: [[Entry]] = []
     private var firstUnused: UInt32?
-    /// Whoever asks for an owner's count mostly adds to it next: that saves hashing the text twice.
+    /// The owner that `count(of:)` found last; `add` usually follows for the same owner, and then skips hashing.
     private var last: UInt32?
 
     subscript(number: UInt32) -> Owner { self[entry: number].owner }
@@ -31,7 +31,7 @@ struct HoldOwners {
         (Int(number) / entriesPerPage, Int(number) % entriesPerPage)
     }
 
-    /// In its place: a setter would copy the owner out and in again.
+    /// Mutates an entry in place; a subscript setter would copy the owner out and back in.
     private mutating func change(_ number: UInt32, _ body: (inout Entry) -> Void) {
         let (page, offset) = Self.locate(number)
         body(&pages[page][offset])
@@ -49,7 +49,7 @@ struct HoldOwners {
         return Int(self[entry: number].count)
     }
 
-    /// Counts one more hold of the owner, and gives the owner's number.
+    /// Increments the owner's count of holds, and returns the owner's number.
     mutating func add(_ owner: Owner) -> UInt32 {
         if let number = last.flatMap({ self[$0] == owner ? $0 : nil }) ?? number(of: owner) {
             change(number) { $0.count += 1 }
@@ -71,7 +71,7 @@ struct HoldOwners {
         index.slot(owner.slotHash) { self[UInt32($0)] == owner }.map(UInt32.init)
     }
 
-    /// Counts one hold less.
+    /// Decrements an owner's count of holds, and frees its number when the count reaches zero.
     mutating func remove(_ number: UInt32) {
         change(number) { $0.count -= 1 }
         guard self[entry: number].count == 0 else { return }

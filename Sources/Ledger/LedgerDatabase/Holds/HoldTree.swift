@@ -1,12 +1,12 @@
 import Ledger
 
-/// When a hold expires, and which one it is.
+/// A hold's expiry time and key, which together order holds for expiry.
 struct Expiry: Comparable {
     var time: LogTime
-    /// The hold's key: the sequence of the journal row that created it.
+    /// The hold's key, which is the sequence number of the journal row that created it.
     var key: UInt64
 
-    /// Behind that of every hold.
+    /// A sentinel that sorts after the expiry of every hold.
     static let last = Expiry(time: HoldChunk.never, key: .max)
 
     static func < (left: Self, right: Self) -> Bool {
@@ -14,15 +14,15 @@ struct Expiry: Comparable {
     }
 }
 
-/// Open holds by the digits of their keys; each branch knows which of its own expires first.
+/// A radix tree of open holds by key, in which each node records the earliest expiry below it.
 ///
-/// A change touches one path, however many holds there are: nothing doubles or is built anew while answers wait.
-/// The root has a branch for each 16 million rows of the journal with an open hold, the others 64 at most.
+/// A change touches one path, so no answer ever waits for a resize or a rebuild. The root has one branch per 16 million
+/// journal rows that include an open hold, and other nodes have at most 64.
 struct HoldTree {
-    /// The keys in it are those that give `prefix` without their lowest `bits`.
+    /// This node holds the keys for which `key >> bits` equals `prefix`.
     private var prefix: UInt64 = 0
     private var bits: UInt64 = 5 * HoldChunk.bits
-    /// Sorted by prefix; a leaf has a chunk instead.
+    /// The child nodes, sorted by prefix; a leaf has none, and uses `chunk` instead.
     private var branches: [HoldTree] = []
     private var chunk = HoldChunk()
     private var isChanged = false
@@ -30,7 +30,7 @@ struct HoldTree {
 
     private var isLeaf: Bool { bits == HoldChunk.bits }
 
-    /// Whether it keeps nothing, not even a change.
+    /// Whether the node has no holds and no children, including emptied children whose change is still unwritten.
     var isEmpty: Bool { branches.isEmpty && chunk.holds.isEmpty }
 
     func hold(_ key: UInt64) -> HoldChunk.Hold? {
@@ -39,7 +39,7 @@ struct HoldTree {
         return isThere ? branches[index].hold(key) : nil
     }
 
-    /// Puts, replaces or, with nil, removes a hold.
+    /// Inserts or replaces the hold under `key`, or removes it if `hold` is nil.
     mutating func set(_ hold: HoldChunk.Hold?, for key: UInt64, isChange: Bool = true) {
         isChanged = isChanged || isChange
         if isLeaf {
@@ -61,7 +61,7 @@ struct HoldTree {
         }
     }
 
-    /// Shows each chunk that changed since the last time, in order, and then forgets the empty ones.
+    /// Passes each chunk that changed since the last call to `take`, in order, and then removes empty nodes.
     mutating func takeChanges(_ take: (_ number: UInt64, HoldChunk) -> Void) {
         isChanged = false
         guard !isLeaf else { return take(prefix, chunk) }
@@ -81,7 +81,7 @@ struct HoldTree {
         }
     }
 
-    /// From the back, where the young holds are.
+    /// Finds the child for a key, or its insertion point, searching from the end because the newest holds are there.
     private func branch(for key: UInt64) -> (index: Int, isThere: Bool) {
         let wanted = key >> (bits - HoldChunk.bits)
         var index = branches.count

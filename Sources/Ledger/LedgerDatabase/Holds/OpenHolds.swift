@@ -1,26 +1,25 @@
 import Ledger
 import SQLiteSupport
 
-/// The reservations that hold stock (HELD and CONFIRMED): their order of expiry, and how many each
-/// owner has.
+/// Tracks the HELD and CONFIRMED reservations: their order of expiry, and each owner's count.
 ///
-/// All of them are in memory, in 16 bytes each; on disk they are packed by chunks, so that
-/// a start finds them without reading the reservations.
+/// All of them are in memory, at 16 bytes each. On disk they are packed into chunks, so that startup can load them
+/// without reading the reservations.
 struct OpenHolds {
     private var tree = HoldTree()
     private(set) var owners = HoldOwners()
 
-    /// The next hold to expire.
+    /// The time and key of the next hold to expire, or nil if no reservation is HELD.
     var firstExpiry: Expiry? { tree.first.time == HoldChunk.never ? nil : tree.first }
 
-    /// Of the reservation that a row of the journal has created; nil unless it is open.
+    /// Returns the state of the reservation that journal row `key` created, or nil unless that reservation is open.
     func state(of key: UInt64) -> Reservation.State? {
         tree.hold(key).map { $0.expireTime == HoldChunk.never ? .confirmed : .held }
     }
 
     mutating func count(of owner: Owner) -> Int { owners.count(of: owner) }
 
-    /// Follows a reservation's change; `key` is the sequence of the row that created it.
+    /// Records a reservation's change; `key` is the sequence number of the journal row that created it.
     mutating func update(_ reservation: Reservation, previous: Reservation?, key: UInt64) {
         let owner = previous?.isOpen == true ? tree.hold(key)?.owner : nil
         if reservation.isOpen {
@@ -36,7 +35,7 @@ struct OpenHolds {
         }
     }
 
-    /// The chunks that changed since the last time, packed, in order; an empty one has no bytes.
+    /// Returns the packed chunks that changed since the last call, in order; an emptied chunk has no bytes.
     mutating func takeChanges() -> [WriteBatch.HoldRow] {
         var rows: [WriteBatch.HoldRow] = []
         tree.takeChanges { [owners] number, chunk in
@@ -45,7 +44,7 @@ struct OpenHolds {
         return rows
     }
 
-    /// Puts a chunk as it was read at start.
+    /// Loads a chunk from the database at startup, without marking it as changed.
     mutating func load(chunk number: UInt64, _ bytes: [UInt8]) throws(DatabaseError) {
         for packed in try HoldChunk.unpack(bytes) {
             let hold = HoldChunk.Hold(

@@ -1,10 +1,9 @@
-/// Says of most identifiers that never were seen that they are certainly new.
+/// A Bloom filter that shows, without a disk read, that an identifier has never been seen.
 ///
-/// A blocked Bloom filter: an identity sets two bits in each of the four words of one 32-byte block,
-/// so a question costs one cache line. Blocks are in the order of the hashes, so that filling it from
-/// the sorted index on disk walks through memory once. When a layer is full the next one has four times
-/// its room; at the bound of bytes the last layer takes the rest and errs more often. It never errs
-/// the other way.
+/// Each identifier sets two bits in each of the four words of one 32-byte block, so a lookup costs one cache line.
+/// Blocks are in hash order, so loading the filter from the sorted index passes through memory once.
+/// When a layer is full, a layer of four times its size is added. At the size limit the last layer takes everything
+/// else, and false positives increase. There are never false negatives.
 package struct IdentityFilter {
     private typealias Block = SIMD4<UInt64>
 
@@ -25,24 +24,24 @@ package struct IdentityFilter {
 
         func prefetch(_ hash: UInt64) { blocks.prefetch(block(hash)) }
 
-        /// The hash's share of the whole range, in blocks.
+        /// Maps a hash to a block, preserving the order of hashes.
         private func block(_ hash: UInt64) -> Int {
             Int(truncatingIfNeeded: (hash << 1).multipliedFullWidth(by: UInt64(blocks.count)).high)
         }
     }
 
-    /// 256 bits for 12 identities: 21 bits each, and one wrong "maybe" in some thousand.
+    /// The capacity of a 256-bit block, which gives 21 bits per entry and one false positive in a few thousand.
     private static let entriesPerBlock = 12
     private static let blockBytes = 32
     private static let blocksMin = 16_384
     private static let blocksClearedAtOnce = 16
 
     private var layers: [Layer]
-    /// The beginning of the next layer.
+    /// The blocks of the next layer that have been zeroed so far.
     private var cleared: [Block] = []
     private let bytesMax: Int
 
-    /// Room for the expected identities and a quarter more, within the bound.
+    /// Creates a filter with capacity for 25% more than the expected entries, limited to `bytesMax`.
     package init(expected: Int, bytesMax: Int) {
         self.bytesMax = max(bytesMax, Self.blocksMin * Self.blockBytes)
         let wanted = max(Self.blocksMin, expected / Self.entriesPerBlock * 5 / 4)
@@ -50,13 +49,13 @@ package struct IdentityFilter {
         layers = [Layer(blocks: Array(repeating: .zero, count: count))]
     }
 
-    /// Bytes that the filter takes.
+    /// The filter's size in memory.
     var byteCount: Int { layers.reduce(cleared.count) { $0 + $1.blocks.count } * Self.blockBytes }
 
-    /// False only if the identity was never inserted.
+    /// Returns false only if the hash was never inserted.
     package func mayContain(_ hash: UInt64) -> Bool {
         let bits = Self.bits(hash)
-        // By index: a layer handed to a closure would be retained and released.
+        // Loop by index, because passing a layer to a closure would retain and release it.
         for index in layers.indices where layers[index].contains(hash, bits) { return true }
         return false
     }
@@ -71,7 +70,9 @@ package struct IdentityFilter {
         if layers[last].isFull { clearMore() }
     }
 
-    /// A layer may have hundreds of megabytes, and all nodes come to it at the same entry.
+    /// Zeroes a few more blocks of the next layer, and adds the layer once it is complete.
+    ///
+    /// Zeroing hundreds of megabytes at once would stall all nodes at the same log entry.
     private mutating func clearMore() {
         let freeBlocks = (bytesMax - byteCount) / Self.blockBytes + cleared.count
         let wanted = min(layers[layers.count - 1].blocks.count * 4, freeBlocks)
@@ -86,7 +87,7 @@ package struct IdentityFilter {
         cleared = []
     }
 
-    /// Chosen by six bits each, of a product that depends on more of the hash than its block does.
+    /// Returns the eight bits that a hash sets in its block, remixed so that they don't depend on the choice of block.
     private static func bits(_ hash: UInt64) -> Block {
         let choice = (hash ^ hash >> 32) &* 0x9E37_79B9_7F4A_7C15
         func word(_ shift: UInt64) -> UInt64 {

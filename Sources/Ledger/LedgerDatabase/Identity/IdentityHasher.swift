@@ -1,20 +1,19 @@
 package import Ledger
 
-/// Hashes the identifiers that clients mint (of requests, reservations, sales, …) to 63 bits.
+/// Hashes the ids of requests, reservations, sales and other documents to 63 bits for the identity index.
 ///
-/// The hash is without a seed, since it is kept on disk. It finds candidates only: whoever looks up
-/// an identifier compares it with the one in the journal row, so a collision costs a read and no
-/// more.
+/// The hash has no seed, because it is stored on disk. A lookup always compares the id with the one in the journal row,
+/// so a collision only costs an extra read.
 package struct IdentityHasher: Sendable {
-    /// Which of the hash's bits are used; a hash is never negative as a signed integer.
+    /// The mask of the hash bits in use; it excludes the top bit, so a hash is never negative as a signed integer.
     private let mask: UInt64
 
-    /// In the lowest bit: whether what the hash is of is found for ever.
+    /// The lowest bit of a hash, which is set if its index entry must never expire.
     ///
-    /// Answers to requests are forgotten after a while, and their identities go with them.
+    /// It is clear for request ids, whose entries are dropped when their answers expire.
     package static let permanent: UInt64 = 1
 
-    /// Uses the topmost `bits` of 63; fewer than all of them are for tests of collisions.
+    /// Creates a hasher that uses the top `bits` of the 63 bits; tests use fewer to force collisions.
     init(bits: Int) {
         precondition((1...63).contains(bits), "a hash has 1 to 63 bits")
         let all = UInt64.max >> 1
@@ -48,7 +47,7 @@ package struct IdentityHasher: Sendable {
         return Self.fold(state, 0xD6E8_FEB8_6659_FD93) & mask
     }
 
-    /// Folds eight bytes at a time into the state by one wide multiplication.
+    /// Hashes text by mixing in eight bytes at a time with one wide multiplication.
     private func hash(_ text: String, domain: UInt64) -> UInt64 {
         var text = text
         let state = text.withUTF8 { units in
@@ -72,20 +71,20 @@ package struct IdentityHasher: Sendable {
 
     private static func fold(_ left: UInt64, _ right: UInt64) -> UInt64 {
         let product = left.multipliedFullWidth(by: 0x9FB2_1C65_1E98_DF25)
-        // The sum keeps the past alive where the product happens to be zero.
+        // Adding the rotated state preserves earlier input even when the product is zero.
         return (product.high ^ product.low) &+ (right << 23 | right >> 41)
     }
 }
 
-/// Where an identifier was first seen: the hash of it, and the journal row to look into.
+/// An entry of the identity index, which maps an identifier's hash to a journal row.
 package struct IdentityEntry: IndexEntry, Comparable {
     package var hash: UInt64
-    /// For a request, the row that answered it; else the row that made what it names.
+    /// The sequence number of the journal row that answered the request or created the document.
     package var sequence: UInt64
 
     package var key: UInt64 { hash }
 
-    /// Whether the identity is needed no more once answers in rows up to `forgotten` aren't.
+    /// Whether the entry belongs to a request whose answer has expired, as have all in rows up to `forgotten`.
     @inline(__always)
     package func isForgotten(through forgotten: UInt64) -> Bool {
         hash & IdentityHasher.permanent == 0 && sequence <= forgotten

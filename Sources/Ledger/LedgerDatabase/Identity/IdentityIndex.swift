@@ -1,6 +1,6 @@
 import SQLiteSupport
 
-/// The index of identities on disk, as it is read.
+/// Reads the identity index on disk, which maps the hashes of request and document ids to journal rows.
 final class IdentityIndex {
     private let leaf: Statement
     private let connection: Connection
@@ -12,14 +12,14 @@ final class IdentityIndex {
         )
     }
 
-    /// Appends the sequences that stand under a hash.
+    /// Appends the journal sequence numbers that are stored under `hash`.
     func find(_ hash: UInt64, into sequences: inout [UInt64]) throws(DatabaseError) {
         leaf.bind(1, hash)
         defer { leaf.reset() }
         guard try leaf.step() else {
             throw DatabaseError(.corrupt, "the index of identities has no first row")
         }
-        // A capture of the inout argument can't leave a closure with typed throws; a local can.
+        // A closure with typed throws can't capture the inout argument, so collect into a local.
         var found: [UInt64] = []
         try leaf.withBytes(0) { bytes throws(DatabaseError) in
             try IdentityLeaf.find(hash, in: bytes, into: &found)
@@ -27,10 +27,10 @@ final class IdentityIndex {
         sequences += found
     }
 
-    /// Reads everything once, at start.
+    /// Reads the whole index at startup.
     ///
-    /// The filter is filled with every identity, `pending` with those that are not merged; the last
-    /// row of `identity_pending` comes with them.
+    /// Returns a Bloom filter of all entries, the entries that are not merged yet, and the number of the last row of
+    /// `identity_pending`.
     func load(
         expected: Int,
         filterBytesMax: Int

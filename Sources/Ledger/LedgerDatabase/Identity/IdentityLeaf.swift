@@ -1,13 +1,13 @@
 import Bytes
 package import SQLiteSupport
 
-/// The packed form of identities on disk: 8 bytes of hash and 6 of sequence each, little-endian,
-/// sorted by hash, then sequence.
+/// The stored form of identity index entries, sorted by hash and then by sequence number.
 ///
-/// A row of `identity` is a leaf: all identities with a hash from its key up to the next row's key.
+/// Each entry is an 8-byte hash and a 6-byte sequence number, both little-endian. A row of `identity` is one leaf, and
+/// holds all hashes from its key up to the next row's key.
 package enum IdentityLeaf {
     static let entryBytes = 14
-    /// Sequences are below this: 2⁴⁸ rows of journal.
+    /// The exclusive upper bound on journal sequence numbers, which are stored in 48 bits.
     static let sequenceEnd: UInt64 = 1 << 48
 
     static func pack(_ entries: some Collection<IdentityEntry>, into bytes: inout [UInt8]) {
@@ -50,7 +50,7 @@ package enum IdentityLeaf {
         )
     }
 
-    /// Appends the sequences under a hash.
+    /// Appends the sequence numbers that a packed leaf stores under `hash`.
     static func find(
         _ hash: UInt64,
         in bytes: UnsafeRawBufferPointer,
@@ -69,11 +69,10 @@ package enum IdentityLeaf {
         }
     }
 
-    /// A leaf's entries and new ones together, sorted and without repeats: after a crash, entries
-    /// that were merged already are merged once more.
+    /// Merges new entries into a leaf's entries, and returns them sorted and without duplicates.
     ///
-    /// Identities of answers in rows up to `forgotten` are left out.
-    ///
+    /// Duplicates occur because some entries are merged again after a crash. The entries of requests in rows up to
+    /// `forgotten` are dropped.
     /// - Precondition: `added` is sorted.
     static func merge(
         _ bytes: UnsafeRawBufferPointer,
@@ -103,8 +102,9 @@ package enum IdentityLeaf {
         return merged
     }
 
-    /// Where to cut a leaf that has grown beyond `entriesMax`: pieces of about half of that, never
-    /// between entries of one hash, since a leaf's key is its first hash.
+    /// Returns the ranges into which to split a leaf that exceeds `entriesMax`, each about half that size.
+    ///
+    /// Entries with the same hash stay together, because a leaf's key is its first hash.
     static func cuts(_ entries: [IdentityEntry], entriesMax: Int) -> [Range<Int>] {
         guard entries.count > entriesMax else { return [entries.indices] }
         let parts = (entries.count + entriesMax / 2 - 1) / max(entriesMax / 2, 1)

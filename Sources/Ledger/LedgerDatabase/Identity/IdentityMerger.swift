@@ -1,6 +1,6 @@
 import SQLiteSupport
 
-/// Merges slices of waiting identities into the leaves on disk; part of the writer's transaction.
+/// Merges pending identity entries into the leaves on disk, within the writer's transaction.
 final class IdentityMerger {
     private let rows: RowReader
     private let leaf: Statement
@@ -11,7 +11,7 @@ final class IdentityMerger {
     private let entriesMax: Int
     private var packed: [UInt8] = []
 
-    /// `pageBytes` bounds a leaf, so that one fills about a page of the file.
+    /// Creates a merger whose leaves each fit into about one database page of `pageBytes`.
     init(_ rows: RowReader, pageBytes: Int) throws(DatabaseError) {
         self.rows = rows
         let connection = rows.connection
@@ -30,7 +30,7 @@ final class IdentityMerger {
         entriesMax = max((pageBytes - 128) / IdentityLeaf.entryBytes, 4)
     }
 
-    /// Notes new identities, to be merged later.
+    /// Appends new entries to `identity_pending`, to be merged later.
     func note(_ entries: [IdentityEntry], row: UInt64) throws(DatabaseError) {
         packed.removeAll(keepingCapacity: true)
         IdentityLeaf.pack(entries, into: &packed)
@@ -55,7 +55,7 @@ final class IdentityMerger {
         }
     }
 
-    /// Merges all entries that belong to the leaf of the first one; gives where the rest begins.
+    /// Merges all entries that belong in the same leaf as `entries[start]`, and returns the index after them.
     private func mergeLeaf(
         _ entries: [IdentityEntry],
         from start: Int,
@@ -75,7 +75,7 @@ final class IdentityMerger {
             try IdentityLeaf.merge(bytes, entries[start..<end], forgotten: forgotten)
         }
         leaf.reset()
-        // Those of rows that have left the database go where a leaf is written anyway.
+        // The leaf is being rewritten anyway, so drop the entries of rows that have left the database.
         var retained = 0
         for entry in merged where try rows.has(entry.sequence, cut: cut) {
             merged[retained] = entry
@@ -86,7 +86,7 @@ final class IdentityMerger {
             let statement = part == 0 ? update : insert
             packed.removeAll(keepingCapacity: true)
             IdentityLeaf.pack(merged[range], into: &packed)
-            // The first piece keeps the leaf's key, which may be below its first hash.
+            // The first part keeps the leaf's key, which may be lower than its first hash.
             statement.bind(1, part == 0 ? first : merged[range.lowerBound].hash)
             statement.bind(2, packed)
             try statement.run()

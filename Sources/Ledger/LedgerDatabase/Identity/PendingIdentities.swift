@@ -1,15 +1,15 @@
-/// Identities that are not yet merged into the index on disk, in bins by their topmost bits.
+/// The identity index entries that are not merged into the disk index yet, binned by their top bits.
 ///
-/// Writing each new identity to a random place on disk would cost a page each. They wait here
-/// instead, until a hand that sweeps over the bins takes so many at a time that each page it touches
-/// receives several. What waits is on disk too, as one appended row of `identity_pending` per
-/// write batch; a row is dropped when a sweep that began after it is complete.
+/// Inserting each entry directly would write one random page per entry. Instead, a sweep merges whole bins, so that
+/// each page receives several entries at once.
+/// For durability, each write batch also appends its entries to `identity_pending` as one row. That row is deleted when
+/// a sweep that started after it has finished.
 struct PendingIdentities {
-    /// Whole bins, taken for a merge: still looked into until the merge is committed.
+    /// Consecutive bins that were taken for a merge; lookups must still search them until the merge is committed.
     struct Slice: Sendable {
         let firstBin: Int
         let bins: [[IdentityEntry]]
-        /// Rows of `identity_pending` up to here are in the index once this slice is merged.
+        /// The last row of `identity_pending` that can be deleted once this slice is merged.
         let supersedes: UInt64?
 
         var count: Int { bins.reduce(0) { $0 + $1.count } }
@@ -18,18 +18,18 @@ struct PendingIdentities {
     private static let binBits = 10
     private static let binCount = 1 << binBits
     private static let groupBits = 5
-    /// About as many as a bin holds, since each search reads them too.
+    /// The maximum number of entries that a group buffers; it is about one bin's worth, because lookups scan them too.
     private static let unbinnedMax = 256
 
     private var bins = [[IdentityEntry]](repeating: [], count: binCount)
-    /// The newest, not in their bins yet, by groups of neighbouring bins.
+    /// The newest entries, buffered by groups of neighbouring bins before they are moved into their bins.
     ///
-    /// A bin is seldom in the processor's cache: so it gets several entries each time that it is fetched.
+    /// A bin is rarely in the CPU cache, so this lets each cache miss serve several entries.
     private var unbinned = [[IdentityEntry]](repeating: [], count: 1 << groupBits)
     private(set) var count = 0
     /// The next bin that a merge takes.
     private var hand = 0
-    /// The last row of `identity_pending` whose entries are all covered by the sweep under way.
+    /// The last row of `identity_pending` whose entries will all be merged when the current sweep ends.
     private var sweepCovers: UInt64 = 0
 
     mutating func insert(_ entry: IdentityEntry) {
@@ -44,7 +44,7 @@ struct PendingIdentities {
         unbinned[group].removeAll(keepingCapacity: true)
     }
 
-    /// Appends the sequences that wait under a hash.
+    /// Appends the sequence numbers of the pending entries with this hash.
     func find(_ hash: UInt64, into sequences: inout [UInt64]) {
         let bin = Self.bin(hash)
         for entry in bins[bin] where entry.hash == hash {
@@ -55,7 +55,7 @@ struct PendingIdentities {
         }
     }
 
-    /// The same for what was taken and is being merged.
+    /// Appends the sequence numbers of the entries with this hash in a slice that is being merged.
     static func find(_ hash: UInt64, in slice: Slice, into sequences: inout [UInt64]) {
         let bin = bin(hash) - slice.firstBin
         guard slice.bins.indices.contains(bin) else { return }
@@ -64,10 +64,9 @@ struct PendingIdentities {
         }
     }
 
-    /// Takes bins until no more than `keeping` entries wait, or about `limit` were taken, or the end
-    /// of the sweep is reached.
+    /// Removes bins for a merge until at most `keeping` entries remain, about `limit` are taken, or the sweep ends.
     ///
-    /// `pendingRow` is the last row of `identity_pending` that holds anything inserted so far.
+    /// `pendingRow` is the last row of `identity_pending` that holds an entry inserted so far.
     mutating func take(keeping: Int, limit: Int, pendingRow: UInt64) -> Slice? {
         guard count > keeping else { return nil }
         if hand == 0 { sweepCovers = pendingRow }
@@ -77,7 +76,7 @@ struct PendingIdentities {
         while hand < Self.binCount, count > keeping, takenCount < limit {
             fillBins(of: Self.group(ofBin: hand))
             let bin = bins[hand]
-            // An emptied bin keeps the room that it will need again.
+            // Reserve the bin's old capacity, because it will fill up again.
             bins[hand] = []
             bins[hand].reserveCapacity(bin.count)
             taken.append(bin)
@@ -94,7 +93,7 @@ struct PendingIdentities {
         )
     }
 
-    /// Bins divide the 63-bit hashes into equal ranges, in order.
+    /// Returns the bin of a hash; bins are equal, ordered ranges of the 63-bit hashes.
     private static func bin(_ hash: UInt64) -> Int {
         Int(truncatingIfNeeded: hash >> UInt64(63 - binBits))
     }

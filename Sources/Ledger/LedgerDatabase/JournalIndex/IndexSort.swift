@@ -1,17 +1,17 @@
-/// An entry of one of the journal's indexes: a number that leads to a row.
+/// An entry of the identity index or the journal index, which maps a numeric key to a journal row.
 package protocol IndexEntry: BitwiseCopyable, Sendable {
     var key: UInt64 { get }
     var sequence: UInt64 { get }
 }
 
-/// Sorts entries by key, those of one key by sequence.
+/// Sorts index entries by key and then by sequence number.
 ///
-/// A radix sort from the top: there are some hundred thousand, most of them hashes, for which
-/// comparisons cost several times as much. After one pass each part fits into the processor's cache.
+/// It is a most-significant-digit radix sort, which is several times faster than comparisons for hundreds of thousands
+/// of hashes. After the first pass, each partition fits into the CPU cache.
 package enum IndexSort<Entry: IndexEntry> {
     private typealias Part = UnsafeMutableBufferPointer<Entry>
 
-    /// So few are put in their places one by one.
+    /// The partition size up to which insertion sort is used.
     private static var fewMax: Int { 24 }
 
     package static func sort(_ entries: inout [Entry]) {
@@ -26,7 +26,7 @@ package enum IndexSort<Entry: IndexEntry> {
         var differing: UInt64 = 0
         for entry in part { differing |= entry.key ^ first }
         guard differing != 0 else { return compare(part) }
-        // The topmost eight bits from where the keys differ.
+        // Partition by the eight bits that start at the highest bit in which the keys differ.
         let shift = max(56 - differing.leadingZeroBitCount, 0)
         func digit(_ entry: Entry) -> Int { Int(entry.key &>> shift & 0xFF) }
         withUnsafeTemporaryAllocation(of: Int.self, capacity: 257) { next in
@@ -62,7 +62,7 @@ package enum IndexSort<Entry: IndexEntry> {
         }
     }
 
-    /// The passes keep the order in which entries came, which is nearly that of their sequences.
+    /// Sorts entries with equal keys by sequence number; the radix passes are stable, so they usually are already.
     private static func compare(_ part: Part) {
         var part = part
         guard (1..<part.count).contains(where: { precedes(part[$0], part[$0 - 1]) }) else { return }

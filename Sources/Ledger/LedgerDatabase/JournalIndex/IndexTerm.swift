@@ -10,7 +10,7 @@ package import Ledger
 /// The top 40 bits select a leaf on disk, so all levels of an item share a leaf. A hash only finds candidates, and the
 /// reader must compare the identifier in the row.
 package struct IndexTerm: BitwiseCopyable, Hashable, Comparable, Sendable {
-    /// Bits that decide which leaf a term is in.
+    /// The number of top bits that select a term's leaf.
     package static let prefixBits: UInt64 = 40
     fileprivate static let shift: UInt64 = 64 - prefixBits
     fileprivate static let locationMark: UInt64 = 1 << 62
@@ -20,33 +20,33 @@ package struct IndexTerm: BitwiseCopyable, Hashable, Comparable, Sendable {
 
     package init(rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// A level.
+    /// Creates the term for a stock level.
     @inline(__always)
     package init(_ key: LevelKey) {
         rawValue = key.rawValue << 32 | key.rawValue >> 32
     }
 
-    /// An item as such: before those of its levels.
+    /// Creates the term for an item itself, which sorts just before the terms of its levels.
     package init(_ item: ItemKey) { rawValue = UInt64(item.rawValue) << 32 }
 
     package init(_ location: LocationKey) {
         rawValue = Self.locationMark | UInt64(location.rawValue) << Self.shift
     }
 
-    /// A name, by a hash that ``IdentityHasher`` made.
+    /// Creates the term for an identifier from its ``IdentityHasher`` hash.
     package init(hash: UInt64) { rawValue = Self.hashMark | hash }
 
-    /// What finds the leaf.
+    /// The term's top bits, which select its leaf.
     package var prefix: UInt64 { rawValue >> Self.shift }
 
-    /// The location of a level; nil for what is no level, and for an item as such.
+    /// The location if this is the term of a stock level, and otherwise nil.
     package var location: LocationKey? {
         guard rawValue < Self.locationMark else { return nil }
         let location = UInt32(truncatingIfNeeded: rawValue)
         return location == 0 ? nil : LocationKey(location)
     }
 
-    /// The item of a level.
+    /// The item, if this is the term of a stock level.
     var item: ItemKey { ItemKey(UInt32(rawValue >> 32)) }
 
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
@@ -71,7 +71,7 @@ package struct IndexTermRange: Equatable, Sendable {
 
     package init(_ term: IndexTerm) { terms = term...term }
 
-    /// An item and its levels.
+    /// Creates the range that covers an item and all its levels.
     package init(_ item: ItemKey) {
         let first = IndexTerm(item)
         terms = first...IndexTerm(rawValue: first.rawValue | 0xFFFF_FFFF)
@@ -79,9 +79,10 @@ package struct IndexTermRange: Equatable, Sendable {
 
     func contains(_ term: IndexTerm) -> Bool { terms.contains(term) }
 
-    /// Of a trace that waits: those name levels only, so a location's are found among them.
+    /// Whether a pending entry with `term` matches this range.
     ///
-    /// Levels and hashes come in no order: each comparison here is nearly always false, which the processor foresees.
+    /// A level's pending entry also matches the level's location, which gets its own entry only in a segment. Terms
+    /// come in random order, so the comparisons are arranged to be nearly always false, which helps branch prediction.
     @inline(__always)
     func isConcerned(by term: IndexTerm) -> Bool {
         let (first, last) = (terms.lowerBound.rawValue, terms.upperBound.rawValue)

@@ -13,7 +13,7 @@ package final class IndexTermExtractor {
         self.rows = rows
     }
 
-    /// Each once, sorted.
+    /// Returns the row's index terms, sorted and without duplicates.
     package func terms(of row: JournalRow) throws(DatabaseError) -> [IndexTerm] {
         var terms: [IndexTerm] = []
         terms.reserveCapacity(6)

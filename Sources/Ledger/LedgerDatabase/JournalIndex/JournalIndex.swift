@@ -29,7 +29,7 @@ final class JournalIndex {
         )
     }
 
-    /// The first `limit` sequences within the bounds, in the order asked for.
+    /// Returns the sequence numbers of the first `limit` matching rows within `bounds`, in the requested order.
     func find(
         _ range: IndexTermRange,
         in bounds: ClosedRange<UInt64>,
@@ -84,7 +84,7 @@ final class JournalIndex {
         }
     }
 
-    /// What one segment has of it; all terms of a range are in one leaf.
+    /// Appends the matches in one segment, which takes one read because all terms of a range share a leaf.
     private func find(
         _ range: IndexTermRange,
         segment: UInt64,
@@ -96,7 +96,7 @@ final class JournalIndex {
         leaf.bind(1, key)
         defer { leaf.reset() }
         guard try leaf.step(), leaf.unsigned(0) >> IndexTerm.prefixBits == segment else { return }
-        // A capture of the inout argument can't leave a closure with typed throws; a local can.
+        // A closure with typed throws can't capture the inout argument, so collect into a local.
         var sequences: [UInt64] = []
         try leaf.withBytes(1) { bytes throws(DatabaseError) in
             try JournalIndexLeaf.find(
@@ -110,7 +110,7 @@ final class JournalIndex {
         block += sequences
     }
 
-    /// Takes over what one part of the journal has: in order, without repeats, no more than is wanted.
+    /// Sorts the matches in `block` and appends them to `found` without duplicates, up to `limit`.
     private static func take(
         _ block: inout [UInt64],
         _ newestFirst: Bool,

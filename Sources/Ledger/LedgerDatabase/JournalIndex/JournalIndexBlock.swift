@@ -6,10 +6,12 @@ package import SQLiteSupport
 /// Each entry is an 8-byte term and a 4-byte distance from the block's first row, both little-endian.
 package enum JournalIndexBlock {
     static let entryBytes = 12
-    /// A block is read whole for each question that it may concern; earlier programs wrote longer ones.
+    /// The maximum number of journal rows per block, kept small because a query reads each candidate block whole.
+    ///
+    /// Blocks that older releases wrote may be longer.
     static let rowsMax: UInt64 = 256
 
-    /// The index entries that identities are, and others, of some rows: a block for each ``rowsMax`` of them.
+    /// Packs the identity and index entries of `rows` into blocks that each cover up to ``rowsMax`` rows.
     static func pack(
         _ identities: [IdentityEntry],
         _ indexEntries: [JournalIndexEntry],
@@ -35,7 +37,7 @@ package enum JournalIndexBlock {
         return blocks
     }
 
-    /// Shows each entry.
+    /// Calls `body` with the term and the sequence number of each entry in a packed block.
     @inline(__always)
     package static func forEach(
         _ bytes: UnsafeRawBufferPointer,

@@ -1,19 +1,19 @@
 import Bytes
 package import SQLiteSupport
 
-/// The stored form of the index entries in a segment, grouped and sorted by term.
+/// The stored form of a segment's index entries, as one group per term in sorted order.
 ///
 /// ```
-/// term       the first one, then the distance from the term before
-/// bytes      how many follow in this group, so that it can be skipped
-/// rows       distances: from the segment's first sequence, then from the row before
+/// term       the difference from the previous group's term, or the whole term in the first group
+/// bytes      the length of the rest of the group, so that it can be skipped
+/// rows       each row's distance from the previous row, or from the segment's start for the first
 /// ```
-/// all of them seven bits a byte. A name that occurs once in a segment takes some eleven bytes, another
-/// row of a busy level one or two.
+/// All numbers are varints. An identifier that occurs once in a segment takes about 11 bytes, and each further row of a
+/// busy level takes one or two.
 package enum JournalIndexLeaf {
-    /// Packs sorted entries of one segment into leaves of about `bytesMax`.
+    /// Packs one segment's sorted entries into leaves of about `bytesMax` bytes.
     ///
-    /// Entries whose terms have the same prefix stay together. Repeats are dropped.
+    /// Entries whose terms have the same prefix stay in one leaf, and duplicates are dropped.
     static func pack(
         _ entries: [JournalIndexEntry],
         base: UInt64,
@@ -49,7 +49,7 @@ package enum JournalIndexLeaf {
         if !leaf.isEmpty { try emit(first.prefix, leaf) }
     }
 
-    /// Appends the sequences within `bounds` of the terms in a range; unordered if there are several terms.
+    /// Appends the sequence numbers within `bounds` that a leaf stores for `range`, sorted only within each term.
     static func find(
         _ range: IndexTermRange,
         in bytes: UnsafeRawBufferPointer,
@@ -77,7 +77,7 @@ package enum JournalIndexLeaf {
         }
     }
 
-    /// Shows every entry, in order.
+    /// Calls `body` with every entry of a packed leaf, in order.
     package static func forEach(
         _ bytes: UnsafeRawBufferPointer,
         base: UInt64,

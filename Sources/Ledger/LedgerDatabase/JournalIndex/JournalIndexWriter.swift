@@ -16,7 +16,7 @@ final class JournalIndexWriter {
     private let segmentRows: UInt64
     private let segmentBytes: Int
     private let leafBytes: Int
-    /// The last segment, and the last journal row that is in one.
+    /// The number of the last segment; `covered` is the last journal row that it includes.
     private var segment: UInt64
     private var covered: UInt64
     private var waitingBytes: Int
@@ -44,13 +44,13 @@ final class JournalIndexWriter {
         covered = isThere ? last.unsigned(1) : 0
     }
 
-    /// What a transaction that was not kept must restore.
+    /// The in-memory state that the caller must restore if a transaction is rolled back.
     var mark: (segment: UInt64, covered: UInt64, waitingBytes: Int) {
         get { (segment, covered, waitingBytes) }
         set { (segment, covered, waitingBytes) = newValue }
     }
 
-    /// Notes what a write batch's journal rows concern.
+    /// Appends a write batch's index entries to `trace_pending`.
     func note(_ batch: WriteBatch) throws(DatabaseError) {
         let rows = batch.journal.sequences
         guard !rows.isEmpty else { return }
@@ -68,7 +68,7 @@ final class JournalIndexWriter {
         }
     }
 
-    /// Makes a segment of what waits, if it is enough; `last` is the journal's last row.
+    /// Sorts the pending entries into a new segment if there are enough; `last` is the journal's last row.
     func settle(through last: UInt64) throws(DatabaseError) {
         guard last - covered >= segmentRows || waitingBytes > segmentBytes else { return }
         var entries = try waiting()
@@ -94,10 +94,10 @@ final class JournalIndexWriter {
         (covered, waitingBytes) = (last, 0)
     }
 
-    /// All that waits; a level's index entries are its location's too.
+    /// Reads all pending entries, and adds an entry for the location of each level's entry.
     private func waiting() throws(DatabaseError) -> [JournalIndexEntry] {
         var entries: [JournalIndexEntry] = []
-        // Room that stays unused is never touched, and costs nothing; growing copies megabytes.
+        // Reserve generously, because untouched capacity costs nothing and growing would copy megabytes.
         entries.reserveCapacity(waitingBytes / JournalIndexBlock.entryBytes * 2)
         defer { readPending.reset() }
         while try readPending.step() {

@@ -2,9 +2,9 @@ package import Ledger
 
 extension JournalRow {
 
-    /// The store to whose history the row belongs, even if it has moved nothing there.
+    /// The store in whose history the row appears, even if it moved no stock there.
     ///
-    /// Nil too for a refusal that may have come before the store was looked for.
+    /// It is nil for a refusal that may have happened before the store was looked up.
     var store: LocationID? {
         switch cause {
         case .fact(let trace, actor: _, outcome: _): return trace.mark.location
@@ -18,13 +18,13 @@ extension JournalRow {
         }
     }
 
-    /// The same for a row that names a conflict, and by that its store.
+    /// The store whose conflict the row resolved, if the row is an accepted `ResolveConflict`.
     var conflictedStore: LocationKey? {
         guard kind == .resolveConflict, refusal == nil else { return nil }
         return document.flatMap { StoreRecordKey($0.text) }?.location
     }
 
-    /// Why the row's request was refused.
+    /// The row's refusal, or for a refused batch the refusal of the failing command; nil if the row was accepted.
     package var refusal: Refusal? {
         guard case .refused(let refusal)? = outcome else { return nil }
         if case .batchRefused(index: _, let refusal) = refusal { return refusal }

@@ -6,7 +6,7 @@ import SQLiteSupport
 /// stretch. Blocks never change, so later queries read only the stretches that may match.
 final class PendingJournalIndex {
     private struct Stretch {
-        /// Where its blocks begin; the last stretch grows.
+        /// The range of rows at which the stretch's blocks may begin, which still grows for the newest stretch.
         var firsts: ClosedRange<UInt64>
         var filter: TermBloomFilter
     }
@@ -15,7 +15,7 @@ final class PendingJournalIndex {
 
     private let ends: Statement
     private let blocks: Statement
-    /// Where the first block begins; it moves when a segment is made.
+    /// The first row of the first pending block, which advances whenever a segment is written.
     private var origin: UInt64 = 0
     private var stretches: [Stretch?] = []
 
@@ -31,7 +31,7 @@ final class PendingJournalIndex {
         )
     }
 
-    /// Shows the sequences within the bounds, unordered within each stretch, for as long as more are wanted.
+    /// Passes each stretch's unsorted matches within `bounds` to `wantsMore`, until that returns false.
     func find(
         _ range: IndexTermRange,
         in bounds: ClosedRange<UInt64>,
@@ -64,7 +64,7 @@ final class PendingJournalIndex {
 
     private func stretch(of first: UInt64) -> Int { Int((first - origin) / Self.stretchRows) }
 
-    /// Where the blocks begin that may have a row or later ones; nil when nothing waits.
+    /// Returns the range of first rows of the blocks that may cover `sequence` or later, or nil if none is pending.
     private func firsts(from sequence: UInt64) throws(DatabaseError) -> ClosedRange<UInt64>? {
         ends.bind(1, sequence)
         defer { ends.reset() }

@@ -1,8 +1,10 @@
 import Ledger
 import SQLiteSupport
 
-/// What each row of the journal concerns, noted as it is appended: on the hot path, so of a simple row
-/// only its levels are noted, 16 bytes each. Identities are noted anyway.
+/// Collects the index entries of each journal row as it is appended.
+///
+/// This is on the hot path, so a simple row adds only one 16-byte entry per level; its identity entries double as index
+/// entries.
 extension SQLiteLedgerState {
     @inline(__always)
     mutating func index(_ row: borrowing JournalRow) throws(DatabaseError) {
@@ -12,7 +14,7 @@ extension SQLiteLedgerState {
                 JournalIndexEntry(term: IndexTerm(movement.key), sequence: sequence)
             )
         }
-        // A reservation's first row is its identity's, too.
+        // The row that creates a reservation is already indexed by its identity entry.
         if row.kind != .reserve, let reservation = row.reservation {
             addTerm(IndexTerm(hash: hasher.hash(reservation.id)), sequence)
         }
@@ -21,7 +23,7 @@ extension SQLiteLedgerState {
         case .request(_, _, _, .refused(let refusal)):
             isRefused = true
             index(refusal, sequence)
-        // The others are their request's identity.
+        // Unlike a request's own row, a part has no identity entry for the request id.
         case .part(of: let id, _, _, _): addTerm(IndexTerm(hash: hasher.hash(id)), sequence)
         case .request, .expiry, .fact, .cure: break
         }
@@ -35,13 +37,13 @@ extension SQLiteLedgerState {
             guard let transfer = row.transfer else { break }
             addTerm(IndexTerm(hash: hasher.hash(transfer.id)), sequence)
         case .setsOffer: try indexOffer(row.offer, sequence)
-        // A new document is found by its identity; items and locations follow below.
+        // A new document is indexed by its identity entry, and items and locations are indexed below.
         case .makesDocument, .setsItem, .setsLocation, .other: break
         }
         if let document = row.document { index(document, row.kind, isRefused, sequence) }
     }
 
-    /// What a row's `document` names depends on its kind.
+    /// Indexes a row's `document` field, whose meaning depends on the row's kind.
     private mutating func index(
         _ document: Reference,
         _ kind: JournalRow.Kind,
@@ -50,7 +52,7 @@ extension SQLiteLedgerState {
     ) {
         switch kind.effect {
         case .setsItem:
-            // What was refused may name an item that isn't there; what was not was written just now.
+            // A refused edit may name an unknown item; an accepted one has just put the item in the cache.
             guard !isRefused, let key = itemKeys.find(SKU(unchecked: document.text))
             else { return }
             addTerm(IndexTerm(key), sequence)
@@ -67,14 +69,14 @@ extension SQLiteLedgerState {
         }
     }
 
-    /// What a store's agent told or was told belongs to its location, also when nothing moved there.
+    /// Indexes a row about a store's agent or conflict under the store's location, even if no stock moved there.
     private mutating func indexStore(of row: borrowing JournalRow) throws(DatabaseError) {
         if let key = row.conflictedStore { addTerm(IndexTerm(key), row.sequence) }
         guard let id = row.store, let key = try locationKey(id) else { return }
         addTerm(IndexTerm(key), row.sequence)
     }
 
-    /// An offer is of a level, though it doesn't move it.
+    /// Indexes an offer's row under its level, although the row has no movement.
     private mutating func indexOffer(_ offer: Offer?, _ sequence: UInt64) throws(DatabaseError) {
         guard let offer, let item = try itemKey(offer.sku),
             let location = try locationKey(offer.location)
@@ -82,7 +84,7 @@ extension SQLiteLedgerState {
         addTerm(IndexTerm(LevelKey(location: location, item: item)), sequence)
     }
 
-    /// A refusal belongs to the history of the reservation, sale or transfer that it is about.
+    /// Indexes a refusal under the reservation, sale or transfer that it concerns.
     private mutating func index(_ refusal: Refusal, _ sequence: UInt64) {
         if let id = refusal.reservation { addTerm(IndexTerm(hash: hasher.hash(id)), sequence) }
         if let id = refusal.sale { addTerm(IndexTerm(hash: hasher.hash(id)), sequence) }

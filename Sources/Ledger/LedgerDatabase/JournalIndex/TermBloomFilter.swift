@@ -19,13 +19,16 @@ struct TermBloomFilter {
         self.words = words
     }
 
-    /// A range of several terms is an item's, and begins with the item as such.
+    /// Whether any term of `range` may be present.
+    ///
+    /// Checking the first term is enough, because each level's item is inserted too, and an item's range starts with
+    /// it.
     func mayHave(_ range: IndexTermRange) -> Bool {
         let (word, bits) = Self.bitPosition(of: range.terms.lowerBound, among: words.count)
         return words[word] & bits == bits
     }
 
-    /// Four bits of one word, so that a question touches memory once.
+    /// Maps a term to four bits of a single word, so that a lookup needs one memory access.
     private static func bitPosition(
         of term: IndexTerm,
         among count: Int

@@ -5,7 +5,7 @@ package import SQLiteSupport
 package enum ItemColumns {
     package static let names = "sku, title, price, currency, state, version"
 
-    /// The same, of a table with another name.
+    /// Returns the column names, each qualified with the table name or alias `table`.
     package static func names(of table: String) -> String {
         "\(table)." + names.replacing(", ", with: ", \(table).")
     }
@@ -30,7 +30,7 @@ package enum ItemColumns {
         )
     }
 
-    /// Binds parameters from `first` on.
+    /// Binds the item's columns to consecutive parameters, starting at `first`.
     static func bind(_ item: Item, _ statement: Statement, from first: Int32) {
         statement.bind(first, item.sku.text)
         statement.bind(first + 1, item.title)
@@ -73,7 +73,7 @@ package enum LocationColumns {
         return location
     }
 
-    /// Binds parameters from 2 on; the key is 1.
+    /// Binds the location's columns to parameters 2 to 8; the caller binds its key to parameter 1.
     static func bind(_ location: Location, _ statement: Statement) {
         statement.bind(2, location.id.text)
         statement.bind(3, location.name)
@@ -88,7 +88,7 @@ package enum LocationColumns {
 /// The columns of `store_record`, in the order in which they are read and written.
 package enum StoreRecordColumns {
     package static let names = "kind, place, sequence, line, body"
-    /// Whether a row has the key in the first four parameters.
+    /// The SQL condition that matches the record whose key is bound to the first four parameters.
     static let isKey = "kind = ?1 AND place = ?2 AND sequence = ?3 AND line = ?4"
 
     package static func key(
@@ -132,7 +132,7 @@ package enum StoreRecordColumns {
     }
 }
 
-/// The columns of `level` that make up the level, in the order in which they are read and written.
+/// The columns that hold a stock level's values, in the order in which they are read and written.
 package enum LevelColumns {
     package static let names = """
         on_hand, reserved, allotted, unavailable, incoming, safety_stock, backorder_limit, version
@@ -152,7 +152,7 @@ package enum LevelColumns {
         return level
     }
 
-    /// Binds parameters from `first` on.
+    /// Binds the level's columns to consecutive parameters, starting at `first`.
     @inline(__always)
     static func bind(_ level: StockLevel, _ statement: Statement, from first: Int32) {
         statement.bind(first, level.onHand)

@@ -1,9 +1,9 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Where in the journal a time or a position is: its rows are in the order of both.
+/// Finds journal rows by time or by log position, using binary search because the journal is sorted by both.
 extension DatabaseReader {
-    /// The rows from a time until another; nil when there are none.
+    /// Returns the range of rows with times from `from` up to but excluding `until`, or nil if there are none.
     package func bounds(
         from: LogTime?,
         until: LogTime?,
@@ -16,7 +16,7 @@ extension DatabaseReader {
         return first < end ? first...end - 1 : nil
     }
 
-    /// The first row of an entry after a position; the one after the last row if there is none.
+    /// Returns the first journal row whose position is after `position`, or `last + 1` if there is none.
     package func firstRow(
         after position: Position,
         through last: UInt64
@@ -25,7 +25,7 @@ extension DatabaseReader {
         return try firstRow(.position, from: position.rawValue + 1, through: last)
     }
 
-    /// The first row whose position or time is at least `value`.
+    /// Returns the first journal row whose position or time is at least `value`.
     package func firstRow(
         _ scale: JournalPoint.Scale,
         from value: UInt64,

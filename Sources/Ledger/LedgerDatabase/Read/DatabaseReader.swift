@@ -15,12 +15,12 @@ package final class DatabaseReader {
     /// The in-memory index that searches build on first use; its type belongs to the module above this one.
     package var searchIndex: AnyObject?
     private let pending: LevelOverlay
-    /// No level was read yet in the read transaction under way.
+    /// Whether the level overlay has not been refreshed yet in the current read transaction.
     private var isOverlayStale = true
     private var index: JournalIndex?
     private var skus: [ItemKey: SKU] = [:]
     private var locationIDs: [LocationKey: LocationID] = [:]
-    /// Names that are kept, of each kind.
+    /// The maximum number of cached SKUs, and also of cached location ids.
     private static let namesMax = 16_384
 
     init(_ connection: Connection, to file: DatabaseFile) throws(DatabaseError) {
@@ -33,43 +33,41 @@ package final class DatabaseReader {
         hasher = IdentityHasher(bits: limits.identityHashBits)
     }
 
-    /// Runs `body` within one read transaction: whatever it reads is as of one position, while the
-    /// writer goes on.
+    /// Runs `body` in one read transaction, so that all its reads see the same position while the writer continues.
     ///
-    /// Keep it short: the write-ahead log can't be emptied meanwhile.
+    /// Keep `body` short, because the write-ahead log can't be reset in the meantime.
     package func snapshot<R>(
         _ body: (DatabaseReader) throws(DatabaseError) -> R
     ) throws(DatabaseError) -> R {
         if !connection.isInTransaction { isOverlayStale = true }
-        // A volume that is dropped frees its room only once nobody has it open.
+        // Close the volume, because a deleted file's space is freed only when nobody has it open.
         defer { openVolume = nil }
         return try connection.snapshot { () throws(DatabaseError) in try body(self) }
     }
 
-    /// Begins a read transaction that lasts until `unpin`: whatever is read is as of now.
+    /// Begins a read transaction that lasts until `unpin`, and returns the header that it sees.
     ///
-    /// A reader that is pinned while a boundary's commit is reported sees exactly the boundary. It
-    /// may then be used on another thread, by one at a time.
+    /// A reader that is pinned while a boundary entry's commit is being reported sees exactly that position. It may
+    /// then be handed to another thread.
     package func pin() throws(DatabaseError) -> DatabaseHeader {
         try connection.execute("BEGIN")
         isOverlayStale = true
-        // The snapshot is taken by the first read, not by BEGIN.
+        // SQLite takes its snapshot at the first read, not at BEGIN.
         return try DatabaseHeader.read(connection)
     }
 
-    /// Ends what `pin` began.
+    /// Ends the read transaction that `pin` began.
     package func unpin() throws(DatabaseError) {
         try connection.execute("COMMIT")
     }
 
-    /// The position that all rows are at, and what goes with it.
+    /// Reads the header, which holds the log position that the database has reached.
     package func header() throws(DatabaseError) -> DatabaseHeader {
         try DatabaseHeader.read(connection)
     }
 
-    /// What the levels' own rows lack.
-    ///
-    /// - Precondition: a read transaction is under way, or the two could be as of different positions.
+    /// Returns the level changes that are not in the `level` table yet.
+    /// - Precondition: A read transaction is open, so that the overlay and the table are at the same position.
     package func overlay() throws(DatabaseError) -> LevelOverlay {
         precondition(connection.isInTransaction, "levels are read within a snapshot")
         if isOverlayStale { try pending.refresh() }
@@ -77,7 +75,7 @@ package final class DatabaseReader {
         return pending
     }
 
-    /// The journal's index; made at its first use, since most readers need none.
+    /// Returns the journal index, which is created on first use because most readers don't need it.
     func journalIndex() throws(DatabaseError) -> JournalIndex {
         if let index { return index }
         let made = try JournalIndex(connection)
@@ -85,7 +83,7 @@ package final class DatabaseReader {
         return made
     }
 
-    /// The SKU of an item: it never changes, so it may be remembered.
+    /// Returns an item's SKU, which is cached because it never changes.
     package func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
         if let sku = skus[key] { return sku }
         guard let sku = try rows.sku(key) else { return nil }
@@ -94,7 +92,7 @@ package final class DatabaseReader {
         return sku
     }
 
-    /// The id of a location, which never changes either.
+    /// Returns a location's id, which is cached because it never changes.
     package func locationID(_ key: LocationKey) throws(DatabaseError) -> LocationID? {
         if let id = locationIDs[key] { return id }
         guard let id = try rows.location(key)?.id else { return nil }
@@ -120,20 +118,19 @@ package final class DatabaseReader {
         try rows.journalRow(sequence)
     }
 
-    /// Where the newest state of a reservation that changed is.
+    /// Returns where a reservation's newest state is stored, or nil if it has not changed since its creation.
     package func reservationSource(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
         try rows.reservation(key)
     }
 
-    /// The journal row that carries the newest state of a changed sale or transfer.
+    /// Returns the journal row with the newest state of a sale or transfer, or nil if the document has not changed.
     package func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
         try rows.documentCarrier(key)
     }
 
-    /// What is different about an item at a location.
     package func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? { try rows.offer(key) }
 
-    /// A statement for one use.
+    /// Prepares a statement that is not cached.
     package func prepare(_ sql: String) throws(DatabaseError) -> Statement {
         try connection.prepare(sql)
     }
@@ -142,7 +139,6 @@ package final class DatabaseReader {
         try rows.location(key)
     }
 
-    /// A location with its key, by id.
     package func location(
         _ id: LocationID
     ) throws(DatabaseError) -> (key: LocationKey, location: Location)? {
@@ -151,7 +147,7 @@ package final class DatabaseReader {
         return (key, location)
     }
 
-    /// One level; all zeros when it was never written.
+    /// Returns a stock level including its pending changes; it is all zeros if it was never written.
     package func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel {
         try snapshot { (reader) throws(DatabaseError) in
             if let newest = try reader.overlay().newest(key) { return newest }
@@ -159,7 +155,7 @@ package final class DatabaseReader {
         }
     }
 
-    /// All levels of an item, by key.
+    /// Returns all levels of an item including their pending changes, sorted by key.
     package func levels(
         ofItem item: ItemKey
     ) throws(DatabaseError) -> [(key: LevelKey, level: StockLevel)] {
@@ -173,7 +169,7 @@ package final class DatabaseReader {
         }
     }
 
-    /// Up to `limit` items with keys after `key`, in order.
+    /// Returns up to `limit` items with keys after `key`, in key order.
     package func items(
         after key: ItemKey,
         limit: Int
@@ -209,7 +205,7 @@ package final class DatabaseReader {
         return locations
     }
 
-    /// Up to `limit` journal rows with sequences in `range`, in order.
+    /// Returns up to `limit` journal rows in `range`, in order, stopping after a row for which `isLast` is true.
     package func journal(
         _ range: ClosedRange<UInt64>,
         limit: Int,
@@ -234,9 +230,9 @@ package final class DatabaseReader {
         return found
     }
 
-    /// The digest of everything, within one read transaction.
+    /// Computes the digest of the whole ledger in one read transaction.
     ///
-    /// It takes long, and throws `.cancelled` soon after `isCancelled` says so.
+    /// This is slow, so it polls `isCancelled` and throws `.cancelled` when that returns true.
     package func digest(
         isCancelled: @escaping () -> Bool = { false }
     ) throws(DatabaseError) -> LedgerDigest {
@@ -245,7 +241,7 @@ package final class DatabaseReader {
         }
     }
 
-    /// Shows every row to a visitor, as of one position.
+    /// Passes every row of the ledger to the visitor, in one read transaction.
     package func visit(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         try snapshot { (reader) throws(DatabaseError) in
             try reader.walk { false }.visit(&visitor)

@@ -1,14 +1,14 @@
 import Ledger
 import SQLiteSupport
 
-/// A walk over everything that the database holds, within the read transaction under way.
+/// Iterates over all of the ledger's rows within the current read transaction.
 struct LedgerWalk {
     private let connection: Connection
     private let rows: RowReader
     private let overlay: LevelOverlay
-    /// What has retired is passed over, whether its rows are still here or not.
+    /// The retention horizon; retired documents are skipped even if their rows are still in the database.
     private let horizon: LogTime
-    /// Asked at each row of what can be long.
+    /// Polled for each row of the large tables, to stop the walk early.
     private let isCancelled: () -> Bool
 
     init(
@@ -24,14 +24,14 @@ struct LedgerWalk {
         self.isCancelled = isCancelled
     }
 
-    /// Shows everything to a visitor, decoded and so checked.
+    /// Decodes every row, which also checks its format, and passes it to the visitor.
     func visit(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         try visit(&visitor) { (visitor, sequence, bytes) throws(DatabaseError) in
             visitor.visit(try bytes.journalRow(sequence))
         }
     }
 
-    /// The digest of everything; journal rows are taken by their bytes, most of what there is.
+    /// Computes the ledger's digest; journal rows, which are most of the data, are hashed without being decoded.
     func digest() throws(DatabaseError) -> LedgerDigest {
         var digester = LedgerDigester()
         try visit(&digester) { (digester, _, bytes) throws(DatabaseError) in
@@ -100,7 +100,7 @@ struct LedgerWalk {
         }
     }
 
-    /// Sales of which something came back: their newest states are in other rows than they were made in.
+    /// Visits the sales that have had a return, which the `document` table lists.
     private func visitSales(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare("SELECT carrier FROM document ORDER BY key")
         while try statement.step() {
@@ -112,7 +112,7 @@ struct LedgerWalk {
         }
     }
 
-    /// The reservations or transfers that rows of some kinds have made.
+    /// Visits the current state of each reservation or transfer that a journal row of one of `kinds` created.
     private func visitMade(
         by kinds: [JournalRow.Kind],
         _ visitor: inout some LedgerVisitor

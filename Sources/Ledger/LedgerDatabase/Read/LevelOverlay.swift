@@ -1,11 +1,10 @@
 package import Ledger
 import SQLiteSupport
 
-/// Changes of levels that are not in the levels' own rows yet, as one reader sees them.
+/// One reader's cache of `level_pending`, the level changes that are not in the `level` table yet.
 ///
-/// It follows `level_pending` from one read transaction to the next: what it has read already, it keeps. A
-/// change that was dropped meanwhile does no harm, since the level's own row says the same, until it is
-/// changed again, which is read.
+/// Each read transaction loads only the new changes. A cached change that has since been deleted from the table is
+/// harmless, because the level's own row then has the same value, and any later change is loaded.
 package final class LevelOverlay {
     private struct Slot {
         var key: LevelKey
@@ -17,7 +16,7 @@ package final class LevelOverlay {
     private let changes: Statement
     private var index = SlotIndex()
     private var slots: [Slot] = []
-    /// The rows of `level_pending` that were there when it was last read.
+    /// The range of rows that `level_pending` had at the last refresh.
     private var seen: ClosedRange<UInt64>?
 
     init(_ connection: Connection) throws(DatabaseError) {
@@ -32,28 +31,28 @@ package final class LevelOverlay {
         )
     }
 
-    /// Takes in what is new in the read transaction under way; after an error, once more the next time.
+    /// Loads the changes that are new in the current read transaction; after an error, the next call tries again.
     func refresh() throws(DatabaseError) {
         let now = try range()
         guard now != seen else { return }
         let last = seen?.upperBound ?? 0
         let isContinued = now.map { $0.lowerBound <= last + 1 && $0.upperBound >= last } ?? false
-        // What was dropped before it was seen is in the levels' own rows, and may be newer than what is here.
+        // Some changes were deleted before this reader saw them, so `level` may be newer than the cache.
         if !isContinued { removeAll() }
         if let now {
             try read(after: isContinued ? last : 0)
-            // Once it may be more than half of what is kept.
+            // Compact the cache once more than half of it may be deleted changes.
             if slots.count > 2 * now.count { forget(before: now.lowerBound) }
         }
         seen = now
     }
 
-    /// The newest state of a level that its own row lacks.
+    /// Returns the level's newest pending state, or nil if its row in `level` is current.
     package func newest(_ key: LevelKey) -> StockLevel? {
         index.slot(key.slotHash) { slots[$0].key == key }.map { slots[$0].level }
     }
 
-    /// The levels that it knows.
+    /// The keys of the levels in the overlay.
     package var keys: [LevelKey] { slots.map(\.key) }
 
     private func range() throws(DatabaseError) -> ClosedRange<UInt64>? {
@@ -85,7 +84,7 @@ package final class LevelOverlay {
         }
     }
 
-    /// Forgets what was dropped.
+    /// Removes the cached changes with numbers below `first`, which have been deleted from the table.
     private func forget(before first: UInt64) {
         let retained = slots.filter { $0.number >= first }
         removeAll()

@@ -1,12 +1,12 @@
 package import Ledger
 package import SQLiteSupport
 
-/// A document as it is now.
+/// The current state of a reservation, sale or transfer, with the journal rows that created and last changed it.
 package struct NewestDocument {
     package var document: Document
-    /// The row that made it.
+    /// The sequence number of the journal row that created the document.
     package var key: UInt64
-    /// The row that carries it as it is; nil for a reservation that another has replaced.
+    /// The journal row that contains the current state, or nil for a hold that another hold replaced.
     package var carrier: UInt64?
     package var changedAt: LogTime
 
@@ -23,7 +23,7 @@ package struct NewestDocument {
 }
 
 extension RowReader {
-    /// What has become of the document that a row made; nil when it made none.
+    /// Returns the current state of the document that `row` created, or nil if the row created none.
     package func newest(madeBy row: JournalRow) throws(DatabaseError) -> NewestDocument? {
         guard row.makesDocument, let made = row.carried else { return nil }
         let key = row.sequence

@@ -1,10 +1,9 @@
 package import Ledger
 package import SQLiteSupport
 
-/// The point reads of one connection, by statements that are kept.
+/// Reads single rows on one connection, with cached prepared statements.
 ///
-/// Each read sees what was committed before it began, or, within a read transaction, the snapshot of
-/// that.
+/// Outside a read transaction, each read sees everything that was committed before it began.
 package final class RowReader {
     let connection: Connection
     package let laterFields: LaterFields?
@@ -86,20 +85,20 @@ package final class RowReader {
         kindBySequence = try connection.prepare("SELECT kind FROM journal WHERE sequence = ?1")
     }
 
-    /// Has all reads until `endReads` in one transaction, which begins with the first of them.
+    /// Makes all reads until `endReads` share one transaction, whose snapshot is taken at the first read.
     func beginReads() throws(DatabaseError) {
         endReads()
         try begin.run()
     }
 
-    /// Ends what `beginReads` began, if it did: a transaction that only reads has nothing to lose.
+    /// Ends the transaction of `beginReads`, if one is open; rolling back is safe because it wrote nothing.
     func endReads() {
         guard connection.isInTransaction else { return }
         try? end.run()
         precondition(!connection.isInTransaction, "a read transaction ends when it is asked to")
     }
 
-    /// The last row of the journal at or before a time, looked for by halves; the cut if there is none behind that.
+    /// Binary-searches for the last journal row at or before `time`, but returns at least the last archived row.
     package func rows(through time: LogTime, of last: UInt64) throws(DatabaseError) -> UInt64 {
         var low = try cut().sequence
         var high = last
@@ -122,7 +121,7 @@ package final class RowReader {
         return ItemKey(UInt32(truncatingIfNeeded: itemKeyBySKU.integer(0)))
     }
 
-    /// An item's key and state at once: a command's line asks for both.
+    /// Reads an item's key and state in one query, because each line of a command needs both.
     func itemKeyAndState(
         _ sku: SKU
     ) throws(DatabaseError) -> (key: ItemKey, state: Item.State)? {
@@ -140,7 +139,7 @@ package final class RowReader {
         return try item(key, in: itemByKey)
     }
 
-    /// The item whose own columns a statement stands on.
+    /// Builds an item from the statement's current row, and loads its attributes and later fields.
     package func item(_ key: ItemKey, in row: Statement) throws(DatabaseError) -> Item {
         var item = try ItemColumns.item(row, attributes: try attributes(key))
         try laterFields?.read(into: &item, key)
@@ -221,7 +220,7 @@ package final class RowReader {
         return levels
     }
 
-    /// From the index alone.
+    /// Returns the keys of an item's levels, reading only the index.
     func levelKeys(ofItem item: ItemKey) throws(DatabaseError) -> [LevelKey] {
         levelKeysByItem.bind(1, item.rawValue)
         defer { levelKeysByItem.reset() }
@@ -232,7 +231,7 @@ package final class RowReader {
         return keys
     }
 
-    /// The first stored level of a location that holds stock and that `isTrue` agrees to.
+    /// Returns the first level at a location that has stock in the `level` table and satisfies `isTrue`.
     func firstStocked(
         at location: LocationKey,
         where isTrue: (LevelKey) -> Bool
@@ -268,7 +267,7 @@ package final class RowReader {
         )
     }
 
-    /// What kind a row of the journal is, without a look into it.
+    /// Returns a journal row's kind without decoding its body.
     func journalKind(_ sequence: UInt64) throws(DatabaseError) -> JournalRow.Kind? {
         kindBySequence.bind(1, sequence)
         defer { kindBySequence.reset() }
@@ -276,7 +275,7 @@ package final class RowReader {
         return UInt8(exactly: kindBySequence.integer(0)).flatMap(JournalRow.Kind.init(rawValue:))
     }
 
-    /// The journal row that carries the newest state of a changed sale or transfer.
+    /// Returns the journal row with the newest state of a sale or transfer, or nil if the document has not changed.
     func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
         documentByKey.bind(1, key)
         defer { documentByKey.reset() }
@@ -301,7 +300,6 @@ package final class RowReader {
         return offers
     }
 
-    /// One of the rows that are kept for store agents.
     package func storeRecord(_ key: StoreRecordKey) throws(DatabaseError) -> StoreRecord? {
         StoreRecordColumns.bind(key, storeRecordByKey)
         defer { storeRecordByKey.reset() }
@@ -319,7 +317,7 @@ package final class RowReader {
         }
     }
 
-    /// Where the newest state of a changed reservation is; nil when it never changed.
+    /// Returns where a reservation's newest state is stored, or nil if it has not changed since its creation.
     func reservation(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
         reservationByKey.bind(1, key)
         defer { reservationByKey.reset() }
@@ -328,11 +326,11 @@ package final class RowReader {
     }
 }
 
-/// Where the newest state of a reservation is stored.
+/// The place in the database that holds a reservation's newest state.
 package enum ReservationSource: Equatable, Sendable {
-    /// In the journal row with this sequence.
+    /// The state is in the journal row with this sequence number.
     case journal(UInt64)
-    /// In the `reservation` row itself.
+    /// The state is in the `reservation` table, because no journal row contains it.
     case body(Reservation)
 
     package init(

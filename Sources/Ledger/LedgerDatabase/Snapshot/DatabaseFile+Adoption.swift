@@ -1,7 +1,7 @@
 package import SQLiteSupport
 
 extension DatabaseFile {
-    /// Makes a database that nobody has open this cluster's, with another header; leaves one file, and it is durable.
+    /// Assigns a closed database to this cluster and rewrites its header, leaving a single file that is synced to disk.
     package func adopt(
         _ change: (inout DatabaseHeader) throws(DatabaseError) -> Void
     ) throws(DatabaseError) {

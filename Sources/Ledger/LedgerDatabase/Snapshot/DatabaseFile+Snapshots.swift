@@ -1,11 +1,10 @@
 package import SQLiteSupport
 
 extension DatabaseFile {
-    /// Looks through a file that was brought here whether it is a whole, sound database of this
-    /// cluster, and gives its header.
+    /// Checks that a received snapshot is a complete, valid database of this cluster, and returns its header.
     ///
-    /// It is opened as a file that nobody changes, so that SQLite puts nothing beside it. What SQLite
-    /// itself can't see are bits that flipped inside of rows: those are for a checksum of the whole file.
+    /// The file is opened as immutable, so SQLite creates no auxiliary files. SQLite can't detect flipped bits within
+    /// rows, so the caller must also check the file's checksum.
     package func verifyImmutable() throws(DatabaseError) -> DatabaseHeader {
         let connection = try Connection(immutable: path)
         try connection.execute("PRAGMA cache_size = -4096")
@@ -16,7 +15,7 @@ extension DatabaseFile {
         return header
     }
 
-    /// Opens a reader on a whole file that nobody changes, such as a copy.
+    /// Opens a reader on a complete database file that never changes, such as a snapshot.
     package func openSnapshotReader() throws(DatabaseError) -> DatabaseReader {
         let connection = try Connection(immutable: path)
         try connection.execute("PRAGMA cache_size = -4096")
@@ -24,6 +23,6 @@ extension DatabaseFile {
         return try DatabaseReader(connection, to: self)
     }
 
-    /// The room that the file's disk has left for this process.
+    /// Returns the free space that this process can use on the database's disk.
     package func freeBytes() throws(DatabaseError) -> Int { try FileOperations.freeBytes(at: path) }
 }

@@ -10,10 +10,10 @@ package final class SnapshotBuilder: Sendable {
     private let isCancelled = Monitor(false)
     private let thread: PlatformThread
 
-    /// Starts to copy `file` into a new file at `path`; what is there already is replaced.
+    /// Starts copying `file` to `path`, replacing any file there.
     ///
-    /// `report` is called once, on the copy's own thread, which it may keep busy: with what the copy
-    /// is at, or with why there is none; then nothing is left at `path`.
+    /// `report` is called once on the builder's thread, which it may block, with the snapshot's header or an error.
+    /// After an error, no file remains at `path`.
     package init(
         of file: DatabaseFile,
         to path: String,
@@ -32,7 +32,7 @@ package final class SnapshotBuilder: Sendable {
         }
     }
 
-    /// Puts an end to it, and returns after `report` has: the database's files are not in use any more.
+    /// Cancels the snapshot, and waits until `report` has returned and the database's files are closed.
     package func cancel() {
         isCancelled.update { $0 = true }
         thread.join()

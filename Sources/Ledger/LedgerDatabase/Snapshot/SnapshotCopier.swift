@@ -5,9 +5,9 @@ import SQLiteSupport
 /// It is confined to one thread. While it exists, the write-ahead log cannot be checkpointed past its position, so its
 /// owner must finish or drop it soon; see ``SnapshotBuilder``.
 final class SnapshotCopier {
-    /// What the copy is at.
+    /// The header of the snapshot, which holds its log position.
     let header: DatabaseHeader
-    /// Bytes of the copy so far.
+    /// The number of bytes copied so far.
     private(set) var copiedBytes = 0
 
     private let source: Connection
@@ -22,7 +22,7 @@ final class SnapshotCopier {
         limits = file.limits
         source = try file.openForReading(cacheBytes: 1 << 20, user: "copy")
         try source.execute("BEGIN")
-        // The snapshot is taken by the first read, not by BEGIN.
+        // SQLite takes its snapshot at the first read, not at BEGIN.
         header = try DatabaseHeader.read(source)
         pageBytes = Int(try source.integer("PRAGMA page_size"))
         let bytes = pageBytes * Int(try source.integer("PRAGMA page_count"))
@@ -40,20 +40,20 @@ final class SnapshotCopier {
             busyMilliseconds: limits.busyMilliseconds,
             user: "copy"
         )
-        // A copy that is not finished is worth nothing, so it needs no journal.
+        // An unfinished snapshot is discarded, so it needs no rollback journal.
         try target.execute(
             "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -1024"
         )
         backup = try OnlineBackup(from: source, to: target)
     }
 
-    /// Copies some pages more; true when the copy is whole.
+    /// Copies the next few pages, and returns true when the snapshot is complete.
     func step() throws(DatabaseError) -> Bool {
         let isDone = try backup.step(pages: limits.snapshotCopyStepPages)
         let bytes = Int(limits.snapshotCopyStepPages) * pageBytes
         copiedBytes += bytes
         unsyncedBytes += bytes
-        // Little by little, so that the disk is never busy with it for long.
+        // Sync in small steps, so that the snapshot never occupies the disk for long.
         if isDone || unsyncedBytes >= limits.snapshotCopySyncBytes {
             try FileOperations.syncContents(of: path)
             unsyncedBytes = 0

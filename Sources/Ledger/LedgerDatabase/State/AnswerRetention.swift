@@ -1,28 +1,27 @@
 package import Ledger
 import SQLiteSupport
 
-/// Which answers are still remembered: those in the rows behind `forgottenRows`.
+/// Tracks which answers are still remembered, namely those in journal rows after `forgottenRows`.
 ///
-/// The rules look at no answer that is older than their horizon, so when it is forgotten here shows
-/// nowhere; the index of identities drops what is forgotten where it is rewritten anyway.
+/// The rules ignore expired answers, so the time at which they are dropped has no visible effect. The identity index
+/// drops their entries whenever it rewrites a leaf.
 struct AnswerRetention {
-    /// Rows of the journal whose answers are forgotten.
+    /// The last journal row whose answer has expired and may be dropped.
     var forgottenRows: UInt64
     var horizon = LogTime(microseconds: 0)
-    /// So many rows are looked at when a write batch is closed.
+    /// The maximum number of journal rows that sealing a write batch reads to advance `forgottenRows`.
     static let strides = 8
 }
 
-/// The answers that a database remembers, for metrics.
+/// The number and index size of the answers that a database remembers, for metrics.
 package struct RememberedAnswers: Equatable, Sendable {
-    /// Rows of the journal that may still be asked for as answers.
+    /// The number of journal rows whose answers have not been dropped.
     package var count: UInt64
-    /// What the index of identities takes for them.
+    /// The approximate size of those answers' entries in the identity index.
     package var indexBytes: UInt64
 }
 
 extension SQLiteLedgerState {
-    /// How many answers are remembered.
     package var rememberedAnswers: RememberedAnswers {
         let count = header.journalSequence - answers.forgottenRows
         return RememberedAnswers(count: count, indexBytes: count * UInt64(IdentityLeaf.entryBytes))
@@ -32,7 +31,7 @@ extension SQLiteLedgerState {
         answers.horizon = horizon
     }
 
-    /// Moves on what is forgotten, by strides: a few point reads a write batch.
+    /// Advances `forgottenRows` past expired answers in large steps, at a cost of a few reads per write batch.
     mutating func advanceForgottenRows() throws(DatabaseError) {
         cutRows = try reader.cut().sequence
         answers.forgottenRows = max(answers.forgottenRows, cutRows)

@@ -1,19 +1,19 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Neighbouring rows of the journal as bytes, for whoever follows the ledger before SQLite has them.
+/// Consecutive encoded journal rows, which subscribers can read before the rows are committed to SQLite.
 package struct AppendedRows: Sendable {
-    /// The sequence of the first row.
+    /// The sequence number of the first row.
     package let firstSequence: UInt64
-    /// The position of each row.
+    /// The log position of each row.
     package let positions: [Position]
-    /// Where each row ends in ``bytes``.
+    /// The offset in ``bytes`` at which each row ends.
     let ends: [Int]
     let bytes: [UInt8]
 }
 
 extension AppendedRows {
-    /// Neighbouring rows, at least one, as their bytes.
+    /// Encodes one or more consecutive journal rows.
     package init(_ rows: [JournalRow]) {
         precondition(!rows.isEmpty, "there are rows")
         var bytes: [UInt8] = []
@@ -30,20 +30,20 @@ extension AppendedRows {
         )
     }
 
-    /// The sequences of the rows; never empty.
+    /// The sequence numbers of the rows.
     package var sequences: ClosedRange<UInt64> {
         firstSequence...firstSequence + UInt64(positions.count) - 1
     }
 
-    /// What they take in memory, roughly.
+    /// The approximate size of the rows in memory.
     package var byteCount: Int { bytes.count + positions.count * 16 }
 
-    /// The row with a sequence that is here.
+    /// Decodes the row with this sequence number, which must be in ``sequences``.
     package func row(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         try bytes.span.bytes.extracting(extent(sequence)).journalRow(sequence)
     }
 
-    /// See ``JournalRow/soleLocation(of:)``; what is wrong with a row shows when it is read whole.
+    /// Returns the row's ``JournalRow/soleLocation(of:)``; decoding errors give nil here, and surface in `row(_:)`.
     package func soleLocation(_ sequence: UInt64) -> LocationKey? {
         try? JournalRow.soleLocation(of: bytes.span.bytes.extracting(extent(sequence)))
     }
@@ -55,7 +55,7 @@ extension AppendedRows {
 }
 
 extension SQLiteLedgerState {
-    /// Copies of the rows behind a sequence that are not in SQLite for certain, in order.
+    /// Returns copies of the journal rows after `sequence` that may not be committed to SQLite yet, in order.
     package func appendedRows(after sequence: UInt64) -> [AppendedRows] {
         guard header.journalSequence > sequence else { return [] }
         var copies: [AppendedRows] = []

@@ -1,25 +1,25 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Journal rows, encoded one behind the other, in the order of their sequences.
+/// The journal rows of one write batch, encoded back to back in sequence order.
 struct JournalArena: Sendable {
     struct Row: Sendable {
         var position: Position
         var logTime: LogTime
         var kind: JournalRow.Kind
-        /// Where the row's bytes end; they begin where those of the row before end.
+        /// The offset at which the row's bytes end; they begin at the previous row's `end`.
         var end: Int
     }
 
-    /// The sequence of the first row.
+    /// The sequence number of the first row.
     private(set) var firstSequence: UInt64 = 0
     private(set) var rows: [Row] = []
     private(set) var bytes: [UInt8] = []
 
-    /// The sequences of the rows.
+    /// The sequence numbers of the rows.
     var sequences: Range<UInt64> { firstSequence..<firstSequence + UInt64(rows.count) }
 
-    /// Makes room for a quarter more than another has, so that nothing is moved while this one fills.
+    /// Reserves 25% more capacity than `other` uses, so that this arena rarely reallocates while it fills.
     mutating func reserve(like other: JournalArena) {
         rows.reserveCapacity(other.rows.count * 5 / 4)
         bytes.reserveCapacity(other.bytes.count * 5 / 4)
@@ -42,7 +42,7 @@ struct JournalArena: Sendable {
         )
     }
 
-    /// Copies the rows from a sequence that is here on.
+    /// Copies the rows from `sequence` to the end; that row must be in the arena.
     func copy(from sequence: UInt64) -> AppendedRows {
         let first = Int(sequence - firstSequence)
         let start = extent(first).lowerBound
@@ -54,13 +54,13 @@ struct JournalArena: Sendable {
         )
     }
 
-    /// Where the bytes of the row with an index are.
+    /// Returns the range in `bytes` of the row at `index`.
     @inline(__always)
     func extent(_ index: Int) -> Range<Int> {
         (index == 0 ? 0 : rows[index - 1].end)..<rows[index].end
     }
 
-    /// The row with a sequence that is here.
+    /// Decodes the row with this sequence number, which must be in the arena.
     func row(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         let extent = extent(Int(sequence - firstSequence))
         return try bytes.span.bytes.extracting(extent).journalRow(sequence)
@@ -68,7 +68,7 @@ struct JournalArena: Sendable {
 }
 
 extension RawSpan {
-    /// The journal row that these bytes are.
+    /// Decodes these bytes as a journal row, and checks that it has the expected sequence number.
     package func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         let row: JournalRow
         do throws(LedgerCodecError) {

@@ -13,7 +13,7 @@ struct LoadedState {
     let holds: OpenHolds
     let online: [OnlineLocation]
     let forgottenRows: UInt64
-    /// Changes of levels that are not in their own rows yet, in their order.
+    /// The rows of `level_pending`, in order: the level changes that are not in the `level` table yet.
     let changedLevels: [(number: UInt64, row: WriteBatch.LevelRow)]
 
     init(_ connection: Connection, _ limits: DatabaseLimits) throws(DatabaseError) {
@@ -23,7 +23,7 @@ struct LoadedState {
         identityIndex = index
         let loaded = try connection.transaction("BEGIN") { () throws(DatabaseError) in
             let header = try DatabaseHeader.read(connection)
-            // A row of the journal brings two identities at most: a request's and a reservation's.
+            // A journal row adds at most two identity entries: one for its request and one for its document.
             let cut = try rows.cut().sequence
             let identities = try index.load(
                 expected: 2 * Int(header.ledger.journalSequence - cut),
@@ -57,7 +57,7 @@ struct LoadedState {
         var online: [OnlineLocation] = []
         while try rows.step() {
             let key = LocationKey(UInt32(truncatingIfNeeded: rows.integer(7)))
-            // Placing orders needs none of the later fields.
+            // Choosing a location for an order needs none of the fields in `location_field`.
             let location = try LocationColumns.location(rows, nil)
             if let found = OnlineLocation(location, key: key) { online.append(found) }
         }

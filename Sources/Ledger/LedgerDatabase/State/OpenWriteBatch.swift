@@ -6,25 +6,25 @@ import Ledger
 struct OpenWriteBatch {
     let number: UInt64
     var journal = JournalArena()
-    /// Each key once, in the order of its first write.
+    /// The keys of the changed items, each listed once in the order of its first write.
     var items: [ItemKey] = []
     var locations: [LocationKey] = []
-    /// Levels that have rows of their own.
+    /// The changed levels that may already have a row in the `level` table.
     var levels: [LevelKey] = []
     var reservations: [UInt64] = []
     var documents: [UInt64] = []
     var offers: [LevelKey] = []
     var storeRecords: [StoreRecordKey] = []
-    /// What those take that are not small.
+    /// The total payload size of the batch's quarantined facts, the only store records that can be large.
     var storeRecordBytes = 0
     var identities: [IdentityEntry] = []
     var indexEntries: [JournalIndexEntry] = []
-    /// Levels that SQLite may not have yet.
+    /// The changed levels that may not have a row in the `level` table yet.
     var newLevels: [LevelKey] = []
     /// The offers among `offers` that SQLite may not have yet.
     var newOffers: [LevelKey] = []
 
-    /// What it would cost to write it now; the bytes are of the journal, and a guess for the rest.
+    /// The batch's current size; the byte count is exact for the journal and estimated for the other tables.
     var size: WriteBatchSize {
         var size = WriteBatchSize()
         size.entries = journal.rows.count

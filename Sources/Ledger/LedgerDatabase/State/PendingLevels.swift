@@ -1,42 +1,41 @@
 import Ledger
 
-/// Levels that have changed since their own rows were written, in bins of neighbours.
+/// The keys of the levels whose rows in the `level` table are out of date, binned by neighbouring keys.
 ///
-/// The rows of a large ledger's levels lie so far apart that each change would write a page of its own.
-/// Changes are appended to `level_pending` instead, side by side. A hand that sweeps over the bins brings the
-/// levels' own rows up to date: the longer a sweep, the more changes a page receives at once.
+/// In a large ledger, updating `level` directly would write one page per change, so changes are appended to
+/// `level_pending` instead. A sweep over the bins then updates `level`; the longer the sweep, the more changes share
+/// each page write.
 struct PendingLevels {
-    /// What the hand has come to.
+    /// The levels that one step of the sweep writes to the `level` table.
     struct Slice {
         var keys: [LevelKey] = []
-        /// Rows of `level_pending` up to here are in the levels' own rows once this slice is written.
+        /// The last row of `level_pending` that can be deleted once this slice is written.
         var supersedes: UInt64
     }
 
     private struct Bin {
         var keys: [LevelKey] = []
-        /// The row of `level_pending` with the first change of a level here; after all others, if there is none.
+        /// The first row of `level_pending` that changed a level in this bin, or `UInt64.max` if the bin is empty.
         var firstNumber = UInt64.max
     }
 
-    /// A level that waits stays in memory until the hand has come.
+    /// The cache pin of a level with pending changes, which keeps it in memory until the sweep reaches it.
     static let pin = UInt64.max
     private static let binCount = 1_024
-    /// So many neighbours by key, some pages full, are in one bin.
+    /// The number of low key bits that binning ignores, so that levels on the same few pages share a bin.
     private static let neighbourBits = 10
 
     private var bins = [Bin](repeating: Bin(), count: binCount)
-    /// The next bin that is taken.
+    /// The next bin that the sweep takes.
     private var hand = 0
-    /// Changes since the sweep began.
+    /// The number of level changes since the current sweep began.
     private var changes = 0
 
-    /// All that wait, in no order.
+    /// The keys of all levels with pending changes, in no particular order.
     var keys: some Sequence<LevelKey> { bins.lazy.flatMap(\.keys) }
 
-    /// Adds one that does not wait, for a change that gets a row of `level_pending`.
-    ///
-    /// - Precondition: numbers rise.
+    /// Adds a level that has no pending change yet; `number` is the row of `level_pending` for its change.
+    /// - Precondition: `number` is greater than in all earlier calls.
     mutating func insert(_ key: LevelKey, number: UInt64) {
         let hash = SlotHash.of(key.rawValue >> Self.neighbourBits)
         let index = Int(hash % UInt64(Self.binCount))
@@ -44,16 +43,16 @@ struct PendingLevels {
         bins[index].keys.append(key)
     }
 
-    /// Moves the hand on after `count` more changes: so far that a sweep takes `sweepChanges` of them.
+    /// Advances the sweep for `count` new changes, at a pace that completes it after `sweepChanges` changes.
     ///
-    /// `lastNumber` is the row of `level_pending` that the last of the changes gets.
+    /// `lastNumber` is the row of `level_pending` for the last of the new changes.
     mutating func take(after count: Int, sweepChanges: Int, lastNumber: UInt64) -> Slice {
         changes += count
         let end = min(changes * Self.binCount / max(sweepChanges, 1), Self.binCount)
         var keys: [LevelKey] = []
         while hand < end {
             keys += bins[hand].keys
-            // An emptied bin keeps the room that it will need again.
+            // Keep the bin's capacity, because it will fill up again.
             bins[hand].keys.removeAll(keepingCapacity: true)
             bins[hand].firstNumber = .max
             hand += 1

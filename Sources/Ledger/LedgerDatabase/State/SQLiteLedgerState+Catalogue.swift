@@ -1,13 +1,13 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Items and locations: by key, and by the text that names them.
+/// Reads and writes items and locations, by internal key and by identifier.
 extension SQLiteLedgerState {
     package mutating func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
         if let key = itemKeys.find(sku) { return key }
         guard let (key, state) = try reader.itemKeyAndState(sku) else { return nil }
         itemKeys.insert(key, for: sku)
-        // An item that is not committed has its key in memory, so this is the newest state.
+        // An uncommitted item would have been in the cache, so SQLite's state is the newest.
         itemStates[key.rawValue] = state.rawValue
         return key
     }
@@ -26,7 +26,7 @@ extension SQLiteLedgerState {
 
     package mutating func itemState(_ key: ItemKey) throws(DatabaseError) -> Item.State? {
         if let state = Item.State(rawValue: itemStates[key.rawValue]) { return state }
-        // A row that is in memory may be newer than SQLite's.
+        // A cached row may be newer than the one in SQLite.
         let known = items.peek(key)?.state
         let found = try known == nil ? reader.itemState(key) : known
         guard let state = found else { return nil }

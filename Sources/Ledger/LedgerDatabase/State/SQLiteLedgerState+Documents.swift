@@ -1,25 +1,25 @@
 package import Ledger
 package import SQLiteSupport
 
-/// A sale or a transfer in memory.
+/// A cached sale or transfer.
 struct CachedDocument {
     var content: Document
-    /// The journal row that carries it as it is.
+    /// The sequence number of the journal row that contains the document's current state.
     var carrier: UInt64
     var changedAt: LogTime
 }
 
-/// Sales and transfers.
+/// Reads and writes sales and transfers.
 ///
-/// As with reservations, the key is the sequence of the journal row that made it, which carries it. From
-/// the first change on, a `document` row under that key names the journal row that carries it now.
+/// A document's key is the sequence number of the journal row that created it. After its first change, a row of the
+/// `document` table under that key points to the journal row with its current state.
 extension SQLiteLedgerState {
     package mutating func sale(_ id: SaleID) throws(DatabaseError) -> Sale? {
         guard case .sale(let sale)? = try unretired(.sale(id)) else { return nil }
         return sale
     }
 
-    /// The row that makes it comes next, and is its identity; one of that name may have retired.
+    /// Forgets any retired sale with this id; the next journal row creates and indexes the new sale.
     package mutating func createSale(_ id: SaleID) {
         if !documentsInUse.isEmpty { documentsInUse[.sale(id)] = nil }
     }
@@ -32,7 +32,7 @@ extension SQLiteLedgerState {
     }
 
     package mutating func setTransfer(_ transfer: Transfer) {
-        // A new one is in the row that comes next, and found by its identity.
+        // A new transfer is stored only in the next journal row, and is found through the identity index.
         guard transfer.version > 1 else {
             documentsInUse[.transfer(transfer.id)] = nil
             return
@@ -61,7 +61,7 @@ extension SQLiteLedgerState {
             ? nil : found.content
     }
 
-    /// The newest of a name, retired or not.
+    /// Returns the newest sale or transfer with this id, even if it is retired.
     mutating func cached(_ name: Document.Name) throws(DatabaseError) -> CachedDocument? {
         if let key = documentsInUse[name] { return try load(key, as: name) }
         let hash = hasher.hash(name)
@@ -75,9 +75,9 @@ extension SQLiteLedgerState {
         return nil
     }
 
-    /// What is under a key; nil when that is something else.
+    /// Loads the document that journal row `key` created, or returns nil if that is not the document `name`.
     ///
-    /// It stays in memory until the open write batch is committed, since a write must find it.
+    /// The document stays cached until the open write batch is committed, because a later write must find it.
     private mutating func load(
         _ key: UInt64,
         as name: Document.Name
@@ -87,14 +87,14 @@ extension SQLiteLedgerState {
             documentsInUse[name] = key
             return cached
         }
-        // A row that isn't committed can't have a committed change, and one that isn't would be
-        // in the cache.
+        // If the creating row is uncommitted, SQLite has no change of the document, and any uncommitted change would
+        // have been in the cache.
         var carrier = key
         if arena(of: key) == nil, let changed = try reader.documentCarrier(key) {
             carrier = changed
         }
         guard let row = try journalRow(carrier), let content = row.carried else {
-            // Outside of a transaction its rows may have been cut out between the two reads.
+            // Outside a transaction, the document may have been archived between the two reads.
             if carrier != key, try reader.documentCarrier(key) != nil {
                 throw DatabaseError(.corrupt, "journal row \(carrier) carries no sale or transfer")
             }
@@ -108,7 +108,7 @@ extension SQLiteLedgerState {
     }
 }
 
-/// Offers.
+/// Reads and writes offers.
 extension SQLiteLedgerState {
     package mutating func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? {
         if let offer = offers.find(key) { return offer }
@@ -121,14 +121,14 @@ extension SQLiteLedgerState {
         let written = offers.write(offer, for: key, batch: open.number)
         guard case .first(let previous) = written else { return }
         open.offers.append(key)
-        // Of an offer that nobody read first, nothing is known.
+        // If the offer didn't exist or wasn't read first, SQLite may have no row for it.
         if (previous?.value ?? nil) == nil {
             open.newOffers.append(key)
             newOffers[key.item, default: []].append(key)
         }
     }
 
-    /// What is different about an item anywhere, by key, as of the last applied entry.
+    /// Returns an item's offers at all locations as of the last applied entry, sorted by key.
     package func offers(
         ofItem item: ItemKey
     ) throws(DatabaseError) -> [(key: LevelKey, offer: Offer)] {
@@ -138,7 +138,7 @@ extension SQLiteLedgerState {
         }
         let stored = found.count
         for key in newOffers[item] ?? [] {
-            // It may be in SQLite since a moment ago, or twice in the list.
+            // Skip duplicates: the offer may have just been committed, or may be listed twice.
             guard !found.contains(where: { $0.key == key }), let offer = offers.peek(key) ?? nil
             else { continue }
             found.append((key, offer))

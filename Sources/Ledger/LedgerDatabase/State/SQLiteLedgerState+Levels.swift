@@ -1,7 +1,7 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Stock levels: one by one, and all of an item or a location.
+/// Reads and writes stock levels, singly and for a whole item or location.
 extension SQLiteLedgerState {
     package mutating func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel {
         if let level = levels.find(key) { return level }
@@ -22,8 +22,8 @@ extension SQLiteLedgerState {
         if previous?.value.version ?? 0 == 0 {
             open.newLevels.append(key)
             newLevels[key.item, default: []].append(key)
-            // Version 0 was never stored: all there is to write is the level's own row. Of a level that
-            // nobody read first, nothing is known: changes of it may wait.
+            // A level that was read with version 0 was never stored, so only its row in `level` must be written. A
+            // level that wasn't read first may have pending changes, so it also gets a row in `level_pending`.
             guard previous == nil else {
                 levels.pin(key, until: open.number)
                 return
@@ -36,7 +36,7 @@ extension SQLiteLedgerState {
         }
     }
 
-    /// Every level that an item has, by key, as of the last applied entry.
+    /// Returns all of an item's levels as of the last applied entry, sorted by key.
     package func levels(
         ofItem item: ItemKey
     ) throws(DatabaseError) -> [(key: LevelKey, level: StockLevel)] {
@@ -46,7 +46,7 @@ extension SQLiteLedgerState {
         }
         let stored = found.count
         for key in newLevels[item] ?? [] {
-            // It may be in SQLite since a moment ago, or twice in the list.
+            // Skip duplicates: the level may have just been committed, or may be listed twice.
             guard !found.contains(where: { $0.key == key }), let level = levels.peek(key)
             else { continue }
             found.append((key, level))
@@ -66,7 +66,7 @@ extension SQLiteLedgerState {
         location: LocationKey,
         besides ignored: Set<LevelKey>
     ) throws(DatabaseError) -> Bool {
-        // What the levels' own rows have not got yet decides first; of the rest SQLite knows most.
+        // First check the levels whose rows in SQLite are out of date, and then query SQLite for the rest.
         if holdsStock(location, among: pendingLevels.keys, besides: ignored)
             || holdsStock(location, among: open.newLevels, besides: ignored)
         {
@@ -95,6 +95,6 @@ extension SQLiteLedgerState {
 }
 
 extension WriteBatch {
-    /// The keys of the levels whose own rows it writes.
+    /// The keys of the levels that the batch writes to the `level` table.
     var levelKeys: some Sequence<LevelKey> { (newLevels + settledLevels).lazy.map(\.key) }
 }

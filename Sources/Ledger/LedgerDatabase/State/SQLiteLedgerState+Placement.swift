@@ -1,13 +1,13 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Where lines may be placed, and where it is no use to look.
+/// Supports choosing locations for orders, by caching the online locations and those that are out of stock.
 extension SQLiteLedgerState {
     package func onlineLocations(limit: Int) -> [OnlineLocation] {
         Array(online.prefix(limit))
     }
 
-    /// Keeps the order in which locations are tried.
+    /// Updates the sorted list of online locations after a location has changed.
     mutating func noteOnline(_ location: Location, _ key: LocationKey) {
         online.removeAll { $0.key == key }
         guard let found = OnlineLocation(location, key: key) else { return }
@@ -15,7 +15,9 @@ extension SQLiteLedgerState {
         online.insert(found, at: index)
     }
 
-    /// Each location's levels have pages of their own, so an empty shelf is looked at once until it changes.
+    /// Returns the level if it can supply an online order, and otherwise remembers that it is out of stock.
+    ///
+    /// Each location's levels are on different pages, so this saves a page read for every empty location.
     package mutating func levelToPlace(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
         var empty = stockOuts.find(key.item) ?? StockOuts()
         guard !empty.contains(key.location) else { return nil }
@@ -53,7 +55,9 @@ extension SQLiteLedgerState {
 ///
 /// To stay small, it covers only the first few thousand locations.
 struct StockOuts {
-    /// Then the index is asked who never had the item, which costs as much as some more looks.
+    /// The number of empty levels after which one index query finds all locations that never stocked the item.
+    ///
+    /// That query costs about as much as a few more reads.
     static let missesBeforeIndex = 4
     private static let wordsMax = 64
 

@@ -1,21 +1,21 @@
 package import Ledger
 
-/// Fetching what the next commands will read into the processor's cache.
+/// Prefetches the rows that upcoming commands will read into the CPU cache.
 ///
-/// A reservation reads some ten places of memory that lie far apart, each known only once the one before is there; waiting
-/// for them is about a third of its time. Taken step by step for several commands, the waits overlap. Nothing here changes a row
-/// or an answer: rows are guessed by their hashes, and a wrong guess fetches in vain.
-///
-/// Arrays are walked by index: a debug build, whose allocations a test counts, allocates for each element of a sequence.
+/// A reservation makes about ten dependent reads of scattered memory, and those cache misses take a third of its time.
+/// Prefetching each step for several commands at once overlaps the misses. It never affects a result: rows are guessed
+/// by their hashes, and a wrong guess only wastes a fetch.
+/// The loops use indices because, in debug builds, iterating over a sequence allocates for each element, and a test
+/// counts allocations.
 extension SQLiteLedgerState {
-    /// The hashes of rows that are still to be fetched; kept for its room.
+    /// The hashes of the rows that remain to be prefetched; the value is reused to keep its capacity.
     struct Prefetches {
         var owners: [UInt64] = []
-        /// `level` is known one step later than the others.
+        /// The hashes for each line; `level` is filled in once the item's and location's keys have been fetched.
         var lines: [(item: UInt64, location: UInt64, level: UInt64)] = []
     }
 
-    /// More would be gone from the cache before their turn.
+    /// The maximum number of lines to prefetch; more would be evicted from the CPU cache before their use.
     private static let prefetchedLinesMax = 64
 
     package mutating func beginPrefetch(for request: Request) {

@@ -1,16 +1,19 @@
 package import Ledger
 package import SQLiteSupport
 
-/// The promises that hold units of a level.
+/// Finds the open reservations that hold units of a level.
 extension SQLiteLedgerState {
-    /// Rows of the index that are read at once, at most.
+    /// The maximum number of journal index entries that a search reads in one query.
     private static let promiseStrideMax = 512
     private static let searchedLevelsMax = 4_096
-    /// The first search of a level is for so many promises, and each further one for eight times more.
+    /// The number of reservations that a level's first search looks for; each further search looks for eight times
+    /// more.
     private static let promisesFirstSearched = 8
 
-    /// Each fact of an oversold level asks, so what was found is kept: until a reservation is taken there, its
-    /// promises can only become fewer.
+    /// Returns a level's newest `limit` reservations in `state`, and caches the search.
+    ///
+    /// Every fact at an oversold level needs this result. The cache stays valid until units are reserved there, because
+    /// until then reservations can only end.
     package mutating func promises(
         at level: LevelKey,
         in state: Reservation.State,
@@ -34,11 +37,11 @@ extension SQLiteLedgerState {
         }
     }
 
-    /// To be told of every row that is appended.
+    /// Drops the cached searches that `row` invalidates; call it for every appended row.
     @inline(__always)
     mutating func forgetSearches(outdatedBy row: borrowing JournalRow) {
         guard !searchedLevels.isEmpty else { return }
-        // An expired hold is taken again when it is confirmed.
+        // Rows of other kinds count too, because confirming an expired hold reserves its units again.
         for movement in row.movements where row.kind == .reserve || movement.reserved > 0 {
             searchedLevels[movement.key] = nil
         }
@@ -56,7 +59,9 @@ extension SQLiteLedgerState {
         return SearchedPromises(newestFirst: keys, limit: limit)
     }
 
-    /// Drops the keys that it passes and that can never be in that state again, so that no fact passes them twice.
+    /// Returns the newest `limit` reservations among `keys` that are in the `wanted` state.
+    ///
+    /// It removes the keys that it passes and that can never be in that state again, so that later facts skip them.
     private mutating func newest(
         _ limit: Int,
         of keys: inout [UInt64],
@@ -88,11 +93,10 @@ extension SQLiteLedgerState {
         return false
     }
 
-    /// Found by the journal's index: in memory first, and then in SQLite's.
+    /// Finds a level's open reservations through the journal index, first in memory and then in SQLite.
     ///
-    /// A reservation that is open is known by the row that created it. Of other rows only their number
-    /// counts, and that only once there are so many of them that the search may end by it, so that
-    /// seldom any row but those that are found is looked at.
+    /// Only the rows that created a reservation that is still open are decoded. Other rows matter only for the search's
+    /// row limit, so their kinds are read only when that limit may have been reached.
     package mutating func promises(
         at level: LevelKey,
         reserved: Quantity,
@@ -102,7 +106,7 @@ extension SQLiteLedgerState {
             search: PromiseSearch(level: level, reserved: reserved, limit: limit)
         )
         let term = IndexTerm(level)
-        // The rows in memory are all behind those that SQLite is asked for.
+        // All rows in memory are newer than the rows that SQLite is queried for below.
         var end = header.journalSequence + 1
         for (journal, indexEntries) in [(open.journal, open.indexEntries)]
             + sealed.reversed().map({ ($0.batch.journal, $0.batch.indexEntries) })
@@ -112,7 +116,7 @@ extension SQLiteLedgerState {
             }
             if !journal.rows.isEmpty { end = journal.firstSequence }
         }
-        // Few at first: the rows behind the last promise may be years of segments away.
+        // Start with small queries, because the next older row may be many index segments away.
         var stride = 1
         while end > 1 {
             let stored = try storedIndexEntries(term, before: end, limit: stride)
@@ -147,7 +151,7 @@ extension SQLiteLedgerState {
         }
     }
 
-    /// Goes on with the next row that moved the level; true when there is nothing more to look for.
+    /// Examines the next older row that moved the level, and returns true if the search is done.
     private mutating func isDone(
         at sequence: UInt64,
         _ walk: inout PromiseWalk
@@ -184,13 +188,13 @@ extension SQLiteLedgerState {
     }
 }
 
-/// The newest promises of a level, as a search has found them; some may have ended since.
+/// The cached result of a search for a level's newest reservations, some of which may have ended since.
 struct SearchedPromises {
-    /// How many the search was for.
+    /// The number of reservations that the search looked for.
     let limit: Int
-    /// Whether a search for more would find no more.
+    /// Whether a search with a higher limit would find nothing more.
     let isWhole: Bool
-    /// Of those that are in a state or may yet come to it, the oldest first: cures take from the end.
+    /// For each state, the keys of the reservations that are in it or may reach it, with the newest last.
     var keys: [Reservation.State: [UInt64]]
 
     init(newestFirst found: [UInt64], limit: Int) {
@@ -201,14 +205,14 @@ struct SearchedPromises {
     }
 }
 
-/// How far a search has come that skips what need not be looked at.
+/// The progress of a search for reservations that skips the rows of closed ones.
 private struct PromiseWalk {
     var search: PromiseSearch
-    /// The row that was looked at last: one may be in the index twice.
+    /// The last row that was examined, which is needed because the index may list a row twice.
     var last: UInt64 = 0
-    /// Rows that moved the level.
+    /// The number of rows seen so far that moved the level.
     var rows = 0
-    /// Those of them that hold no promise any more, and that were not looked at.
+    /// The rows that created no open reservation, and have not been counted against the search's limit yet.
     var others: [UInt64] = []
 
     init(search: PromiseSearch) { self.search = search }

@@ -1,11 +1,11 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Reservations.
+/// Reads and writes reservations.
 ///
-/// A reservation's key is the sequence of the journal row that created it: that row carries it, and
-/// as long as it never changes nothing else is kept of it. From its first change on, a `reservation`
-/// row under that key says which journal row carries its newest state.
+/// A reservation's key is the sequence number of the journal row that created it, and that row is its only record until
+/// it changes. After that, a row of the `reservation` table under the key points to the journal row with its newest
+/// state.
 extension SQLiteLedgerState {
     package mutating func reservation(
         _ id: ReservationID
@@ -16,14 +16,14 @@ extension SQLiteLedgerState {
         return changed < (try retention().horizon) ? nil : found
     }
 
-    /// Of one that was just read.
+    /// Returns the time of a reservation's last change; the reservation must have just been read.
     func changeTime(ofReservation id: ReservationID) -> LogTime? {
         keysInUse[id].flatMap { reservations.peek($0) }.map {
             $0.carriedAt ?? $0.reservation.takenAt
         }
     }
 
-    /// Retired or not.
+    /// Returns the newest reservation with this id, even if it is retired.
     private mutating func newest(_ id: ReservationID) throws(DatabaseError) -> Reservation? {
         if let key = keysInUse[id] { return try load(key, as: id) }
         let hash = hasher.hash(id)
@@ -37,9 +37,9 @@ extension SQLiteLedgerState {
         return nil
     }
 
-    /// The reservation under a key; nil when that is another one, or none.
+    /// Loads the reservation that journal row `key` created, or returns nil if there is none or its id differs.
     ///
-    /// It stays in memory until the open write batch is committed, since a write must find it.
+    /// The reservation stays cached until the open write batch is committed, because a later write must find it.
     mutating func load(
         _ key: UInt64,
         as id: ReservationID?
@@ -49,8 +49,8 @@ extension SQLiteLedgerState {
             keysInUse[cached.reservation.id] = key
             return cached.reservation
         }
-        // A row that isn't committed can't have a committed change, and one that isn't would be
-        // in the cache.
+        // If the creating row is uncommitted, SQLite has no change of the reservation, and any uncommitted change would
+        // have been in the cache.
         let source = arena(of: key) == nil ? try reader.reservation(key) : nil
         let found: CachedReservation
         switch source {
@@ -58,7 +58,7 @@ extension SQLiteLedgerState {
             found = CachedReservation(reservation: reservation, carrier: nil)
         case .journal(let carrier):
             guard let row = try journalRow(carrier), let carried = row.reservation else {
-                // Outside of a transaction its rows may have been cut out between the two reads.
+                // Outside a transaction, the reservation may have been archived between the two reads.
                 if try reader.reservation(key) == nil { return nil }
                 throw DatabaseError(.corrupt, "journal row \(carrier) carries no reservation")
             }
@@ -83,9 +83,9 @@ extension SQLiteLedgerState {
         let key: UInt64
         if previous == nil {
             settleCreated()
-            // The row that answers the request comes next, and carries the reservation.
+            // The next journal row answers the request and contains the reservation.
             key = header.journalSequence + 1
-            // One of that name may have retired.
+            // Forget any retired reservation with the same id.
             if !keysInUse.isEmpty { keysInUse[reservation.id] = nil }
             created = CreatedReservation(reservation: reservation, key: key)
             note(hasher.hash(reservation.id), key)
@@ -105,7 +105,7 @@ extension SQLiteLedgerState {
         if case .first = written { open.reservations.append(key) }
     }
 
-    /// Takes note of the journal row that carries a reservation as it is.
+    /// Records that journal row `sequence` contains the reservation's current state.
     mutating func carry(_ reservation: Reservation, _ sequence: UInt64, _ time: LogTime) {
         if let created, created.key == sequence, created.reservation == reservation {
             self.created = nil
@@ -120,7 +120,7 @@ extension SQLiteLedgerState {
         }
     }
 
-    /// Keeps a created reservation that no journal row carries in a row of its own.
+    /// Stores a new reservation in the `reservation` table if no journal row has turned out to contain it.
     mutating func settleCreated() {
         guard let created else { return }
         self.created = nil

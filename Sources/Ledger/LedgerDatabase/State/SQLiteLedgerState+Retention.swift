@@ -2,17 +2,19 @@ package import Ledger
 package import SQLiteSupport
 
 extension SQLiteLedgerState {
-    /// What a return needs to go with it.
+    /// Says whether a return must carry a snapshot of its original sale or reservation.
     package enum CopyNeed {
-        /// The document is here, and will be when the return is applied.
+        /// No snapshot is needed, because the document can't retire before the return is applied.
         case none
-        /// It may retire before that.
+        /// The document may retire before the return is applied, so attach this snapshot.
         case this(DocumentSnapshot)
-        /// It isn't here, and may have retired.
+        /// The document was not found and may be retired, so search the history for it.
         case search
     }
 
-    /// A return is applied within seconds; two days leave room for a leader that is ahead of this node.
+    /// Decides whether a return to the document `name` needs a snapshot.
+    ///
+    /// It looks two days ahead, although a return is applied within seconds, in case the leader is ahead of this node.
     package mutating func copyNeed(
         of name: Document.Name,
         now: LogTime

@@ -1,7 +1,7 @@
 package import Ledger
 package import SQLiteSupport
 
-/// What is kept for store agents.
+/// Reads and writes ``StoreRecord`` rows.
 extension SQLiteLedgerState {
     package mutating func storeRecord(
         _ key: StoreRecordKey
@@ -20,7 +20,7 @@ extension SQLiteLedgerState {
         }
     }
 
-    /// Uses it where it lies: a getter and a setter would copy all its rows.
+    /// Passes the cache for `key` to `use` in place; a computed property would copy the whole cache.
     private mutating func withCache<Value>(
         of key: StoreRecordKey,
         _ use: (inout RowCache<StoreRecordKey, StoreRecord?>) -> Value
@@ -30,7 +30,7 @@ extension SQLiteLedgerState {
 }
 
 extension StoreRecord {
-    /// What it takes beyond what any record does.
+    /// The size of an unreadable quarantined fact's payload, or 0 for any other record.
     fileprivate var payloadBytes: Int {
         guard case .quarantined(let aside) = self, case .unknown(let unread) = aside.fact.content
         else { return 0 }

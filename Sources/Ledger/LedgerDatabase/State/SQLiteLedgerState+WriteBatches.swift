@@ -1,24 +1,23 @@
 import Ledger
 
-/// Closing write batches, and hearing of what was committed.
+/// Seals write batches, and unpins their rows once the writer has committed them.
 extension SQLiteLedgerState {
-    /// What was sealed and is not committed yet.
+    /// The total size of the write batches that are sealed but not committed yet.
     package var backlog: WriteBatchSize { backlogSize }
-    /// Roughly what the write batch being filled has.
+    /// The approximate size of the write batch that is being filled.
     package var unsealedBytes: Int { open.size.bytes }
-    /// Whether the backlog is at its bound: the caller seals nothing more until some is committed.
+    /// Whether the backlog is at its limit, in which case the caller must wait for a commit before sealing again.
     package var isBacklogFull: Bool {
         sealed.count >= limits.writeBatchesMax || backlogSize.bytes >= limits.backlogBytesMax
     }
 
-    /// Closes the write batch being filled, at the header's position, for the writer.
+    /// Closes the open write batch at the header's position, and returns it for the writer.
     ///
-    /// `term` is that of the log entry at the position, `membership` the configuration as of it.
-    /// Everything in it stays readable here. Write batches are written in the order of their numbers;
-    /// the caller reports each with `committed(through:)`.
+    /// `term` and `membership` are those at that position. The batch's rows stay readable here. The caller must write
+    /// batches in order, and report each commit with `committed(through:)`.
     package mutating func seal(term: UInt64, membership: [UInt8]) -> WriteBatch {
         settleCreated()
-        // What a failed read leaves undone, the next write batch does.
+        // Ignore a failed read, because the next write batch tries again.
         try? advanceForgottenRows()
         let size = open.size
         let firstLevelNumber = lastLevelNumber + 1
@@ -100,7 +99,7 @@ extension SQLiteLedgerState {
         )
     }
 
-    /// A level that has waited, as it is now: in its own row once this write batch is committed.
+    /// Returns a pending level's current value for the `level` table, and lets it be evicted once the batch commits.
     private mutating func settle(_ key: LevelKey) -> WriteBatch.LevelRow {
         levels.pin(key, until: open.number)
         return WriteBatch.LevelRow(key: key, level: written(key, levels))
@@ -113,10 +112,10 @@ extension SQLiteLedgerState {
         return value
     }
 
-    /// Takes note that the write batches up to a number are committed: their rows are clean now.
+    /// Records that the write batches up to `number` are committed, so that their rows can be evicted.
     package mutating func committed(through number: UInt64) {
         precondition(number < open.number, "only what was sealed can be committed")
-        // From here on rows are evicted that the transaction would not see.
+        // End the read transaction, because its snapshot would not include the rows that can be evicted next.
         reader.endReads()
         itemKeys.committed = number
         holders.committed = number

@@ -1,26 +1,24 @@
 package import Ledger
 package import SQLiteSupport
 
-/// The ledger in SQLite, as a unit of work with write-behind.
+/// The ledger's state in SQLite, behind a write-back cache.
 ///
-/// A row is read once, changed in memory, and each row that changed is written once, with the
-/// write batch that `seal` closes. Whoever owns the state hands write batches to a `TransactionWriter`
-/// in order, and reports what was committed.
+/// Rows are read once and changed in memory, and `seal` collects the changed rows into a write batch. The owner must
+/// pass write batches to a `TransactionWriter` in order, and report their commits.
+/// The state has its own database connection and is confined to one thread. A copy would share that connection, so keep
+/// one value and pass it `inout`.
 ///
-/// A value confined to one thread: it holds a connection to the database of its own. Copying it
-/// would share that connection, so it is kept in one place and passed `inout`.
-///
-/// Where the newest of a row is (see ``RowCache`` for why no read goes back to an older one):
+/// The newest version of each kind of row is found as follows (``RowCache`` explains why reads are never outdated):
 /// ```
-///                     written by this or a sealed write batch      else
+///                     changed by an uncommitted write batch       otherwise
 /// item, location,     the cache, pinned until committed           the cache, or SQLite
 /// reservation,
 /// store record
-/// level               the cache, pinned until its own row is      the cache, or SQLite
-///                     brought up to date and committed
-/// journal row         the write batch's arena, by sequence         SQLite
-/// identity            pending, or a sealed write batch's slice     pending, or SQLite's index
-/// open hold           memory, all of them                         memory
+/// level               the cache, pinned until its row in          the cache, or SQLite
+///                     `level` is updated and committed
+/// journal row         the write batch's arena                     SQLite
+/// identity entry      pending, or a sealed write batch's slice    pending, or SQLite's index
+/// open hold           memory                                      memory
 /// ```
 package struct SQLiteLedgerState: LedgerState {
     package typealias Failure = DatabaseError
@@ -42,54 +40,53 @@ package struct SQLiteLedgerState: LedgerState {
     var levels: RowCache<LevelKey, StockLevel>
     var reservations: RowCache<UInt64, CachedReservation>
 
-    /// Keys of the reservations that were read or changed since the last seal.
+    /// The keys of the reservations that were read or changed since the last seal.
     var keysInUse: [ReservationID: UInt64] = [:]
-    /// The reservation that was just created, until the journal row that carries it is appended.
+    /// The reservation that was just created, until the journal row that contains it is appended.
     var created: CreatedReservation?
     var documents: RowCache<UInt64, CachedDocument>
-    /// Keys of the sales and transfers that were read or changed since the last seal.
+    /// The keys of the sales and transfers that were read or changed since the last seal.
     var documentsInUse: [Document.Name: UInt64] = [:]
-    /// Nil: there is no offer.
+    /// The cache of offers, in which nil records that an offer doesn't exist.
     var offers: RowCache<LevelKey, Offer?>
-    /// Nil: there is none, or none any more.
+    /// The cache of store records, in which nil records that one doesn't exist or was deleted.
     var storeRecords: RowCache<StoreRecordKey, StoreRecord?>
-    /// The records of facts, apart: they would drive out all others.
+    /// A separate cache for the hashes of facts, which would otherwise evict all other store records.
     var factLinks: RowCache<StoreRecordKey, StoreRecord?>
-    /// Where lines may be placed, in the order in which it is tried.
+    /// The ACTIVE locations that sell online, in the order in which they are tried for an order.
     var online: [OnlineLocation]
     var stockOuts: RowCache<ItemKey, StockOuts>
     var answers: AnswerRetention
     var holds: OpenHolds
     var filter: IdentityFilter
     var pending: PendingIdentities
-    /// Rows that have left the database, as of the last seal.
+    /// The last journal row that had been archived out of the database at the last seal.
     var cutRows: UInt64
-    /// The last row of `identity_pending`.
+    /// The number of the last row of `identity_pending`.
     var pendingRow: UInt64
     var pendingLevels = PendingLevels()
-    /// The last row of `level_pending`.
+    /// The number of the last row of `level_pending`.
     var lastLevelNumber: UInt64
-    /// Levels that SQLite may not have yet, by item.
+    /// The keys of the new levels that SQLite may not have yet, by item.
     var newLevels: [ItemKey: [LevelKey]] = [:]
-    /// Offers that SQLite may not have yet, by item.
+    /// The keys of the new offers that SQLite may not have yet, by item.
     var newOffers: [ItemKey: [LevelKey]] = [:]
 
     var prefetches = Prefetches()
 
     var open: OpenWriteBatch
-    /// The journal's index; made at its first use, which is rare.
+    /// The journal index, which is created on first use because the rules rarely need it.
     var journalIndex: JournalIndex?
     var searchedLevels: [LevelKey: SearchedPromises] = [:]
-    /// In order, the oldest first.
+    /// The write batches that are sealed but not committed yet, oldest first.
     var sealed: [SealedWriteBatch] = []
     var backlogSize = WriteBatchSize()
 
-    /// A reservation in memory.
     struct CachedReservation {
         var reservation: Reservation
-        /// The journal row that carries it as it is; nil when none does.
+        /// The journal row that contains the reservation's current state, or nil if no row does.
         var carrier: UInt64?
-        /// That row's time.
+        /// The log time of the `carrier` row.
         var carriedAt: LogTime?
     }
 
@@ -98,7 +95,7 @@ package struct SQLiteLedgerState: LedgerState {
         var key: UInt64
     }
 
-    /// What was found on disk at start.
+    /// Creates the state from the data that was loaded from the database at startup.
     init(loading loaded: LoadedState, limits: DatabaseLimits) {
         header = loaded.header.ledger
         self.limits = limits
@@ -139,12 +136,12 @@ package struct SQLiteLedgerState: LedgerState {
 
     // MARK: Reads
 
-    /// Until `endReads`, rows are read in one transaction: beginning and ending one costs as much as a read.
+    /// Makes all reads until `endReads` share one transaction, because each transaction costs as much as a read.
     ///
-    /// It must be ended soon: the write-ahead log can't begin anew meanwhile.
+    /// End it soon, because the write-ahead log can't be reset in the meantime.
     package mutating func beginReads() throws(DatabaseError) { try reader.beginReads() }
 
-    /// Ends what `beginReads` began.
+    /// Ends the read transaction that `beginReads` started.
     package mutating func endReads() { reader.endReads() }
 
     // MARK: Journal
@@ -161,7 +158,7 @@ package struct SQLiteLedgerState: LedgerState {
             note(hasher.hash(transfer.id), row.sequence)
         }
         if row.kind == .reserve, created?.key == row.sequence {
-            // The row that has made it carries it, so nothing else is kept of it.
+            // The journal row that created the reservation contains it, so nothing else needs to be stored.
             created = nil
         } else if let reservation = row.reservation {
             carry(reservation, row.sequence, row.logTime)
@@ -195,13 +192,13 @@ package struct SQLiteLedgerState: LedgerState {
         )
     }
 
-    /// The row with a sequence, wherever it is.
+    /// Returns a journal row from an uncommitted write batch or from SQLite.
     func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
         guard let arena = arena(of: sequence) else { return try reader.journalRow(sequence) }
         return try arena.row(sequence)
     }
 
-    /// The write batch in memory that has appended a row, if it is not committed yet.
+    /// Returns the arena of the uncommitted write batch that contains a journal row, if there is one.
     func arena(of sequence: UInt64) -> JournalArena? {
         if open.journal.sequences.contains(sequence) { return open.journal }
         for sealed in sealed.reversed()
@@ -213,7 +210,7 @@ package struct SQLiteLedgerState: LedgerState {
 
     // MARK: Identities
 
-    /// Remembers that an identifier was seen.
+    /// Adds an identifier's hash and its journal row to the identity index.
     mutating func note(_ hash: UInt64, _ sequence: UInt64) {
         let entry = IdentityEntry(hash: hash, sequence: sequence)
         filter.insert(hash)
@@ -221,7 +218,7 @@ package struct SQLiteLedgerState: LedgerState {
         open.identities.append(entry)
     }
 
-    /// Sequences under a hash that are not in the index on disk yet, the newest first.
+    /// Returns the journal rows under `hash` that are not merged into the identity index on disk yet, newest first.
     func waitingSequences(_ hash: UInt64) -> [UInt64] {
         var sequences: [UInt64] = []
         pending.find(hash, into: &sequences)
@@ -232,10 +229,10 @@ package struct SQLiteLedgerState: LedgerState {
         return sequences.sorted(by: >)
     }
 
-    /// Sequences under a hash in the index on disk, the newest first.
+    /// Returns the journal rows under `hash` in the identity index on disk, newest first.
     ///
-    /// All under a hash wait in one
-    /// bin, which is merged whole: these are older than the ones that still wait.
+    /// They are older than any pending rows under that hash, because a hash's entries share a bin, which is merged
+    /// whole.
     func storedSequences(_ hash: UInt64) throws(DatabaseError) -> [UInt64] {
         var sequences: [UInt64] = []
         try identityIndex.find(hash, into: &sequences)

@@ -2,22 +2,22 @@ package import Ledger
 
 /// All changes between two log positions, which the writer's thread commits atomically.
 package struct WriteBatch: Sendable {
-    /// 1, 2, 3, … since the database was opened.
+    /// The batch's number, counted from 1 since the database was opened.
     package let number: UInt64
-    /// What the database is at once the write batch is committed.
+    /// The header that the database has once the batch is committed.
     package let header: DatabaseHeader
 
     let journal: JournalArena
     let items: [ItemRow]
     let locations: [LocationRow]
-    /// Levels that changed: changes that are appended, with numbers from `firstLevelNumber` on.
+    /// The level changes to append to `level_pending`, numbered from `firstLevelNumber`.
     let levels: [LevelRow]
     let firstLevelNumber: UInt64
-    /// Levels that may have no row of their own yet, and get one at once.
+    /// The levels that may have no row in the `level` table yet, and so are written there at once.
     let newLevels: [LevelRow]
-    /// Levels whose own rows are brought up to date.
+    /// The levels whose rows in the `level` table this batch brings up to date.
     let settledLevels: [LevelRow]
-    /// Appended changes up to this one are in the levels' own rows once this write batch is written.
+    /// The last row of `level_pending` that can be deleted once this batch is written.
     let settledLevelNumber: UInt64
     let reservations: [ReservationRow]
     let documents: [DocumentRow]
@@ -25,12 +25,12 @@ package struct WriteBatch: Sendable {
     let storeRecords: [StoreRecordRow]
     let holds: [HoldRow]
     let identities: [IdentityEntry]
-    /// What the journal's rows concern beside the identities.
+    /// The journal index entries of the batch's rows, in addition to those derived from `identities`.
     let indexEntries: [JournalIndexEntry]
-    /// The row of `identity_pending` that takes `identities`.
+    /// The number of the `identity_pending` row that stores `identities`.
     let pendingRow: UInt64
     let merge: PendingIdentities.Slice?
-    /// Answers in journal rows up to this one are forgotten.
+    /// The last journal row whose answer has expired.
     let forgottenRows: UInt64
 
     struct ItemRow: Sendable {
@@ -54,7 +54,7 @@ package struct WriteBatch: Sendable {
         var source: ReservationSource
     }
 
-    /// Which journal row carries the newest state of a sale or a transfer.
+    /// A row of the `document` table, which points to the journal row with a sale's or transfer's newest state.
     struct DocumentRow: Sendable {
         var key: UInt64
         var carrier: UInt64
@@ -67,27 +67,27 @@ package struct WriteBatch: Sendable {
 
     struct StoreRecordRow: Sendable {
         var key: StoreRecordKey
-        /// Nil: it is forgotten.
+        /// The new record, or nil to delete it.
         var record: StoreRecord?
     }
 
     struct HoldRow: Sendable {
         var chunk: UInt64
-        /// Empty when no hold of the chunk is open any more.
+        /// The packed chunk, which is empty if none of its holds is still open.
         var bytes: [UInt8]
     }
 
-    /// The last log entry whose effects are in it.
+    /// The position of the last log entry whose effects the batch includes.
     package var position: Position { header.ledger.position }
 }
 
 /// The size of one write batch, or of a backlog of them.
 package struct WriteBatchSize: Equatable, Sendable {
-    /// Rows of the journal.
+    /// The number of journal rows.
     package var entries = 0
-    /// Rows of the other tables.
+    /// The number of changed rows in tables other than the journal.
     package var rows = 0
-    /// Bytes, roughly.
+    /// The approximate size in bytes.
     package var bytes = 0
 
     package init() {}

@@ -8,10 +8,10 @@ package final class Checkpointer: Sendable {
     private let progress: DatabaseProgress
     private let thread: PlatformThread
 
-    /// Starts the thread.
+    /// Starts the checkpointer's thread.
     ///
-    /// `report` is called on it with the error that ends it, or each time that
-    /// more is durable; it must not block.
+    /// That thread calls `report` with each new durable position, or with the error that stops it; `report` must not
+    /// block.
     package init(
         _ file: DatabaseFile,
         progress: DatabaseProgress,
@@ -33,10 +33,10 @@ package final class Checkpointer: Sendable {
         }
     }
 
-    /// Ends the thread after a last checkpoint, or without it when `abandoning`.
+    /// Stops the thread after a final checkpoint, which is skipped if `abandoning` is true.
     package func stop(abandoning: Bool = false) {
         ending.update { $0 = abandoning ? .abandoned : $0 ?? .checkpointed }
-        // It waits for progress, so that is what wakes it.
+        // The thread waits on the progress monitor, so signal that to wake it.
         progress.monitor.update { _ in }
         thread.join()
     }
@@ -62,22 +62,23 @@ package final class Checkpointer: Sendable {
             }
         }
 
-        /// Checkpoints, and says how long to wait before it can be of use again.
+        /// Runs a checkpoint, and returns the number of milliseconds to wait before the next attempt.
         private func runCheckpoint() throws(DatabaseError) -> Int {
             do throws(DatabaseError) {
-                // A reader keeps the log from being copied whole; asking again at once would not
-                // change that.
+                // If a reader blocked part of the checkpoint, pause, because an immediate retry would be blocked too.
                 return try copyAll() ? 0 : limits.checkpointPauseMilliseconds
             } catch {
-                // What doesn't fit into the file stays in the log, and the log's bound stops the
-                // writer before anything is lost.
+                // Pages that can't be copied stay in the write-ahead log, whose size limit stops the writer before any
+                // data is lost.
                 guard error.code == .full || error.code == .busy else { throw error }
                 progress.monitor.update { $0.blockedCheckpoints += 1 }
                 return limits.retryMilliseconds
             }
         }
 
-        /// Copies most of the log while the writer goes on, and the rest while it waits: it may never rest.
+        /// Copies most of the write-ahead log while the writer runs, then pauses the writer to copy the rest.
+        ///
+        /// The pause is needed because the writer may never be idle.
         private func copyAll() throws(DatabaseError) -> Bool {
             if !checkpoint.isFirst { _ = try copy(holding: .log) }
             progress.monitor.update { $0.isWriterAwaited = true }
@@ -104,10 +105,11 @@ package final class Checkpointer: Sendable {
             ending.wait(timeout: .milliseconds(milliseconds)) { $0 == nil ? nil : () }
         }
 
-        /// True when the log is long enough, or has waited long enough; false at the end.
+        /// Waits until the write-ahead log is large or old enough for a checkpoint; returns false if the thread must
+        /// stop.
         ///
-        /// Replicas write the same pages at the same time. Each goes early by another part, anew each
-        /// time, or the disks of all of them would be busy at once, and no majority quick.
+        /// The thresholds are randomized each time. Replicas write the same pages at the same time, so otherwise all
+        /// their disks would be busy at once and no quorum would be fast.
         private func waitUntilDue() -> Bool {
             let part = Double.random(in: 0.6...1)
             let pages = Int(Double(limits.walPagesDue) * part)

@@ -7,9 +7,9 @@ package final class DatabaseProgress: Sendable {
     struct State: Sendable {
         var committed = Position(0)
         var durable = Position(0)
-        /// All of the log was in the file then.
+        /// The last position at which the whole write-ahead log had been copied into the database file.
         var copied = Position(0)
-        /// A checkpoint wants to hold the writer between two transactions.
+        /// Whether a checkpoint is waiting to pause the writer between two transactions.
         var isWriterAwaited = false
         var walPages = 0
         var checkpoints = 0
@@ -17,22 +17,22 @@ package final class DatabaseProgress: Sendable {
     }
 
     let monitor: Monitor<State>
-    /// The work of the writer's statements; it is outside the monitor, where every change would wake the checkpointer.
+    /// Counts the work of the writer's statements, outside the monitor so that updates don't wake the checkpointer.
     package let writerWork = WorkCounter()
 
-    /// What a file that was just opened holds is committed; how durable it is, nobody knows yet.
+    /// Starts with the header's position as committed; nothing counts as durable until the first checkpoint.
     package init(_ header: DatabaseHeader) {
         monitor = Monitor(State(committed: header.ledger.position))
     }
 
-    /// The position of the last committed write batch: it survives the death of the process.
+    /// The position of the last committed write batch, which survives a crash of the process.
     package var committed: Position { monitor.current.committed }
-    /// The position that survives a loss of power too: the log is needed from behind it.
+    /// The position that also survives a power loss; the Raft log must keep the entries after it.
     package var durable: Position { monitor.current.durable }
-    /// Pages in the write-ahead log, as of the last transaction or checkpoint.
+    /// The number of pages in the write-ahead log after the last transaction or checkpoint.
     package var walPages: Int { monitor.current.walPages }
-    /// Checkpoints that had to wait, because the disk was full or somebody else held the file.
+    /// The number of checkpoints that were postponed because the disk was full or the file was locked.
     package var blockedCheckpoints: Int { monitor.current.blockedCheckpoints }
-    /// Checkpoints that copied all there was.
+    /// The number of checkpoints that copied the whole write-ahead log.
     package var checkpoints: Int { monitor.current.checkpoints }
 }

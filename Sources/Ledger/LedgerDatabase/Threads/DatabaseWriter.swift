@@ -7,15 +7,18 @@ import Threads
 /// ``TransactionWriter`` does the writing. When this thread falls behind, it combines waiting batches into one
 /// transaction, which makes each of them cheaper.
 package final class DatabaseWriter: Sendable {
-    /// What the writer reports, on its own thread.
+    /// An event that the writer reports from its own thread.
     package enum Event: Equatable, Sendable {
-        /// Everything up to this write batch is committed. The next transaction begins after this
-        /// was reported: a reader that pins its snapshot meanwhile sees exactly this position.
+        /// All write batches up to this one are committed.
+        ///
+        /// The next transaction begins only after the report returns, so a reader that is pinned during the report sees
+        /// exactly this position.
         case committed(batch: UInt64, position: Position)
-        /// The disk is full, or another process holds the file. Nothing is lost: the transaction is
-        /// tried again until it succeeds. Reported once for each transaction.
+        /// The disk is full, or another process has locked the file.
+        ///
+        /// The writer retries the transaction until it succeeds, and reports this once per transaction.
         case stalled(DatabaseError)
-        /// The database can't go on, and neither can the node: nothing more is written.
+        /// The database has failed, so the writer has stopped and the node must halt.
         case failed(DatabaseError)
     }
 
@@ -60,17 +63,19 @@ package final class DatabaseWriter: Sendable {
         }
     }
 
-    /// Hands over the next write batch, in the order in which they were sealed.
+    /// Queues a write batch; batches must be queued in the order in which they were sealed.
     ///
-    /// With `mayJoinNext`, the next one may be in the same transaction. Without, the transaction ends
-    /// exactly here, so that whoever reads between it and the next sees exactly this position.
+    /// With `mayJoinNext`, the next batch may share its transaction. Otherwise the transaction ends with this batch, so
+    /// that a reader can see exactly its position.
     package func enqueue(_ batch: WriteBatch, mayJoinNext: Bool = false) {
         queue.update {
             $0.waiting.append(Waiting(batch: batch, mayJoinNext: mayJoinNext))
         }
     }
 
-    /// Has a chore done between two transactions, one at a time; after a stop `done` isn't called.
+    /// Runs a maintenance task between two transactions; queue only one at a time.
+    ///
+    /// `done` is not called if the writer stops first.
     func perform(
         _ task: TransactionWriter.MaintenanceTask,
         done: @escaping @Sendable (Result<Void, DatabaseError>) -> Void
@@ -78,9 +83,10 @@ package final class DatabaseWriter: Sendable {
         queue.update { $0.task = PendingTask(task: task, done: done) }
     }
 
-    /// Ends the thread once everything that was handed over is committed, and waits for that.
+    /// Commits all queued write batches, and waits for the thread to end.
     ///
-    /// With `abandoning`, what is not begun is not written: the log has it.
+    /// With `abandoning`, batches that have not been started are discarded, which is safe because the Raft log has
+    /// their entries.
     package func stop(abandoning: Bool = false) {
         queue.update {
             $0.isStopping = true
@@ -89,9 +95,8 @@ package final class DatabaseWriter: Sendable {
         thread.join()
     }
 
-    /// Ends the thread once everything that was handed over is committed.
-    ///
-    /// - Returns: False if that took too long, and the rest is left to the log.
+    /// Commits the queued write batches and ends the thread, giving up after `limit`.
+    /// - Returns: False if time ran out, in which case the remaining changes are only in the Raft log.
     package func stop(within limit: Duration) -> Bool {
         queue.update { $0.isStopping = true }
         guard !thread.join(within: limit) else { return true }
@@ -122,7 +127,7 @@ package final class DatabaseWriter: Sendable {
             waiting.done(result)
         }
 
-        /// What goes into one transaction; nil when there is nothing more to do.
+        /// Waits for work and returns the write batches for the next transaction, or nil if the thread must stop.
         private func nextTransaction() -> [WriteBatch]? {
             queue.wait { queue -> [WriteBatch]?? in
                 if queue.isAbandoned { return .some(nil) }
@@ -144,7 +149,7 @@ package final class DatabaseWriter: Sendable {
             return waiting.count
         }
 
-        /// Writes a batch, as often as it takes; false when the thread is to end.
+        /// Commits the batches, retrying while the disk is full or locked; returns false if the thread must stop.
         private func write(_ batches: [WriteBatch]) -> Bool {
             guard let last = batches.last else { return true }
             waitForCheckpoint()
@@ -174,7 +179,7 @@ package final class DatabaseWriter: Sendable {
             return false
         }
 
-        /// The checkpointer comes first when it asks, and at the hard bound of the write-ahead log.
+        /// Blocks while the checkpointer wants the writer paused, or while the write-ahead log is at its size limit.
         private func waitForCheckpoint() {
             while !queue.current.isAbandoned {
                 let mayWrite = progress.monitor.wait(

@@ -1,12 +1,12 @@
 package import SQLiteSupport
 import Threads
 
-/// A few threads with a reader each, for pages of the books: short reads that never run on a loop.
+/// A pool of threads, each with its own reader, that keeps history and list queries off the event loops.
 ///
-/// A reader is opened when its thread gets its first job. The pool can let go of the file for a while,
-/// so that it can be exchanged: `suspend` returns when no reader has it open any more.
+/// A thread opens its reader for its first job. `suspend` closes all readers, so that a snapshot can replace the
+/// database file.
 package final class ReaderPool: Sendable {
-    /// What is run with a thread's reader, or with why there is none.
+    /// A query, which is called with its thread's reader or with the error that prevented getting one.
     package typealias Job = @Sendable (Result<DatabaseReader, DatabaseError>) -> Void
 
     private struct State: Sendable {
@@ -20,7 +20,7 @@ package final class ReaderPool: Sendable {
     private let threads: [PlatformThread]
     private let jobsMax: Int
 
-    /// Starts the threads; at most `jobsMax` jobs wait for them.
+    /// Starts the threads; at most `jobsMax` jobs may be queued.
     package init(_ file: DatabaseFile, threads: Int, jobsMax: Int) {
         let state = state
         self.jobsMax = jobsMax
@@ -29,7 +29,7 @@ package final class ReaderPool: Sendable {
         }
     }
 
-    /// Queues a job; false when too many wait, or the pool has no file now.
+    /// Queues a job, or returns false if the queue is full or the pool is suspended or stopped.
     package func run(_ job: @escaping Job) -> Bool {
         state.update { state in
             guard !state.isSuspended, !state.isStopping, state.jobs.count < jobsMax
@@ -39,7 +39,7 @@ package final class ReaderPool: Sendable {
         }
     }
 
-    /// Lets go of the file: jobs that wait fail, and those that run come to their end.
+    /// Fails the queued jobs, and waits until the running ones have finished and all readers are closed.
     package func suspend() {
         let waiting = state.update { state in
             state.isSuspended = true
@@ -50,12 +50,12 @@ package final class ReaderPool: Sendable {
         state.wait { $0.openReaders == 0 ? () : nil }
     }
 
-    /// Goes on, with the file that is there now.
+    /// Accepts jobs again after `suspend`; readers then open the current database file.
     package func resume() {
         state.update { $0.isSuspended = false }
     }
 
-    /// Ends the threads; jobs that wait fail.
+    /// Fails the queued jobs and stops the threads.
     package func stop() {
         suspend()
         state.update { $0.isStopping = true }
@@ -75,7 +75,7 @@ package final class ReaderPool: Sendable {
             let step = state.wait { state -> Step? in
                 if let job = state.jobs.first {
                     state.jobs.removeFirst()
-                    // Counted before the lock is let go, so that `suspend` waits for it.
+                    // Count the reader while the lock is held, so that `suspend` waits for it.
                     if !isOpen { state.openReaders += 1 }
                     return .job(job)
                 }
@@ -91,7 +91,7 @@ package final class ReaderPool: Sendable {
         }
     }
 
-    /// Runs a job; gives the reader for the next one, none if there is none or it has failed.
+    /// Runs a job, opening a reader if necessary, and returns the reader for reuse, or nil if it couldn't be opened.
     private static func run(
         _ job: Job,
         _ reader: DatabaseReader?,

@@ -1,16 +1,15 @@
 import Ledger
 package import SQLiteSupport
 
-/// Making a volume of the oldest rows. They never change, so no read transaction has to last.
+/// Seals the oldest journal rows into a volume; those rows never change, so short read transactions are enough.
 extension DatabaseReader {
     private static let rowsPerRead = 1_024
 
-    /// Writes the next volume, if one is due, and unless the archive would drop it at once; the database doesn't know of
-    /// it yet.
+    /// Writes the next volume's file if one is due, and returns the volume for the writer to record in the database.
     ///
-    /// `pause` is called between pieces of the work, and ends it with false.
-    ///
-    /// - Precondition: the cut has reached the end of the last volume.
+    /// No file is written if the archive would drop it at once. `pause` is called between steps, and cancels the work
+    /// by returning false.
+    /// - Precondition: All rows of the previous volume have been cut from the database.
     package func sealVolume(pause: () -> Bool = { true }) throws(DatabaseError) -> SealedVolume? {
         let horizon = try rows.retention().horizon
         guard let (range, end) = try nextVolume(before: horizon) else { return nil }
@@ -30,7 +29,7 @@ extension DatabaseReader {
                 for row in found { try sealer.add(row) }
                 next = last.sequence + 1
             }
-            // Not within the snapshot: the archive may take long.
+            // Write outside the read transaction, because the archive's disk may be slow.
             try sealer.writeFullBlocks()
             guard pause() else { throw DatabaseError(.cancelled, "the volume was given up") }
         }
@@ -39,7 +38,9 @@ extension DatabaseReader {
         return SealedVolume(volume: volume, end: end)
     }
 
-    /// Where it ends hangs on the rows alone, so every node makes the same volumes.
+    /// Returns the rows of the next volume, if one is due.
+    ///
+    /// The range depends only on the journal, so every node makes identical volumes.
     private func nextVolume(
         before horizon: LogTime
     ) throws(DatabaseError) -> (ClosedRange<UInt64>, JournalPoint)? {
@@ -58,9 +59,9 @@ extension DatabaseReader {
     }
 }
 
-/// Takes the rows of one volume.
+/// Builds one volume from its journal rows.
 private struct VolumeSealer {
-    /// Nil: only the checksum is wanted.
+    /// The file being written, or nil if only the volume's checksum is needed.
     let draft: VolumeDraft?
     private let limits: DatabaseLimits
     private let extractor: IndexTermExtractor
@@ -94,7 +95,7 @@ private struct VolumeSealer {
         switch document {
         case .reservation: add(bytes, to: .reservations)
         case .transfer: add(bytes, to: .transfers)
-        // No table lists sales.
+        // Sales need no section of their own, because no query lists them.
         case .sale: break
         }
     }

@@ -1,24 +1,26 @@
 package import Ledger
 package import SQLiteSupport
 
-/// How it stands with what has left the database.
+/// The status of retention: how many journal rows are live, archived or dropped, and which volumes are missing.
 package struct RetentionReport: Equatable, Sendable {
     package var retention = Retention()
-    /// Rows of the journal behind the cut.
+    /// The number of journal rows that have not been archived.
     package var rowsLive: UInt64 = 0
-    /// Rows up to the cut, and those of them that were dropped.
+    /// The number of journal rows that were archived out of the database, including `rowsDropped`.
     package var rowsCut: UInt64 = 0
     package var rowsDropped: UInt64 = 0
     package var directory = ""
-    /// Volumes on the archive.
+    /// The number of volumes that are present in the archive.
     package var volumes = 0
-    /// Those that should be there and aren't, the newest first.
+    /// The volumes that should be in the archive but are not, newest first.
     package var missing: [Volume] = []
 
     package init() {}
 }
 
-/// The whole journal: the database's rows behind the cut, and the volumes' up to it. All within a snapshot.
+/// Reads the whole journal: rows after the cut from the database, and rows up to the cut from volumes.
+///
+/// The cut is the last row that was archived. Call these methods within a read transaction.
 extension DatabaseReader {
     package func retentionReport() throws(DatabaseError) -> (
         report: RetentionReport, position: Position
@@ -47,10 +49,10 @@ extension DatabaseReader {
         try rows.volumes?.all().map(\.volume) ?? []
     }
 
-    /// A document that has retired, as it last was; nil when there was none, or its rows were dropped.
+    /// Returns the final state of a retired document, or nil if none is found or its rows were dropped.
     ///
-    /// Newest rows first, and never past a volume that is missing: it might have a return. The horizon is the applied
-    /// state's, which the database may not have yet.
+    /// The search goes from newest to oldest, and throws at a missing volume, which might contain a later return. Pass
+    /// the applied state's horizon, because the database may lag behind it.
     package func retired(
         _ name: Document.Name,
         by horizon: LogTime
@@ -71,7 +73,7 @@ extension DatabaseReader {
         }
     }
 
-    /// The last row before `end` and behind `floor` that concerns something, and of which it is so.
+    /// Returns the newest journal row between `floor` and `end`, both exclusive, that matches `range` and `isSo`.
     package func newestRow(
         _ range: IndexTermRange,
         before end: UInt64,
@@ -79,7 +81,7 @@ extension DatabaseReader {
         where isSo: (JournalRow) -> Bool
     ) throws(DatabaseError) -> JournalRow? {
         var end = end
-        // One at a time: a second one may be many volumes further back.
+        // Fetch one match at a time, because the next one may be many volumes further back.
         while end > floor + 1,
             let sequence = try sequences(
                 range,
@@ -95,7 +97,9 @@ extension DatabaseReader {
         return nil
     }
 
-    /// The first `limit` rows within bounds that concern something, or anything; those that were dropped are left out.
+    /// Returns the first `limit` rows within `bounds` that match `range`, or any rows if it is nil.
+    ///
+    /// Rows of dropped volumes are omitted.
     package func sequences(
         _ range: IndexTermRange?,
         in bounds: ClosedRange<UInt64>,
@@ -103,7 +107,7 @@ extension DatabaseReader {
         limit: Int
     ) throws(DatabaseError) -> [UInt64] {
         let cut = try rows.cut().sequence
-        // The archive is left alone while the database has enough.
+        // Search the database first, and don't touch the archive if that yields enough rows.
         if newestFirst, bounds.lowerBound <= cut, cut < bounds.upperBound {
             var found: [UInt64] = []
             for part in [cut + 1...bounds.upperBound, bounds.lowerBound...cut]
@@ -145,13 +149,13 @@ extension DatabaseReader {
         return found
     }
 
-    /// A row that must be there, in the database or in a volume.
+    /// Returns a journal row from the database or from a volume, and throws if neither has it.
     package func anyRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         if let row = try journalRow(sequence) { return row }
         return try volume(with: sequence).row(sequence)
     }
 
-    /// The same for its place alone; all zeros before the first row.
+    /// Returns a row's position and time from the database or from a volume, or all zeros for row 0.
     package func point(of sequence: UInt64) throws(DatabaseError) -> JournalPoint {
         if let (position, time) = try rows.journalPoint(sequence) {
             return JournalPoint(sequence: sequence, position: position, logTime: time)
@@ -161,7 +165,9 @@ extension DatabaseReader {
         return sequence == 0 ? JournalPoint() : try anyRow(sequence).point
     }
 
-    /// The first row at a place or behind it, where that is no later than the cut; in a dropped volume, its first.
+    /// Returns the first archived row whose position or time is at least `value`; there must be one.
+    ///
+    /// If that row's volume was dropped, it returns the volume's first row.
     func firstCutRow(
         _ scale: JournalPoint.Scale,
         from value: UInt64
@@ -182,7 +188,7 @@ extension DatabaseReader {
         return try volume(with: found.end.sequence).firstRow(scale, from: value).sequence
     }
 
-    /// The file that has a row; it stays open until the snapshot ends, or another is needed.
+    /// Opens the volume that contains a row; the file stays open until the read transaction ends or another is opened.
     package func volume(with sequence: UInt64) throws(DatabaseError) -> VolumeFile {
         if let openVolume, openVolume.volume.rows.contains(sequence) { return openVolume }
         let volume = try sealed(with: sequence).volume

@@ -1,21 +1,21 @@
 import Ledger
 import SQLiteSupport
 
-/// Follows rows behind the cut, in their order and before the horizon, and tells with which of them documents end.
+/// Determines, for each journal row being archived in order, whether it is the last row of its document.
 ///
-/// A document's rows stay in the database until its last one goes, and then all go together.
+/// A document's rows stay in the database until its last row is archived, and are then deleted together.
 struct DocumentFates {
     enum Fate {
-        /// The row carries none.
+        /// The row contains no document.
         case none
         case goesOn(Document.Name)
-        /// As it last was, with the row that made it.
+        /// The row is the document's last; the values are its final state and the row that created it.
         case ends(Document, key: UInt64)
     }
 
     private let rows: RowReader
     private let firstRetained: Statement
-    /// Of those that were met here and go on.
+    /// The creating row of each document that has been seen here and has not ended yet.
     private var keys: [Document.Name: UInt64] = [:]
 
     init(_ rows: RowReader) throws(DatabaseError) {
@@ -46,7 +46,7 @@ struct DocumentFates {
         return firstRetained.unsigned(0)
     }
 
-    /// What the document is now, if no later row carries it.
+    /// Returns the document's current state if row `sequence` is the last row that contains it, and otherwise nil.
     private func end(
         of carried: Document,
         in sequence: UInt64,
@@ -64,7 +64,7 @@ struct DocumentFates {
 }
 
 extension Document.Name {
-    /// As the table `retained` has it.
+    /// The document's name as the `kept` table stores it, so this format must never change.
     package var text: String {
         switch self {
         case .reservation(let id): "reservation \(id.text)"

@@ -24,7 +24,7 @@ extension Offer {
 }
 
 extension JournalRow {
-    /// What the row has made a version of in the catalogue.
+    /// The item, location or offer of which this row created a new version, if any.
     package var edited: EditedName? {
         switch kind.effect {
         case .setsItem: refusal == nil ? document.map { EditedName(sku: $0.text) } : nil

@@ -1,14 +1,14 @@
 import Ledger
 import SQLiteSupport
 
-/// Takes the rows of sealed volumes out of the database, on the writer's connection and within its transaction.
+/// Deletes the journal rows of sealed volumes from the database, within a transaction of the writer.
 struct JournalCutter {
     private let reader: DatabaseReader
     private var connection: Connection { reader.rows.connection }
 
     init(_ reader: DatabaseReader) { self.reader = reader }
 
-    /// Lists a volume that is durable, or dropped.
+    /// Records a sealed volume in the database; its file must be durable, or have been dropped on purpose.
     func record(_ sealed: SealedVolume) throws(DatabaseError) {
         let end = try reader.rows.volumes?.last()?.end.sequence ?? 0
         precondition(sealed.volume.rows.lowerBound == end + 1, "volumes have no gaps")
@@ -20,7 +20,7 @@ struct JournalCutter {
         try connection.execute("PRAGMA user_version = \(Schema.versionWithVolumes)")
     }
 
-    /// Moves the cut towards the last volume's end, by whole entries.
+    /// Deletes the next batch of archived rows and advances the cut, always to the end of a log entry.
     func cut() throws(DatabaseError) {
         let cut = try reader.rows.cut().sequence
         guard let sealed = try reader.rows.volumes?.last()?.end.sequence, cut < sealed else {
@@ -42,7 +42,7 @@ struct JournalCutter {
         try removeIndexSegments(through: last)
     }
 
-    /// Brings what the books open with up to the end of the rows.
+    /// Adds the effects of `rows` to the opening balances, which summarize all archived rows.
     private func open(with rows: [JournalRow]) throws(DatabaseError) {
         let edit = try connection.prepare(
             "INSERT INTO opening_edit VALUES (?1, ?2, 1) ON CONFLICT DO UPDATE SET count = count + 1"
@@ -87,7 +87,7 @@ struct JournalCutter {
                 keep.bind(2, row.sequence)
                 try keep.run()
                 continue
-            // Most rows are sales of which nothing came back.
+            // Most rows are sales without a return, which have no other rows to delete.
             case .ends(.sale, key: row.sequence): break
             case .ends(let document, let key):
                 for statement in byName {
@@ -104,7 +104,7 @@ struct JournalCutter {
         }
     }
 
-    /// Whole segments of the journal's index; the newest stays, since the next one goes on from it.
+    /// Deletes the index segments that cover only archived rows, except the newest, from which the next one continues.
     private func removeIndexSegments(through sequence: UInt64) throws(DatabaseError) {
         let last = try connection.integer(
             """

@@ -1,9 +1,9 @@
 package import Ledger
 
-/// A stretch of the journal that has left the database: the same rows under the same name on every node.
+/// A range of archived journal rows, which has the same rows and the same file name on every node.
 package struct Volume: Equatable, Sendable {
     package var rows: ClosedRange<UInt64>
-    /// CRC-32C of the rows' bytes: it tells a volume from that of another ledger, or of another restore.
+    /// The CRC-32C of the encoded rows, which distinguishes the volume from one of another ledger or restore.
     package var checksum: UInt32
 
     package init(rows: ClosedRange<UInt64>, checksum: UInt32) {
@@ -11,7 +11,7 @@ package struct Volume: Equatable, Sendable {
         self.checksum = checksum
     }
 
-    /// Of its file; names sort as the rows do.
+    /// The volume's file name; names sort in the order of their rows.
     package var name: String {
         func padded(_ digits: String, _ count: Int) -> String {
             String(repeating: "0", count: max(0, count - digits.count)) + digits
@@ -27,7 +27,7 @@ package struct JournalPoint: Equatable, Sendable {
     package var position = Position(0)
     package var logTime = LogTime(microseconds: 0)
 
-    /// By what the journal is in order.
+    /// One of the three keys by which the journal is sorted.
     package enum Scale {
         case sequence
         case position
@@ -49,7 +49,7 @@ extension JournalRow {
     }
 }
 
-/// A volume as the database lists it.
+/// A volume as recorded in the database, with the position and time of its last row.
 package struct SealedVolume: Equatable, Sendable {
     package var volume: Volume
     package var end: JournalPoint

@@ -10,18 +10,23 @@ import Threads
 /// That file's name ends with the ledger's identity, so that ledgers which share a directory do not affect each other.
 package struct VolumeArchive: Sendable {
     package var directory: String
-    /// Days beyond the horizon that a volume is kept for; nil: for good.
+    /// The number of days beyond the horizon for which a volume is retained, or nil to retain it forever.
     package var days: UInt32?
-    /// Whose drafts these are.
+    /// The name of the node that writes here, which gives each node its own draft file in a shared directory.
     package var owner = "node"
-    /// Volumes are read, and none is written or dropped.
+    /// Whether volumes are only read, and never written or dropped.
     package var isReadOnly = false
-    /// A directory that somebody has named isn't made: a disk that isn't mounted must not be stood in for.
+    /// Whether this is the default directory, which is created on demand.
+    ///
+    /// A configured directory is never created, because that would hide a disk that isn't mounted.
     private var isMade = false
-    /// Two, so that no question waits behind a sync.
+    /// Separate I/O queues for reading and writing, so that no query waits for a sync.
     private(set) var (reading, writing) = (VolumeIO(), VolumeIO())
 
-    /// Shared by all copies of this value, because a new node learns its ledger only after it has opened its files.
+    /// The suffix for this ledger's own files.
+    ///
+    /// All copies of this value share it, because a new node learns its ledger's identity only after it has opened its
+    /// files.
     private let ledgerSuffix = Monitor<String?>("")
 
     package init(directory: String) { self.directory = directory }
@@ -33,13 +38,13 @@ package struct VolumeArchive: Sendable {
 
     var isLedgerKnown: Bool { ledgerSuffix.current != nil }
 
-    /// In the directory of a database.
+    /// Creates the default archive, a `volumes` directory next to the database file.
     package init(beside database: String) {
         directory = FileOperations.parent(of: database) + "/volumes"
         isMade = true
     }
 
-    /// For use: a directory that somebody has named may be another machine's, and is waited for within limits.
+    /// Returns the archive ready for use; a configured directory may be remote, so it gets I/O workers with timeouts.
     func opened(_ limits: DatabaseLimits) -> VolumeArchive {
         guard !isMade else { return self }
         var archive = self
@@ -50,21 +55,23 @@ package struct VolumeArchive: Sendable {
 
     func path(_ volume: Volume) -> String { "\(directory)/\(volume.name)" }
 
-    /// Where a volume is until it is whole and durable.
+    /// The temporary path to which a volume is written until it is complete and durable.
     var draft: String {
         let writer = CRC.of(Array((owner + (ledgerSuffix.current ?? "")).utf8))
         return "\(directory)/\(String(writer, radix: 16)).draft"
     }
     var droppedMarker: String { directory + "/dropped" + (ledgerSuffix.current ?? "") }
 
-    /// The last row that was dropped.
+    /// Returns the last journal row that was dropped from the archive, or 0 if none was.
     package func dropped() throws(DatabaseError) -> UInt64 {
         guard isLedgerKnown else { return 0 }
         let bytes = try read(droppedMarker, at: 0, count: 32) ?? []
         return UInt64(String(decoding: bytes.prefix { $0 != 10 }, as: UTF8.self)) ?? 0
     }
 
-    /// The note comes first: a volume that is gone without it would be missed.
+    /// Records that the rows up to `sequence` are dropped.
+    ///
+    /// Call it before deleting their volumes, which would otherwise count as missing.
     package func drop(through sequence: UInt64) throws(DatabaseError) {
         guard sequence > (try dropped()) else { return }
         try prepare()
@@ -76,7 +83,7 @@ package struct VolumeArchive: Sendable {
     /// Removes a file without waiting for the disk.
     func remove(_ path: String) { writing.later { unlink(path) } }
 
-    /// Whether a volume that ends at a time is kept, with the horizon where it is.
+    /// Whether a volume whose last row has the time `end` must still be retained.
     func wants(_ end: LogTime, horizon: LogTime) -> Bool {
         days.map { end >= horizon.earlier(by: .days($0)) } ?? true
     }
@@ -87,7 +94,7 @@ package struct VolumeArchive: Sendable {
         try FileOperations.sync(containing: directory)
     }
 
-    /// The names of the files that are there.
+    /// Returns the names of the files in the archive's directory.
     package func names() throws(DatabaseError) -> Set<String> {
         try reading.call { Self.names(in: directory) }
     }
@@ -97,7 +104,7 @@ package struct VolumeArchive: Sendable {
         defer { closedir(listing) }
         var names: Set<String> = []
         while let entry = readdir(listing) {
-            // An entry ends with its name, however long the type says that is.
+            // A directory entry ends after its name, so don't copy the full declared size of `d_name`.
             let offset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 0
             let name = (UnsafeRawPointer(entry) + offset).assumingMemoryBound(to: CChar.self)
             names.insert(String(cString: name))
@@ -105,7 +112,7 @@ package struct VolumeArchive: Sendable {
         return names
     }
 
-    /// Gives the draft a volume's name, durably.
+    /// Syncs the draft file and durably renames it to the volume's name.
     func publish(_ volume: Volume) throws(DatabaseError) {
         try writing.call { [draft] () throws(DatabaseError) in
             try FileOperations.syncContents(of: draft)
@@ -123,12 +130,14 @@ package struct VolumeArchive: Sendable {
         (try? VolumeFile(volume, at: path(volume), by: reading).check()) != nil
     }
 
-    /// A piece of a volume's file for another node, empty at its end; nil when it isn't here.
+    /// Reads a chunk of a volume's file for another node; it is empty at the end, and nil if the file can't be read.
     package func chunk(of volume: Volume, at offset: Int, count: Int) -> [UInt8]? {
         try? read(path(volume), at: offset, count: count)
     }
 
-    /// Whatever fails here, the database is sound, and another node may answer.
+    /// Reads part of a file, and reports any failure as `volumeMissing`.
+    ///
+    /// The database itself is unharmed in that case, and another node may be able to answer.
     private func read(_ path: String, at offset: Int, count: Int) throws(DatabaseError) -> [UInt8]?
     {
         do {

@@ -3,7 +3,7 @@ import Ledger
 package import SQLiteSupport
 import Threads
 
-/// A volume's file while it is written; it is removed unless it is shelved.
+/// A volume file that is being written; the file is deleted unless it is published.
 package final class VolumeDraft {
     private let archive: VolumeArchive
     private let file: VolumeDescriptor
@@ -38,7 +38,7 @@ package final class VolumeDraft {
         byteCount += bytes.count
     }
 
-    /// Packs and writes a part.
+    /// Compresses and writes one part of the volume, and records its directory entry.
     func add(
         _ plain: [UInt8],
         key: UInt64,
@@ -59,7 +59,7 @@ package final class VolumeDraft {
         try write(packed)
     }
 
-    /// Ends the file with the directory of the parts that were added.
+    /// Completes the file by writing the directory of its parts and the trailer.
     func finish(as volume: Volume) throws(DatabaseError) {
         var bytes: [UInt8] = []
         for (index, entry) in entries.sorted(by: { $0.key < $1.key }).enumerated() {
@@ -69,7 +69,7 @@ package final class VolumeDraft {
         try write(bytes + VolumeFormat.magic)
     }
 
-    /// Reads it back, and gives it its name: the rows may leave the database after this.
+    /// Verifies the written file and renames it to the volume's name, after which its rows may leave the database.
     package func publish(as volume: Volume) throws(DatabaseError) {
         try VolumeFile(volume, at: archive.draft, by: archive.writing).check()
         try archive.publish(volume)

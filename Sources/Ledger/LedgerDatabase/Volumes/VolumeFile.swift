@@ -3,9 +3,9 @@ import Glibc
 package import Ledger
 package import SQLiteSupport
 
-/// A volume, open for reading.
+/// A volume file that is open for reading.
 ///
-/// One that turns out to be damaged gets another name, so that the node misses it and fetches a sound one.
+/// A damaged file is renamed, so that the node sees it as missing and fetches an intact copy.
 package final class VolumeFile {
     private typealias Entry = VolumeFormat.Entry
 
@@ -15,7 +15,7 @@ package final class VolumeFile {
     private let file: VolumeDescriptor
     private var directory = 0
     private var count = 0
-    /// The block of rows that was read last.
+    /// The most recently decoded block of rows.
     private var block: [JournalRow] = []
 
     init(_ volume: Volume, at path: String, by io: VolumeIO) throws(DatabaseError) {
@@ -23,7 +23,7 @@ package final class VolumeFile {
             guard let file = VolumeDescriptor(path, O_RDONLY, by: io) else {
                 throw Self.missing(path, String(cString: strerror(errno)))
             }
-            // A disk that fails says nothing of the file's length.
+            // Report a failed seek as an I/O error, so that it isn't mistaken for a truncated file.
             let length = lseek(file.descriptor, 0, SEEK_END)
             guard length >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
             return (file, Int(length))
@@ -42,7 +42,7 @@ package final class VolumeFile {
         directory = end - self.count * Entry.bytes
     }
 
-    /// Holds every byte against its checksum.
+    /// Verifies the checksums of all directory entries and parts.
     func check() throws(DatabaseError) {
         for index in 0..<count { _ = try packed(try entry(index)) }
     }
@@ -56,7 +56,7 @@ package final class VolumeFile {
         return try firstRow(.sequence, from: sequence)
     }
 
-    /// The first row that is at a place or behind it, of which there is one.
+    /// Returns the first row whose sequence number, position or time is at least `value`; there must be one.
     func firstRow(
         _ scale: JournalPoint.Scale,
         from value: UInt64
@@ -69,7 +69,7 @@ package final class VolumeFile {
         return row
     }
 
-    /// The rows within bounds that concern something, in their order.
+    /// Returns the sequence numbers of the volume's rows within `bounds` that match `range`, in ascending order.
     func sequences(
         _ range: IndexTermRange,
         in bounds: ClosedRange<UInt64>
@@ -91,7 +91,7 @@ package final class VolumeFile {
         return Set(found).sorted()
     }
 
-    /// A block of the documents that end in it; nil behind the last.
+    /// Returns one block of the documents whose last row is in this volume, or nil if there is no such block.
     package func documents(
         _ section: VolumeFormat.Section,
         block: UInt64
@@ -106,7 +106,7 @@ package final class VolumeFile {
 
     // MARK: Parts
 
-    /// By halves; `count` when it is so of none.
+    /// Binary-searches for the first directory entry that satisfies `isSo`, and returns `count` if none does.
     private func firstEntry(where isSo: (Entry) -> Bool) throws(DatabaseError) -> Int {
         var (low, high) = (0, count)
         while low < high {

@@ -3,25 +3,26 @@ import CChecksum
 import CZlib
 import Ledger
 
-/// The file of a volume; numbers are little-endian.
+/// The file format of a volume, in which all numbers are little-endian.
 ///
 /// ```
-/// parts       each packed by zlib: records with four bytes of length before each, or a leaf of the index
-/// directory   an entry for each part, in the order of sections and keys
+/// parts       each compressed with zlib: records with 4-byte length prefixes, or a leaf of the index
+/// directory   one entry for each part, sorted by section and key
 /// trailer     the number of entries (8 bytes), and ESTQVOL1
 /// ```
-/// An entry has a checksum of its part and one of its own, which begins with the volume's checksum and the entry's place.
-/// So whatever is read was checked, and a question reads a few entries and a part, however large the file is.
+/// A directory entry has a checksum of its part, and one of itself that is seeded with the volume's checksum and the
+/// entry's index. So everything that is read is verified, and a query reads only a few entries and one part, however
+/// large the file is.
 package enum VolumeFormat {
     static let magic = Array("ESTQVOL1".utf8)
     static let trailerBytes = 16
 
     package enum Section: UInt64 {
-        /// Rows of the journal, under the last one's sequence.
+        /// Blocks of journal rows, each keyed by the sequence number of its last row.
         case rows = 1
-        /// ``JournalIndexLeaf``s, under their prefix.
+        /// Leaves of the journal index, each keyed by its prefix; see ``JournalIndexLeaf``.
         case leaves = 2
-        /// Those that end in the volume, as they last were, in blocks that are numbered from 0.
+        /// The final states of the reservations whose last row is in the volume, in blocks numbered from 0.
         case reservations = 3
         case transfers = 4
 
@@ -32,7 +33,7 @@ package enum VolumeFormat {
         static let bytes = 48
 
         var key: UInt64
-        /// Of the last row, in a part of rows.
+        /// The log position of the part's last row, if the part is a block of rows.
         var position: UInt64 = 0
         var time: UInt64 = 0
         var offset: UInt64
@@ -59,7 +60,7 @@ package enum VolumeFormat {
         }
     }
 
-    /// What an entry's own checksum begins with.
+    /// Returns the seed of a directory entry's checksum, which ties the entry to its volume and its index.
     static func seed(_ volume: Volume, entry: Int, of count: Int) -> UInt32 {
         var bytes: [UInt8] = []
         for number in [volume.rows.lowerBound, UInt64(entry), UInt64(count)] {
@@ -85,7 +86,7 @@ package enum VolumeFormat {
 }
 
 extension VolumeFormat.Entry {
-    /// Nil when it fails its checksum.
+    /// Decodes a directory entry, or returns nil if it fails its checksum.
     init?(_ bytes: [UInt8], seed: UInt32) {
         var reader = ByteReader(bytes)
         guard let key = reader.number(), let position = reader.number(), let time = reader.number(),
@@ -116,7 +117,7 @@ extension [UInt8] {
         Swift.withUnsafeBytes(of: number.littleEndian) { append(contentsOf: $0) }
     }
 
-    /// A record of a volume's part.
+    /// Appends a record with a 4-byte length prefix.
     mutating func append(record: [UInt8]) {
         append(littleEndian: UInt32(record.count))
         append(contentsOf: record)

@@ -29,7 +29,7 @@ final class VolumeDescriptor: Sendable {
     let descriptor: Int32
     private let io: VolumeIO
 
-    /// Blocks; nil leaves the reason in `errno`.
+    /// Opens the file with a blocking call; on failure it returns nil and leaves the reason in `errno`.
     init?(_ path: String, _ flags: Int32, by io: VolumeIO) {
         let descriptor = open(path, flags | O_CLOEXEC, 0o640)
         guard descriptor >= 0 else { return nil }

@@ -8,22 +8,22 @@ import Threads
 package final class VolumeManager: Sendable {
     /// Another node's reply to a request for a chunk of a volume.
     package enum Chunk: Sendable {
-        /// Empty at the file's end.
+        /// The requested bytes, which are empty at the end of the file.
         case bytes([UInt8])
-        /// It lacks the volume, or doesn't answer.
+        /// The other node lacks the volume, or doesn't reply.
         case lacking
-        /// There is no node with that number.
+        /// No other node has that index, so all nodes have been tried.
         case nobody
     }
 
-    /// Asks the other node with a number, counted from 0; `answer` is called at most once.
+    /// Requests a chunk of a volume from another node, given by its index from 0; `answer` is called at most once.
     package typealias Source =
         @Sendable (
             _ volume: Volume, _ node: Int, _ offset: Int,
             _ answer: @escaping @Sendable (Chunk) -> Void
         ) -> Void
 
-    /// What a round has come to: how it stands, if the archive has told, and what has failed.
+    /// Receives a round's result: the retention status if the archive could be read, and the error if a step failed.
     package typealias Report = @Sendable (RetentionReport?, DatabaseError?) -> Void
 
     private let isStopping = Monitor(false)
@@ -44,7 +44,7 @@ package final class VolumeManager: Sendable {
         }
     }
 
-    /// Returns when it has the database open no more.
+    /// Stops the thread, and waits until it has closed the database.
     package func stop() {
         isStopping.update { $0 = true }
         thread.join()
@@ -58,13 +58,14 @@ package final class VolumeManager: Sendable {
         var wokeAt = ContinuousClock.now
         var number = 0
 
-        /// One volume is read whole in so many rounds, so that damage is found while other nodes have it.
+        /// The number of rounds between two verifications of a random volume, which find damage while other nodes still
+        /// have a copy.
         static let roundsPerCheck = 6
         static let timeout = Duration.seconds(5)
 
         mutating func run(_ report: Report) {
             number += 1
-            // Damage to the database is the scrubber's to tell.
+            // Ignore a failure to open the database, because the scrubber reports any damage.
             guard let reader = try? file.openReader() else { return }
             var failure: DatabaseError?
             do throws(DatabaseError) {
@@ -89,7 +90,8 @@ package final class VolumeManager: Sendable {
             let status = try reader.retentionReport().report
             let missing = status.missing
             if !missing.isEmpty { report(status, nil) }
-            // Where nobody has one, hardly anybody has the next; each round begins with another.
+            // If no node has one volume, the next is probably lost too. So stop after 16 failures, and start each round
+            // at a different volume.
             var lacking = 0
             for index in missing.indices where lacking < 16 {
                 let start = number == 1 ? 0 : number * 16
@@ -102,7 +104,7 @@ package final class VolumeManager: Sendable {
             }
             guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
             let volume = sealed[Int.random(in: sealed.indices)].volume
-            // One that is damaged is put aside, and missed in the next round.
+            // The check renames a damaged file, which the next round then fetches as missing.
             _ = file.archive.isSound(volume)
         }
 
@@ -125,7 +127,9 @@ package final class VolumeManager: Sendable {
             }
         }
 
-        /// All of it from one node, since their files may be packed differently; false if none has it.
+        /// Fetches a volume from the first node that has an intact copy, and returns false if none has.
+        ///
+        /// All chunks come from one node, because nodes may compress the same volume differently.
         private mutating func fetch(_ volume: Volume) throws(DatabaseError) -> Bool {
             var draft: VolumeDraft?
             var node = 0
@@ -158,7 +162,7 @@ package final class VolumeManager: Sendable {
             try result?.get()
         }
 
-        /// For an answer from another thread; nil when the time is over.
+        /// Calls `request` and waits for another thread to deliver its value, or returns nil after the timeout `limit`.
         private func wait<Value: Sendable>(
             _ limit: Duration?,
             _ request: (@escaping @Sendable (Value) -> Void) -> Void
@@ -177,7 +181,7 @@ package final class VolumeManager: Sendable {
             sleep(min(.now - wokeAt, .milliseconds(250)))
         }
 
-        /// False when it is to end.
+        /// Sleeps for `time`, and returns false if the thread must stop.
         mutating func sleep(_ time: Duration) -> Bool {
             defer { wokeAt = .now }
             return isStopping.wait(timeout: time) { $0 ? true : nil } == nil

@@ -1,15 +1,15 @@
 package import Ledger
 package import SQLiteSupport
 
-/// What the database knows of the rows that have left it.
+/// The tables that describe the journal rows that were archived into volumes.
 ///
 /// ```
-/// volume         the volumes that were sealed, without a gap from the first row on
-/// journal_cut    one row: the journal is whole behind it. It follows the last volume's end in steps
-/// kept           rows up to the cut that are still in `journal`, since their document goes on
-/// opening_level  the levels as the rows up to the cut left them
-/// opening_edit   how often those rows edited an item, a location or an offer
-/// reopened       reservations that were made anew, so that a list leaves out what they were before
+/// volume         the sealed volumes, which cover the journal from its first row without a gap
+/// journal_cut    the cut: `journal` is complete after this row. It advances to the last volume's end in steps
+/// kept           rows up to the cut that remain in `journal` because their document is open or changed later
+/// opening_level  each stock level as of the cut
+/// opening_edit   the number of edits of each item, location or offer up to the cut
+/// reopened       retired reservations that were reopened, so that lists omit their archived versions
 /// ```
 package final class VolumeTables {
     static let schema = """
@@ -56,7 +56,7 @@ package final class VolumeTables {
     private let opening: Statement
     private let reopening: Statement
 
-    /// Nil in an earlier program's file that is only looked at.
+    /// Returns nil if the tables are missing, as in an older release's database that is opened read-only.
     init?(_ connection: Connection) throws(DatabaseError) {
         guard
             try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'reopened'")
@@ -79,7 +79,7 @@ package final class VolumeTables {
         return try cutRow.step() ? Self.point(cutRow) : JournalPoint()
     }
 
-    /// The volume that has a row; nil when it is behind them all.
+    /// Returns the volume that contains a journal row, or nil if the row is newer than all volumes.
     func volume(with sequence: UInt64) throws(DatabaseError) -> SealedVolume? {
         next.bind(1, sequence)
         defer { next.reset() }
@@ -104,7 +104,7 @@ package final class VolumeTables {
         return try opening.step() ? LevelColumns.level(opening) : nil
     }
 
-    /// Whether the reservation was made anew behind a row.
+    /// Whether the reservation was reopened by a journal row after `sequence`.
     package func isReopened(
         _ reservation: Reservation,
         after sequence: UInt64
@@ -134,12 +134,14 @@ package final class VolumeTables {
 }
 
 extension RowReader {
-    /// The last row that has left the database, or is there only for its document; all zeros when none has.
+    /// Returns the cut, which is the last journal row that was archived, or all zeros if none was.
+    ///
+    /// Rows up to the cut remain in the database only if their document still needs them.
     package func cut() throws(DatabaseError) -> JournalPoint {
         try volumes?.cut() ?? JournalPoint()
     }
 
-    /// Whether a row is still in the database.
+    /// Whether a journal row is still in the database, given the current cut.
     package func has(_ sequence: UInt64, cut: UInt64) throws(DatabaseError) -> Bool {
         if sequence > cut { return true }
         return try journalKind(sequence) != nil

@@ -1,36 +1,36 @@
 import Ledger
 import SQLiteSupport
 
-/// Copies what is in the write-ahead log into the database file: the one way in which that happens.
+/// Copies the write-ahead log into the database file; no other code may checkpoint.
 ///
-/// # Why something is held meanwhile
+/// # Why a second connection holds a lock
 ///
-/// A checkpoint of SQLite before 3.51.3 looks at the log's header, and relies on it a moment later. If the
-/// log had been copied whole before, a commit may begin it anew in between; SQLite then takes frames of the
-/// new log for copied, and never copies them: the database is corrupt. So another connection holds one of two
-/// things from before a checkpoint until after it:
+/// Before version 3.51.3, SQLite's checkpoint reads the log's header and relies on it a moment later. If the whole log
+/// had already been copied, a commit may restart the log in between. SQLite then treats frames of the new log as copied
+/// and never copies them, which corrupts the database. To prevent that, a second connection holds one of these for the
+/// whole checkpoint:
 ///
-/// * **the log**, by a read transaction. While somebody reads from the log, no commit can begin it anew. And
-///   should the reader find everything copied, so that it reads from the file alone, then nothing is written
-///   into the file until it is done.
-/// * **the writer**, by a write transaction in which nothing is written. Then there are no commits at all.
+/// * **The log**, with a read transaction. No commit can restart the log while a reader uses it. If everything was
+///   already copied, the reader uses only the database file, and then nothing is written to that file until the reader
+///   ends.
+/// * **The writer**, with an empty write transaction, which prevents all commits.
 ///
-/// SQLite's own locks see to that, so it holds for commits of other processes too. Nothing else copies the
-/// log: see ``Connection/leaveLogAlone()``.
+/// These are SQLite's own locks, so they also stop commits from other processes. Automatic checkpoints are turned off
+/// by ``Connection/leaveLogAlone()``.
 final class Checkpoint {
-    /// What is held while pages are copied.
+    /// The kind of transaction that a second connection keeps open during a checkpoint.
     enum Hold: String {
-        /// The writer goes on, and what it commits meanwhile isn't copied.
+        /// A read transaction: the writer continues, and its new commits are not copied.
         case log = "BEGIN"
-        /// The writer waits, and everything is copied unless a reader still needs the file as it was.
+        /// A write transaction: the writer waits, and everything is copied unless a reader still needs the old pages.
         case writer = "BEGIN IMMEDIATE"
     }
 
-    /// How far a checkpoint got.
+    /// The result of a checkpoint.
     struct Extent: Equatable {
-        /// What was committed when it began, and survives a loss of power since.
+        /// The position that was committed when the checkpoint began, and that is now safe from a power loss.
         var position: Position
-        /// All of the log is in the file: the next transaction begins it anew, unless somebody reads from it.
+        /// Whether the whole log was copied, so that the next transaction restarts it unless a reader is using it.
         var isComplete: Bool
     }
 
@@ -38,7 +38,7 @@ final class Checkpoint {
     let copier: Connection
     private let file: DatabaseFile
     private var marker: CheckpointMarker?
-    /// SQLite's number for what the file held when all of the log was in it; it changes with each commit.
+    /// SQLite's `data_version` at the last complete checkpoint; a different value means that there were commits since.
     private var copiedVersion: Int64?
 
     init(_ file: DatabaseFile) throws(DatabaseError) {
@@ -48,16 +48,15 @@ final class Checkpoint {
         holder.setBusyTimeout(milliseconds: file.limits.holdMilliseconds)
     }
 
-    /// Nothing was copied yet, so nobody knows whether the log has anything at all: the writer must be held.
+    /// Whether no checkpoint has completed yet; the log may then be empty, so the writer must be paused.
     var isFirst: Bool { copiedVersion == nil }
 
-    /// Copies what is committed; the first time the writer is held in any case.
-    ///
-    /// - Throws: `.busy` when the writer, or another process, doesn't end its transaction in time.
+    /// Checkpoints all committed transactions; the first checkpoint pauses the writer whatever `hold` is.
+    /// - Throws: `.busy` if the writer or another process doesn't end its transaction in time.
     func copy(holding hold: Hold) throws(DatabaseError) -> Extent {
         let hold = isFirst ? .writer : hold
         return try holder.transaction(hold.rawValue) { () throws(DatabaseError) in
-            // The snapshot is taken by the first read, not by BEGIN.
+            // SQLite takes its snapshot at the first read, not at BEGIN.
             let position = try DatabaseHeader.read(holder).ledger.position
             let version = try holder.integer("PRAGMA data_version")
             if version != copiedVersion {
@@ -75,15 +74,15 @@ final class Checkpoint {
         }
     }
 
-    /// Copies pages; true when all of them are in the file.
+    /// Copies the write-ahead log's pages into the database file, and returns true if all were copied.
     private func copyLog(through position: Position) throws(DatabaseError) -> Bool {
         let log = try WALPrefix(of: file.logPath)
         if isFirst, try log?.hasTransaction() != true { return true }
         guard let log else {
             throw DatabaseError(.io, "\(file.logPath) was removed while the database is in use")
         }
-        // Before the note, which promises that the log has all this. And so what is durable doesn't depend on
-        // readers that keep pages from being copied.
+        // Sync before writing the marker, which promises that the log holds this position. That also makes the position
+        // durable even if readers block the copy.
         try holder.syncLog()
         let marker = CheckpointMarker(salts: log.salts ?? 0, position: position, isWhole: false)
         try marker.write(to: file.markerPath)
@@ -91,10 +90,10 @@ final class Checkpoint {
         return try copier.checkpoint()
     }
 
-    /// Copies everything, and removes the log once this is gone, unless somebody else has the file open.
+    /// Checkpoints everything, and has the log removed when this object closes its connections, unless others are open.
     func removeLog() throws(DatabaseError) {
         guard try copy(holding: .writer).isComplete else { return }
-        // SQLite does it with the last one.
+        // SQLite removes the log when the last connection closes, which may be either one.
         for connection in [holder, copier] { connection.removeLogOnClose() }
     }
 }

@@ -8,11 +8,11 @@ import SQLiteSupport
 /// That is correct only if none of the dropped frames was checkpointed; otherwise pages of two states are mixed. The
 /// marker distinguishes the two cases, because it is durable before a checkpoint copies its first page.
 struct CheckpointMarker: Equatable {
-    /// The log's own, so that a note isn't taken for one of another log.
+    /// The salts from the write-ahead log's header, which tie the marker to one generation of the log.
     var salts: UInt64
-    /// What has been copied is of this position at the latest.
+    /// The newest position whose pages may have been copied into the database file.
     var position: Position
-    /// The file alone is the database as of that position.
+    /// Whether the database file alone, without the log, is complete as of `position`.
     var isWhole: Bool
 
     private static let magic: UInt32 = 0x4B43_5145  // "EQCK"
@@ -24,12 +24,12 @@ struct CheckpointMarker: Equatable {
         self.isWhole = isWhole
     }
 
-    /// Replaces what is there, durably.
+    /// Durably replaces the marker file at `path`.
     func write(to path: String) throws(DatabaseError) {
         try FileOperations.write(encoded(), to: path)
     }
 
-    /// The note that is there; nil for none, or one that isn't whole: then nothing is known.
+    /// Reads the marker file, or returns nil if it is missing or damaged.
     static func read(_ path: String) throws(DatabaseError) -> CheckpointMarker? {
         try FileOperations.read(path, at: 0, count: 64).flatMap { CheckpointMarker(decoding: $0) }
     }

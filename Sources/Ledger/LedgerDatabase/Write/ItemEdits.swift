@@ -1,9 +1,10 @@
 package import Ledger
 import Synchronization
 
-/// When each item was last written by this process: the writer tells, and a ``CatalogueIndex`` asks.
+/// Records the position at which this process last wrote each item, so that a search index can update itself.
 ///
-/// The writer tells before it commits, so whoever reads a position learns of all edits up to it, and maybe of later ones.
+/// The writer records an edit before committing it, so a reader learns of every edit up to its position, and possibly
+/// of later ones.
 package final class ItemEdits: Sendable {
     private let written = Mutex((byKey: [Position](), newest: Position(0)))
 
@@ -16,7 +17,7 @@ package final class ItemEdits: Sendable {
         }
     }
 
-    /// In their order.
+    /// Returns the keys of the items that were edited after `position`, in ascending order.
     package func keys(after position: Position) -> [Int] {
         written.withLock { written in
             guard written.newest > position else { return [] }
@@ -26,7 +27,7 @@ package final class ItemEdits: Sendable {
 }
 
 extension Array {
-    /// Makes it have that index.
+    /// Appends `filler` until `index` is a valid index.
     package mutating func lengthen(through index: Int, with filler: Element) {
         if index >= count { append(contentsOf: repeatElement(filler, count: index + 1 - count)) }
     }

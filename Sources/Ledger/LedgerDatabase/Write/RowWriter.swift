@@ -28,7 +28,7 @@ final class RowWriter {
             to: "journal",
             columns: "position, log_time, kind, body"
         )
-        // The index of titles is written out at the end of each statement, which costs five times as much as an item.
+        // Write many items per statement, because FTS5 flushes after each statement at five times the cost of an item.
         itemUpsert = try BulkInsert(
             connection,
             into: "item",
@@ -54,7 +54,7 @@ final class RowWriter {
                 version = excluded.version
             """
         )
-        // Most levels that change are there, and their items, the index's column, never change.
+        // Update rather than replace: most levels already exist, and their indexed `item` column never changes.
         levelUpsert = try BulkInsert(
             connection,
             into: "level",
@@ -129,7 +129,7 @@ final class RowWriter {
         }
     }
 
-    /// Appends changes of levels, with numbers from `number` on.
+    /// Appends level changes to `level_pending`, numbered from `number`.
     func append(_ changes: [WriteBatch.LevelRow], from number: UInt64) throws(DatabaseError) {
         try levelAppend.run(number..<number + UInt64(changes.count)) { index, statement, first in
             statement.bind(first, changes[index].key.rawValue)
@@ -137,7 +137,7 @@ final class RowWriter {
         }
     }
 
-    /// Drops changes that the levels' own rows have.
+    /// Deletes the rows of `level_pending` up to `number`, whose changes are already in the `level` table.
     func dropLevels(through number: UInt64) throws(DatabaseError) {
         levelsDrop.bind(1, number)
         try levelsDrop.run()
@@ -151,7 +151,7 @@ final class RowWriter {
         for row in items { try writeParts(of: row) }
     }
 
-    /// What of an item has tables of its own.
+    /// Writes an item's attributes and later fields, which have their own tables.
     private func writeParts(of row: WriteBatch.ItemRow) throws(DatabaseError) {
         try laterFields?.write(row.item, row.key)
         attributesDelete.bind(1, row.key.rawValue)
@@ -201,7 +201,7 @@ final class RowWriter {
         try offerReplace.run()
     }
 
-    /// No two have the same key.
+    /// Writes or deletes store records, whose keys must be unique.
     func write(_ records: [WriteBatch.StoreRecordRow]) throws(DatabaseError) {
         try delete(records.compactMap { $0.record == nil ? $0.key : nil })
         let retained = records.indices.filter { records[$0].record != nil }
@@ -214,7 +214,7 @@ final class RowWriter {
         }
     }
 
-    /// Those that follow each other go with one statement: each fact lets an old link go.
+    /// Deletes records with one statement per run of consecutive keys, because each new fact deletes one old hash.
     private func delete(_ keys: [StoreRecordKey]) throws(DatabaseError) {
         var first = 0
         for last in keys.indices where last + 1 == keys.count || !keys[last + 1].follows(keys[last])

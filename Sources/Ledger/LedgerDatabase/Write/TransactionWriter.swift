@@ -21,9 +21,9 @@ package final class TransactionWriter {
 
     /// Work between write batches that changes nothing that the ledger's rules can see.
     package enum MaintenanceTask: Sendable {
-        /// Lists a volume that was sealed.
+        /// Records a sealed volume in the database.
         case record(SealedVolume)
-        /// Takes some of the last volume's rows out.
+        /// Deletes some of the last volume's rows from the database.
         case cut
     }
 
@@ -41,20 +41,19 @@ package final class TransactionWriter {
         rollback = try connection.prepare("ROLLBACK")
         (header, cluster) = try DatabaseHeader.readWithOwner(connection)
         connection.countWalPages()
-        // Whoever writes tries again by itself, and looks meanwhile whether it is to end.
+        // Keep the busy timeout short, because the caller retries and checks between attempts whether it must stop.
         let timeout = min(Int(limits.busyMilliseconds), limits.retryMilliseconds)
         connection.setBusyTimeout(milliseconds: Int32(timeout))
     }
 
-    /// Pages in the write-ahead log after the last write batch.
+    /// The number of pages in the write-ahead log after the last commit.
     package var walPages: Int { connection.walPages }
 
-    /// Commits write batches in one transaction; durable once a checkpoint after it is complete.
+    /// Commits write batches in one transaction, which becomes durable at the next checkpoint.
     ///
-    /// A row that several of them changed is written once, and pages that they share are too.
-    ///
-    /// - Precondition: they follow each other, and the last one that was written, in the order in
-    ///   which they were sealed.
+    /// A row or page that several batches changed is written only once.
+    /// - Precondition: The batches are in the order in which they were sealed, and directly follow the last one
+    ///   written.
     package func write(_ batches: [WriteBatch]) throws(DatabaseError) {
         guard let last = batches.last else { return }
         let rowCount = batches.reduce(0) { $0 + $1.journal.rows.count }
@@ -79,7 +78,7 @@ package final class TransactionWriter {
         header = last.header
     }
 
-    /// Does a chore in a transaction of its own.
+    /// Runs a maintenance task in its own transaction.
     package func perform(_ task: MaintenanceTask) throws(DatabaseError) {
         try connection.transaction { () throws(DatabaseError) in
             switch task {
@@ -120,13 +119,13 @@ package final class TransactionWriter {
         }
     }
 
-    /// Appends what changed, before any level's own row is written: what is dropped is in those rows.
+    /// Appends the level changes, then updates the `level` table, and then deletes the changes that it now includes.
     private func writeLevels(_ batches: [WriteBatch]) throws(DatabaseError) {
         var later = Set<LevelKey>()
         var retained: [(changes: [WriteBatch.LevelRow], from: UInt64)] = []
         for batch in batches.reversed() {
             let changes = batch.levels.filter { !later.contains($0.key) }
-            // They move up to the last numbers of their write batch: none is dropped sooner than it would have been.
+            // The remaining changes take the batch's highest numbers, so that none is deleted too early.
             let from = batch.firstLevelNumber + UInt64(batch.levels.count - changes.count)
             retained.append((changes, from))
             if retained.count < batches.count { later.formUnion(changes.lazy.map(\.key)) }
@@ -137,12 +136,12 @@ package final class TransactionWriter {
         if let last = batches.last { try rows.dropLevels(through: last.settledLevelNumber) }
     }
 
-    /// The newest row under each key, by key: neighbours share pages, so each page is visited once.
+    /// Returns the newest row for each key, sorted by key so that each database page is visited once.
     private static func newest<Row, Key: Comparable>(
         _ parts: [[Row]],
         by key: (Row) -> Key
     ) -> [Row] {
-        // What is sorted is small; the rows themselves are not.
+        // Sort small references instead of the rows themselves, which are large.
         var order: [(key: Key, part: Int32, index: Int32)] = []
         order.reserveCapacity(parts.reduce(0) { $0 + $1.count })
         for (part, rows) in parts.enumerated() {
