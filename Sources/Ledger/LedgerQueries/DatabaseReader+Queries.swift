@@ -27,7 +27,7 @@ extension DatabaseReader {
         return key
     }
 
-    /// What a reservation that changed is now.
+    /// Returns the current state of the reservation that row `key` created, or nil if it has not changed since.
     func newest(_ key: UInt64) throws(DatabaseError) -> Reservation? {
         switch try reservationSource(key) {
         case nil: return nil
@@ -40,13 +40,13 @@ extension DatabaseReader {
         }
     }
 
-    /// When the agent of a location was last heard of; nil when it has none.
+    /// Returns the time at which a location's agent was last seen, or nil if the location has no agent.
     func agentSeen(at location: LocationKey) throws(DatabaseError) -> LogTime? {
         guard case .agent(let agent)? = try rows.storeRecord(.agent(location)) else { return nil }
         return agent.lastSeen
     }
 
-    /// A row with the names of what moved, of which some may be known elsewhere already.
+    /// Adds SKUs and location ids to a row's movements; `skus` and `locations` supply names that SQLite may lack.
     package func entry(
         _ row: JournalRow,
         skus: [ItemKey: SKU] = [:],
@@ -70,7 +70,7 @@ extension DatabaseReader {
         return HistoryEntry(row: row, movements: movements)
     }
 
-    /// The id of a location that SQLite may not have yet.
+    /// Returns a location's id, looking first in `fresh`, which holds locations that SQLite may not have yet.
     package func locationID(
         _ key: LocationKey,
         fresh: [LocationKey: LocationID]

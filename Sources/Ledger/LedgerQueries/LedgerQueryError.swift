@@ -6,9 +6,9 @@ package enum LedgerQueryError: Error, Equatable, Sendable {
     case malformed(field: String, reason: String)
     case itemNotFound(SKU)
     case locationNotFound(LocationID)
-    /// Asked about a position that the database has not reached.
+    /// The query names a position that the database has not reached yet.
     case ahead(stored: Position)
-    /// The database could not read.
+    /// Reading the database failed.
     case database(DatabaseError)
 
     static func checkPageSize(_ size: Int, max: Int) throws(Self) {

@@ -11,7 +11,7 @@ package final class BackgroundVerification: Sendable {
     private let isOver = Monitor(false)
     private let thread: PlatformThread
 
-    /// Starts it; `report` is called once, on its thread.
+    /// Starts the verification; `report` is called once, on the verification's thread.
     package init(
         of file: DatabaseFile,
         progress: DatabaseProgress,
@@ -33,12 +33,12 @@ package final class BackgroundVerification: Sendable {
         }
     }
 
-    /// Whether its report has been given.
+    /// Whether the verification has finished and `report` has returned.
     package var hasEnded: Bool { isOver.current }
 
-    /// Asks it to end; it does so soon, and reports that.
+    /// Requests cancellation without waiting; the verification soon stops and reports `.cancelled`.
     package func cancel() { isCancelled.update { $0 = true } }
 
-    /// Returns after `report` has: the database's files are not in use any more.
+    /// Waits until `report` has returned and the database's files are closed.
     package func join() { thread.join() }
 }

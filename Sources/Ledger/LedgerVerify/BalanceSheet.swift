@@ -1,16 +1,15 @@
 import LedgerDatabase
 
-/// Sums of hashes that are all zero if two sides agree, in 65,536 parts.
+/// Compares two large collections in any order, using 65,536 sums of hashes.
 ///
-/// What one side says is added, what the other says is taken away. If both say the same, in whatever
-/// order, nothing is left; a difference leaves something in its part, but for a chance of one in
-/// 2⁶⁴. So millions of rows are compared in half a megabyte, and only the rows of a part that isn't zero
-/// have to be looked at one by one.
+/// One side's hashes are added and the other's are subtracted, so all sums end at zero if the sides agree. A difference
+/// leaves its part non-zero, except with a probability of 2⁻⁶⁴. Millions of rows are thus compared in half a megabyte,
+/// and only the non-zero parts need a row-by-row comparison.
 struct BalanceSheet {
     static let partBits: UInt64 = 16
     private var parts = [UInt64](repeating: 0, count: 1 << Int(partBits))
 
-    /// The part of a key, by the topmost bits of its hash.
+    /// Returns the part that a key belongs to, which is the top 16 bits of its hash.
     @inline(__always)
     static func part(_ keyHash: UInt64) -> Int {
         Int(truncatingIfNeeded: keyHash >> (64 - partBits))
@@ -26,25 +25,25 @@ struct BalanceSheet {
         parts[Self.part(keyHash)] &-= token
     }
 
-    /// Adds a quantity of what has this hash.
+    /// Adds a signed quantity to the balance of the key with this hash.
     @inline(__always)
     mutating func add(quantity: Int64, _ keyHash: UInt64) {
         parts[Self.part(keyHash)] &+= UInt64(bitPattern: quantity) &* (keyHash | 1)
     }
 
-    /// The parts in which the sides differ.
+    /// The parts in which the two sides differ.
     var differences: [Int] { parts.indices.filter { parts[$0] != 0 } }
 }
 
-/// Hashes for ``BalanceSheet``, with a seed of this process.
+/// The hash functions for ``BalanceSheet``.
 enum BalanceHash {
-    /// Of a few numbers, in their order.
+    /// Hashes an ordered pair of numbers.
     @inline(__always)
     static func of(_ first: UInt64, _ second: UInt64) -> UInt64 {
         SlotHash.of(SlotHash.of(first) &+ second &* 0x9FB2_1C65_1E98_DF25)
     }
 
-    /// Of a level's buckets at a version; what promises are bound to is not among them.
+    /// Hashes a level's key, version and buckets, but not its safety stock or backorder limit.
     @inline(__always)
     static func of(
         _ key: UInt64,

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerDatabase
 
-/// Which bucket of a level a promise is in.
+/// Numbers for the buckets of a level that must equal a sum over open documents.
 enum Bucket {
     static let reserved: UInt64 = 1
     static let allotted: UInt64 = 2
@@ -9,7 +9,7 @@ enum Bucket {
 }
 
 extension StockLevel {
-    /// Stands for a level's buckets at its version.
+    /// Returns a hash of the level's key, version and buckets, for use in a ``BalanceSheet``.
     func token(_ key: LevelKey) -> UInt64 {
         BalanceHash.of(
             key.rawValue,
@@ -24,7 +24,7 @@ extension StockLevel {
 }
 
 extension Movement {
-    /// The level before the movement, but for what promises are bound to.
+    /// The level's buckets and version before the movement; its stock policy is the one after the movement.
     var before: StockLevel {
         var before = after
         before.version -= 1
@@ -39,7 +39,7 @@ extension Movement {
 
 extension JournalRow {
 
-    /// The hashes by which the row must be found; those of requests only as long as answers are kept.
+    /// Returns the hashes under which the identity index must list this row, omitting expired request ids.
     func identities(_ hasher: IdentityHasher, forgotten: UInt64) -> [UInt64] {
         var hashes: [UInt64] = []
         if case .request(let id, digest: _, actor: _, outcome: _) = cause, sequence > forgotten {
@@ -50,14 +50,15 @@ extension JournalRow {
     }
 }
 
-/// What promises on each level are bound to, as the rows say: only of levels whose settings were ever
-/// changed, and of a bounded number of those.
+/// Checks each level's safety stock and backorder limit against the journal.
+///
+/// It tracks only levels that have such settings, up to `levelsMax` of them.
 struct LevelSettings {
     static let levelsMax = 1_000_000
     private var rows: [LevelKey: (safetyStock: Quantity, backorderLimit: Quantity)] = [:]
-    /// Of the stored levels, which are seen first.
+    /// The non-zero settings of the stored levels, which are visited before the journal.
     private var stored: [LevelKey: (safetyStock: Quantity, backorderLimit: Quantity)] = [:]
-    /// There were more than could be followed: nothing is said of any.
+    /// Whether too many levels have settings to track, in which case none is checked.
     private(set) var isOverfull = false
 
     mutating func note(_ level: StockLevel, _ key: LevelKey) {
@@ -66,14 +67,14 @@ struct LevelSettings {
         isOverfull = stored.count > Self.levelsMax
     }
 
-    /// As the rows up to the cut have left it.
+    /// Records a level's settings as of the cut, the last archived journal row.
     mutating func open(_ level: StockLevel, _ key: LevelKey) {
         guard level.safetyStock | level.backorderLimit != 0, !isOverfull else { return }
         rows[key] = (level.safetyStock, level.backorderLimit)
         isOverfull = rows.count > Self.levelsMax
     }
 
-    /// What is wrong with a movement's settings.
+    /// Tracks a movement's settings, and returns a description if they differ from those that were last set.
     mutating func follow(_ movement: Movement, in kind: JournalRow.Kind) -> String? {
         let after = movement.after
         if kind == .setStockPolicy {
@@ -91,7 +92,7 @@ struct LevelSettings {
         return "safety stock and backorder limit are not those last set"
     }
 
-    /// Levels whose stored settings are not those that the rows have set last.
+    /// Returns the levels whose stored settings differ from those that the journal last set.
     func differences() -> [LevelKey] {
         guard !isOverfull else { return [] }
         return Set(rows.keys).union(stored.keys).sorted().filter {
@@ -101,7 +102,7 @@ struct LevelSettings {
 }
 
 extension JournalRow {
-    /// What the row has made a version of: the hash of its name, the version, and words for it.
+    /// Returns the id hash, new version and description of the reservation, transfer or sale that the row changed.
     func versioned(_ hasher: IdentityHasher) -> (hash: UInt64, version: UInt64, text: String)? {
         if let reservation {
             let text = "reservation \(reservation.id)"
@@ -123,7 +124,7 @@ extension StockLevel {
             && version == other.version
     }
 
-    /// The buckets for people.
+    /// The level's buckets and version as text for a report.
     var buckets: String {
         "on hand \(onHand), reserved \(reserved), allotted \(allotted), "
             + "unavailable \(unavailable), incoming \(incoming) (version \(version))"

@@ -2,15 +2,14 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// The second look, at the parts in which a sum was wrong: everything in them is compared one by one, and
-/// what differs is named.
+/// The second pass of verification, which compares rows individually where ``LedgerCheck`` found a non-zero sum.
 ///
-/// Only some parts of each kind are looked into, so that the memory it takes is bounded however much is wrong.
+/// It examines only a few parts of each ``BalanceSheet``, so its memory use is bounded however much is damaged.
 struct DamageSearch: VerifyVisitor {
-    /// Parts that are looked into, of each kind.
+    /// The maximum number of differing parts that are examined in each ``BalanceSheet``.
     static let partsMax = 16
 
-    /// The parts of one kind.
+    /// The differing parts of one ``BalanceSheet`` that are examined, and the number that are skipped.
     struct Parts {
         let chosen: Set<Int>
         let skipped: Int
@@ -41,11 +40,11 @@ struct DamageSearch: VerifyVisitor {
     private var stored: [LevelKey: StockLevel] = [:]
     private var moved: [LevelKey: StockLevel] = [:]
     private var broken: Set<LevelKey> = []
-    /// By names and bucket: what the level says less what open promises say.
+    /// For each level and bucket, the stored quantity and the total of the open documents, which must be equal.
     private var promises: [UInt64: Promise] = [:]
     private var known: [UInt64: (version: UInt64, name: String)] = [:]
     private var edited: [UInt64: (count: Int64, version: Int64, name: String)] = [:]
-    /// What rows have made, as it is now.
+    /// The current version of each document, to be compared with the journal's last version at the end.
     private var settled: [(hash: UInt64, version: UInt64, text: String)] = []
     private var wantedIdentities: Set<IdentityKey> = []
     private var expectedIndexEntries: Set<IndexKey> = []
@@ -80,12 +79,12 @@ struct DamageSearch: VerifyVisitor {
         describe = check.describe
     }
 
-    /// Whether there is anything to look for.
+    /// Whether the first pass found any difference that must be located.
     var isNeeded: Bool {
         ![chain, promised, versions, edits, identities, indexEntries].allSatisfy(\.chosen.isEmpty)
     }
 
-    /// Named at the first look.
+    /// Ignores faults from the walk, because the first pass has already reported them.
     mutating func fault(_ invariant: Int, _ detail: String) {}
 
     private mutating func report(_ invariant: Int, _ detail: String) {
@@ -198,7 +197,7 @@ struct DamageSearch: VerifyVisitor {
 
     private mutating func visit(_ reservation: Reservation, isCarried: Bool) {
         let made = isCarried ? reservation.version : reservation.version - 1
-        // Rows behind the one that made it may come; what it is now is compared at the end.
+        // Later rows may still change the reservation, so compare its version at the end.
         if versions.contains(hasher.hash(reservation.id) << 1) {
             settled.append((hasher.hash(reservation.id), made, "reservation \(reservation.id)"))
         }
@@ -268,9 +267,9 @@ struct DamageSearch: VerifyVisitor {
         }
     }
 
-    // MARK: - The end
+    // MARK: - Final checks
 
-    /// What is known to be wrong once everything was seen.
+    /// Runs the comparisons that need all rows, and returns every violation found.
     mutating func finish() -> [LedgerViolation] {
         for key in Set(stored.keys).union(moved.keys).sorted() {
             let level = stored[key] ?? StockLevel()

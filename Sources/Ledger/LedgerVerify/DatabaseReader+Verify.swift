@@ -3,10 +3,10 @@ import LedgerDatabase
 package import SQLiteSupport
 
 extension DatabaseReader {
-    /// Checks every invariant of the ledger, as of one position, and that the indexes say what the rows say.
+    /// Checks all of the ledger's invariants at one position, and that the indexes match the journal.
     ///
-    /// It reads everything at least once and writes nothing; what it takes of memory doesn't grow with the
-    /// journal. Throws `.cancelled` soon after `isCancelled` says so.
+    /// It reads the whole database and writes nothing, and its memory use doesn't grow with the journal. It polls
+    /// `isCancelled`, and throws `.cancelled` when that returns true.
     package func verify(
         progress: @escaping (VerifyProgress) -> Void = { _ in },
         isCancelled: @escaping () -> Bool = { false }
@@ -22,9 +22,9 @@ extension DatabaseReader {
                 isCancelled: isCancelled
             )
             let dayAgo = header.logTime.earlier(by: LedgerLimits.answerRetention)
-            // What a missing row makes unknown is forgotten: the row is named anyway.
+            // This fails if a row is missing, which can be ignored here because the walk reports that row.
             let forgotten = (try? rows.rows(through: dayAgo, of: header.journalSequence)) ?? 0
-            // A record that can't be read is named by the walk.
+            // The walk reports an unreadable retention record, so use the default here.
             let horizon = ((try? rows.retention()) ?? Retention()).horizon
             let extractor = IndexTermExtractor(reader.hasher, rows)
             let index = IndexCheck(

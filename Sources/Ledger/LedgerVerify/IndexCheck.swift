@@ -2,7 +2,7 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// The other side of the indexes: what they say, taken away from what the journal says.
+/// Passes every entry of the identity index and the journal index to a visitor, for comparison with the journal.
 struct IndexCheck {
     let walk: VerifyWalk
     let hasher: IdentityHasher
@@ -13,7 +13,7 @@ struct IndexCheck {
 
     // MARK: - Identities
 
-    /// Walks the index of identities in its order, with those that wait merged in between.
+    /// Visits the identity index's entries in sorted order, with the pending entries merged in.
     func identities(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         walk.beginPhase()
         var waiting = try pendingIdentities(&check)[...]
@@ -66,7 +66,7 @@ struct IndexCheck {
         }
     }
 
-    /// Those not merged yet; their number is bounded by a share of all.
+    /// Returns the sorted entries that are not merged yet, which are at most a fixed fraction of the index.
     private func pendingIdentities(
         _ check: inout some VerifyVisitor
     ) throws(DatabaseError) -> [IdentityEntry] {
@@ -90,16 +90,16 @@ struct IndexCheck {
         _ check: inout some VerifyVisitor
     ) throws(DatabaseError) {
         try walk.step("identities", of: 0)
-        // One that was merged may wait on disk as well.
+        // An entry that was merged may also still be in `identity_pending`, so skip duplicates.
         guard entry != last, !entry.isForgotten(through: forgotten) else { return }
-        // Those of rows that were cut out go when their leaf is written.
+        // The entries of archived rows remain until their leaf is next rewritten, so skip them.
         guard try walk.rows.has(entry.sequence, cut: walk.cut) else { return }
         check.visit(entry)
         if let last, last.hash == entry.hash { try compare(last, entry, &check) }
         last = entry
     }
 
-    /// Two rows under one hash: a collision, or one name that was given twice.
+    /// Checks that two rows with the same hash are a collision, and not the same id used twice.
     private func compare(
         _ left: IdentityEntry,
         _ right: IdentityEntry,
@@ -107,7 +107,7 @@ struct IndexCheck {
     ) throws(DatabaseError) {
         guard let first = try readable(left.sequence), let second = try readable(right.sequence)
         else { return }
-        // The name of what has retired is free.
+        // The id of a retired document may be reused.
         guard first.logTime >= horizon else { return }
         if left.hash & IdentityHasher.permanent == 0 {
             if case .request(let id, _, _, _) = first.cause,
@@ -128,7 +128,7 @@ struct IndexCheck {
         }
     }
 
-    /// A row, if it can be read; damage to it is named elsewhere.
+    /// Returns a journal row, or nil if it is missing or damaged, which the journal's walk reports.
     private func readable(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
         do throws(DatabaseError) {
             return try walk.rows.journalRow(sequence)
@@ -138,7 +138,7 @@ struct IndexCheck {
         }
     }
 
-    // MARK: - Traces
+    // MARK: - Journal index
 
     func journalIndex(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         walk.beginPhase()
@@ -189,7 +189,7 @@ struct IndexCheck {
         }
     }
 
-    /// What waits for the next segment, which is bounded.
+    /// Visits the index entries that are not in a segment yet, which are few enough to sort in memory.
     private func pendingIndexEntries(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         var waiting: [JournalIndexEntry] = []
         let rows = try connection.prepare("SELECT first, entries FROM trace_pending ORDER BY first")

@@ -2,20 +2,19 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// The first look at a whole database: everything is seen once, in bounded memory, and compared by sums; where
-/// a sum isn't zero, ``DamageSearch`` looks again.
+/// The first pass of verification, which reads every row once and compares sums of hashes in bounded memory.
 ///
-/// What is held against what (the numbers are those of the ledger's invariants):
+/// If a sum is not zero, ``DamageSearch`` finds the cause. The checks, with the numbers of their invariants, are:
 /// ```
-/// chain      2, 10   each movement leads a level from one state to the next, and the last is stored
-/// promised   1       reserved and allotted = what open reservations and rights hold, by names
-/// stores     1, 8    what is allotted to a store, its last fact, and its open conflicts are as its
-///                    rights, the journal and its levels say
-/// incoming   5       incoming = what transfers have in transit
-/// versions   10      each version of a reservation, sale or transfer has its row
-/// edits      10      an item, location or offer has as many versions as edits
-/// identities 8       each name that must be found is in the index, and nothing else is
-/// traces     10      the journal's index names each row under all that it concerns
+/// chain      2, 10   each movement starts from the level's previous state, and the last state is stored
+/// promised   1       reserved and allotted equal the sums of open reservations and allotments
+/// stores     1, 8    a store's allotted total, last fact and open conflicts match its allotments, the
+///                    journal and its levels
+/// incoming   5       incoming equals the units that transfers have in transit
+/// versions   10      each version of a reservation, sale or transfer has a journal row
+/// edits      10      the version of an item, location or offer equals its number of edits
+/// identities 8       the identity index lists exactly the ids that must be found
+/// index      10      the journal index lists each row under every term that it concerns
 /// ```
 struct LedgerCheck: VerifyVisitor {
     private(set) var report = VerifyReport()
@@ -30,16 +29,16 @@ struct LedgerCheck: VerifyVisitor {
 
     let hasher: IdentityHasher
     private let header: LedgerHeader
-    /// Answers in rows up to here are forgotten.
+    /// The last journal row whose answer has expired.
     let forgotten: UInt64
-    /// What is before it is checked while it is here, and is no part of the digest.
+    /// The retention horizon; older rows are checked while they are in the database, but are not part of the digest.
     private let horizon: LogTime
     let describe: (LevelKey) -> String
     let extractor: IndexTermExtractor
 
     private var settings = LevelSettings()
     private var stores = StoreRecordCheck()
-    /// Reservations that rows have replaced by others.
+    /// A Bloom filter of the reservations that journal rows have replaced with other holds.
     private var replaced = IdentityFilter(expected: 0, bytesMax: 64 << 20)
     private var last: (sequence: UInt64, position: Position, logTime: LogTime)?
     private var overdue = OverdueHolds()
@@ -65,7 +64,7 @@ struct LedgerCheck: VerifyVisitor {
 
     mutating func fault(_ invariant: Int, _ detail: String) { report.add(invariant, detail) }
 
-    /// What is left to say when everything was seen.
+    /// Runs the checks that need all rows, and returns the report.
     mutating func finish() -> VerifyReport {
         digester.visit(header)
         report.digest = digester.finalize()
@@ -209,7 +208,7 @@ struct LedgerCheck: VerifyVisitor {
         overdue.follow(row)
     }
 
-    /// The parts of a batch come one behind the other, and then the batch itself.
+    /// Checks that the rows of a batch's commands come in order, followed by the row of the batch itself.
     private mutating func checkBatch(_ row: JournalRow) {
         switch row.cause {
         case .expiry, .fact, .cure: break
@@ -229,10 +228,10 @@ struct LedgerCheck: VerifyVisitor {
         }
     }
 
-    /// Each version has its row: the row of a version stands for it and against the one before.
+    /// Adds the version that a row creates to the balance and subtracts the previous one, so a missing row shows.
     private mutating func followDocuments(_ row: JournalRow) {
         if row.kind == .reopen, let document = row.carried {
-            // It stands for all versions until then.
+            // A reopening row accounts for all earlier versions of its document.
             let name = hasher.hash(document.name)
             versions.add(BalanceHash.of(name, document.version), name << 1)
             versions.take(BalanceHash.of(name, row.changedSale == nil ? 0 : 1), name << 1)
@@ -276,7 +275,7 @@ struct LedgerCheck: VerifyVisitor {
         )
     }
 
-    // MARK: - What rows have made
+    // MARK: - Documents
 
     mutating func visit(_ now: NewestDocument) {
         let isKnown = !now.isRetired(by: horizon)
@@ -301,7 +300,7 @@ struct LedgerCheck: VerifyVisitor {
         let name = hasher.hash(reservation.id)
         settle(name, at: reservation.version, from: 0)
         if !isCarried {
-            // Its last step has no row of its own: another reservation took its place.
+            // Another hold replaced this one, so its last version has no journal row.
             step(name, to: reservation.version)
         }
         overdue.visit(reservation, at: header.logTime)
@@ -320,7 +319,7 @@ struct LedgerCheck: VerifyVisitor {
         }
     }
 
-    /// A reservation that no row carries, once all rows that replace others were seen.
+    /// Checks that a reservation whose state is in no journal row was replaced; call it after the whole journal.
     mutating func checkUncarried(_ reservation: Reservation) {
         guard !replaced.mayContain(hasher.hash(reservation.id)) || reservation.isOpen
         else { return }

@@ -1,11 +1,10 @@
 import Ledger
 
-/// What is kept for store agents, held against itself and against the journal.
+/// Checks the store records against each other and against the journal.
 ///
-/// It remembers a few numbers of each store, and the last fact of each epoch that the journal tells of; not
-/// the facts, conflicts or rights themselves.
+/// It keeps only a few totals per store and the last fact of each epoch in memory.
 struct StoreRecordCheck {
-    /// Epochs whose facts are followed; of more nothing is said.
+    /// The maximum number of epochs whose facts are checked.
     static let epochsMax = 100_000
 
     private struct Store {
@@ -21,13 +20,13 @@ struct StoreRecordCheck {
 
     private var stores: [LocationKey: Store] = [:]
     private var lastFacts: [Epoch: (sequence: UInt64, hash: FactHash)] = [:]
-    /// The epoch that was met last for the first time, and in which entry.
+    /// The most recently discovered epoch, and the position of the entry in which its first fact appeared.
     private var newest: (epoch: Epoch, position: Position)?
-    /// There were more epochs than could be followed.
+    /// Whether there were more than `epochsMax` epochs, so that some were not checked.
     private(set) var isOverfull = false
     private(set) var faults: [LedgerViolation] = []
 
-    /// Notes a record; agents come first, as the order of keys has it.
+    /// Checks a record; records must come in key order, which puts the agents first.
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey, name: String) {
         switch (record, key.kind) {
         case (.agent(let agent), .agent): stores[key.location] = Store(agent: agent)
@@ -77,16 +76,16 @@ struct StoreRecordCheck {
         }
     }
 
-    /// Each fact comes once, without a gap; a replay comes later again, for a fact that came before.
+    /// Checks that each store's facts are journaled without gaps; a replay may repeat an earlier sequence number.
     mutating func follow(_ row: JournalRow) {
         if row.kind == .replayFact, let newest, newest.position == row.position {
-            // Behind the cut the first fact that is met may be an old one, which says nothing of the chain's end.
+            // After the cut, an epoch's first fact may be the replay of an old one, which is not the chain's end.
             lastFacts[newest.epoch] = nil
         }
         guard case .fact(let trace, actor: _, outcome: _) = row.cause else { return }
         let epoch = Epoch(location: trace.mark.location, epoch: trace.mark.epoch)
         guard let last = lastFacts[epoch] else {
-            // The agent that was told of a new epoch goes on where it was in the one before.
+            // An epoch's first fact may have any number, because an agent continues its numbering after a revocation.
             guard lastFacts.count < Self.epochsMax else {
                 isOverfull = true
                 return
@@ -106,7 +105,7 @@ struct StoreRecordCheck {
         lastFacts[epoch] = (trace.mark.sequence, trace.hash)
     }
 
-    /// What is wrong, once all records and the journal were seen.
+    /// Runs the checks that need all records and the whole journal, and returns every violation found.
     mutating func finish() -> [LedgerViolation] {
         for (_, store) in stores.sorted(by: { $0.key < $1.key }) {
             let agent = store.agent
@@ -118,7 +117,7 @@ struct StoreRecordCheck {
                 )
             }
             let epoch = Epoch(location: agent.location, epoch: agent.epoch)
-            // None came yet in an epoch that has just begun.
+            // An epoch that has just begun has no facts yet.
             guard let last = lastFacts[epoch] else { continue }
             if last.sequence != agent.lastSequence || last.hash != agent.lastHash {
                 report(

@@ -1,23 +1,23 @@
 package import Ledger
 
-/// How far a verification has come.
+/// The progress of a running verification.
 package struct VerifyProgress: Equatable, Sendable {
-    /// What is being looked at, for people.
+    /// The name of the data that is being checked, for display.
     package var phase: String
     package var done: UInt64
-    /// 0: not known.
+    /// The number of rows in the current phase, or 0 if it is unknown.
     package var total: UInt64
 }
 
-/// What a verification has found.
+/// The result of verifying a database.
 package struct VerifyReport: Equatable, Sendable {
-    /// Where in the log the database was.
+    /// The log position at which the database was verified.
     package var position = Position(0)
-    /// Of everything there, to compare with other nodes at the same position.
+    /// The ledger's digest, for comparison with other nodes at the same position.
     package var digest = LedgerDigest()
-    /// The first ones that were found, at most ``violationsMax``.
+    /// The first violations that were found, up to ``violationsMax``.
     package var violations: [LedgerViolation] = []
-    /// All of them.
+    /// The total number of violations, including those that `violations` omits.
     package var violationCount = 0
     package var items: UInt64 = 0
     package var locations: UInt64 = 0
@@ -26,12 +26,12 @@ package struct VerifyReport: Equatable, Sendable {
     package var reservations: UInt64 = 0
     package var transfers: UInt64 = 0
     package var journalRows: UInt64 = 0
-    /// What was not looked at, for people.
+    /// Descriptions of the data that was not verified.
     ///
-    /// SQLite looks into its own index only on a connection that may write.
+    /// It always includes the full-text index, which SQLite can check only on a writable connection.
     package var unchecked = ["the full-text index of titles, which nothing but the search reads"]
 
-    /// More are counted, not kept.
+    /// The maximum number of violations that a report lists; further ones are only counted.
     package static let violationsMax = 1_000
 
     package init() {}

@@ -2,12 +2,11 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// The journal, and beside it what hangs on its sequences: reservations that changed, open holds,
-/// sales and transfers that changed.
+/// Walks the journal together with the tables that are keyed by its rows: `reservation`, `document` and `hold`.
 extension VerifyWalk {
-    /// Rows of a table by ascending sequences, one of them at hand.
+    /// A cursor over a table that is keyed by journal sequence number, which advances in step with the journal.
     private struct SideRows<Row> {
-        /// What a row is called in a fault.
+        /// The words with which a fault describes a row of this table.
         private let noun: String
         private let next: () throws(DatabaseError) -> (key: UInt64, row: Row)?
         private var first: (key: UInt64, row: Row)?
@@ -109,7 +108,7 @@ extension VerifyWalk {
         }
     }
 
-    /// What a row has made, as it is now.
+    /// Visits the current state of the document that `row` created, if it created one.
     private func visitMade(
         _ row: JournalRow,
         _ sides: inout Sides,
@@ -208,13 +207,13 @@ extension VerifyWalk {
             }
             (now.document, now.carrier, now.changedAt) = (content, carrier, later.logTime)
         } else if row.kind == .sell {
-            // What nothing came back of is as its row made it.
+            // A sale without a return exists only as its journal row, so there is nothing more to check.
             return
         }
         visitor.visit(now)
     }
 
-    /// Shows the reservations whose newest states are in no row of the journal.
+    /// Calls `body` with each reservation whose current state is not in any journal row.
     func visitUncarried(_ body: (Reservation) -> Void) throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT key, carrier, body FROM reservation WHERE carrier IS NULL ORDER BY key"
@@ -225,13 +224,13 @@ extension VerifyWalk {
                 let source = try ReservationSource(statement, carrier: 1, body: 2, key: key)
                 if case .body(let reservation) = source { body(reservation) }
             } catch {
-                // Named when the journal was at its key.
+                // The walk of the journal has already reported this damaged row.
                 guard error.code == .corrupt, error.sqliteCode == 0 else { throw error }
             }
         }
     }
 
-    // MARK: - The tables beside it
+    // MARK: - Tables keyed by journal row
 
     private func reservations() throws(DatabaseError) -> SideRows<
         Result<ReservationSource, DatabaseError>

@@ -2,7 +2,7 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// What is kept for store agents.
+/// Walks the store records, and checks conflicts against their stock levels.
 extension VerifyWalk {
     func visitStoreRecords(_ visitor: inout some VerifyVisitor) throws(DatabaseError) {
         beginPhase()
@@ -30,7 +30,7 @@ extension VerifyWalk {
         }
     }
 
-    /// Where more is promised than there is, or less than nothing is there, a conflict must say so.
+    /// Checks that a level that is oversold or has negative stock has the matching open conflict.
     func checkConflicts(
         of level: StockLevel,
         _ key: LevelKey,
@@ -47,7 +47,7 @@ extension VerifyWalk {
         }
     }
 
-    /// A conflict of a level must be as the level is.
+    /// Checks that the quantity of an oversold or negative-stock conflict matches its level.
     private func check(
         _ conflict: Conflict,
         _ key: StoreRecordKey,
@@ -79,7 +79,7 @@ extension VerifyWalk {
         do throws(DatabaseError) {
             return try rows.storeRecord(key) != nil
         } catch {
-            // Named where the records are looked through.
+            // The walk of the store records reports this damaged record.
             guard error.code == .corrupt, error.sqliteCode == 0 else { throw error }
             return true
         }
@@ -93,7 +93,7 @@ extension VerifyWalk {
         return id ?? "location \(key.location.rawValue)"
     }
 
-    /// The hash of the names of a level, if that is where the record belongs; 0 otherwise.
+    /// Returns the hash of the SKU and location of the record's level, or 0 if the record has no valid level.
     private func names(
         of key: StoreRecordKey,
         _ visitor: inout some VerifyVisitor
@@ -115,7 +115,7 @@ extension VerifyWalk {
 }
 
 extension StoreRecordKey.Kind {
-    /// Whether the place of its keys is a level.
+    /// Whether the `place` of keys of this kind is a level's key.
     fileprivate var isOfLevel: Bool {
         switch self {
         case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true

@@ -4,28 +4,27 @@ import SQLiteSupport
 
 /// Receives the rows and the faults that a ``VerifyWalk`` finds.
 protocol VerifyVisitor {
-    /// Something that the walk itself has found.
+    /// Receives a violation that the walk itself found, such as an unreadable row.
     mutating func fault(_ invariant: Int, _ detail: String)
     mutating func visit(_ item: Item, key: ItemKey)
     mutating func visit(_ location: Location, key: LocationKey)
-    /// A level, with the hash of its names.
+    /// Receives a stock level; `names` is the hash of its SKU and location id.
     mutating func visit(_ level: StockLevel, key: LevelKey, names: UInt64)
     mutating func visit(_ offer: Offer, key: LevelKey)
-    /// What is kept for a store's agent, with words for the level or store whose it is, and the hash of
-    /// the names of the level.
+    /// Receives a store record; `name` describes its level or store, and `names` hashes its level's SKU and location.
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey, names: UInt64, name: String)
-    /// What the rows up to the cut came to.
+    /// Receives a level's opening balance, which is its state after the last archived journal row.
     mutating func open(_ level: StockLevel, key: LevelKey)
     mutating func open(_ edited: EditedName, edits: Int64)
-    /// A row up to the cut that is still there for its document, before what it has made.
+    /// Receives an archived row that remains in the database for its document, before that document is visited.
     mutating func visit(retained row: JournalRow)
-    /// A row of the journal, before what it has made.
+    /// Receives a journal row, before any document that it created is visited.
     mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(DatabaseError)
-    /// What a row made, as it is now.
+    /// Receives the current state of the document that the last visited row created.
     mutating func visit(_ now: NewestDocument)
-    /// What the index of identities has, but for what is forgotten.
+    /// Receives an entry of the identity index, unless it has expired.
     mutating func visit(_ identity: IdentityEntry)
-    /// What the journal's index has.
+    /// Receives an entry of the journal index.
     mutating func visit(_ entry: JournalIndexEntry)
 }
 
@@ -36,12 +35,12 @@ protocol VerifyVisitor {
 final class VerifyWalk {
     let connection: Connection
     let rows: RowReader
-    /// The journal is whole behind this row.
+    /// The last archived journal row; the database holds every row after it.
     let cut: UInt64
     private let overlay: LevelOverlay
     private let isCancelled: () -> Bool
     private let progress: (VerifyProgress) -> Void
-    /// Hashes of the names under the keys; the only thing that grows with the catalogue, 8 bytes each.
+    /// The hash of each item's SKU by key; at 8 bytes per item, this is the only memory that grows with the catalogue.
     private(set) var skuHashes: [UInt64] = [0]
     private(set) var locationHashes: [UInt64] = [0]
     private var steps: UInt64 = 0
@@ -90,7 +89,7 @@ final class VerifyWalk {
         }
     }
 
-    /// Called for each row; looks up from the work now and then.
+    /// Counts one row, and periodically reports progress and checks for cancellation.
     func step(_ phase: String, of total: UInt64) throws(DatabaseError) {
         steps += 1
         guard steps.isMultiple(of: 8_192) else { return }
@@ -102,7 +101,7 @@ final class VerifyWalk {
 
     func beginPhase() { steps = 0 }
 
-    /// The hash of the names of an item and a location.
+    /// Combines the hashes of a SKU and a location id.
     @inline(__always)
     static func names(_ sku: UInt64, _ location: UInt64) -> UInt64 {
         BalanceHash.of(sku, location)
@@ -170,7 +169,7 @@ final class VerifyWalk {
         }
     }
 
-    /// Keys are given without gaps: names what is missing before one.
+    /// Reports any keys that are missing before `key`, because keys have no gaps, and pads `hashes` for them.
     private func fill(
         _ hashes: inout [UInt64],
         up key: UInt32,
@@ -214,7 +213,7 @@ final class VerifyWalk {
         try visitChangedLevels(&visitor)
     }
 
-    /// A level has a row of its own before changes of it are appended.
+    /// Checks that every level with a pending change also has a row in the `level` table.
     private func visitChangedLevels(
         _ visitor: inout some VerifyVisitor
     ) throws(DatabaseError) {
@@ -225,7 +224,7 @@ final class VerifyWalk {
         }
     }
 
-    /// A level as it is now; nil if there is none.
+    /// Returns a level including its pending changes, or nil if it doesn't exist.
     func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
         if let newest = overlay.newest(key) { return newest }
         return try rows.level(key)
@@ -245,7 +244,7 @@ final class VerifyWalk {
         }
     }
 
-    /// A level by its names, if they are there.
+    /// Describes a level by its SKU and location id, falling back to their keys if those can't be read.
     func describe(_ key: LevelKey) -> String {
         let sku = try? rows.sku(key.item)
         let location = try? rows.location(key.location)?.id
@@ -253,7 +252,7 @@ final class VerifyWalk {
             + "\(location?.text ?? "location \(key.location.rawValue)")"
     }
 
-    /// Damage is named; any other error ends the walk.
+    /// Reports a damaged row as a fault so that the walk can continue, and rethrows any other error.
     func survive(
         _ error: DatabaseError,
         _ what: String,

@@ -13,7 +13,9 @@ package struct ChangeReader {
         "changes that old have left the database: read the present anew, or ask for history"
     )
 
-    /// What a ``JournalPageBudget`` of `limit` rows takes behind a sequence, and all of each entry's; empty at the journal's end.
+    /// Returns the next page of about `limit` journal rows after `sequence`, or nothing at the journal's end.
+    ///
+    /// A page is limited by a ``JournalPageBudget``, but never ends in the middle of a log entry.
     package func changes(
         after sequence: UInt64,
         limit: Int
@@ -26,7 +28,7 @@ package struct ChangeReader {
                 return budget.isFull
             }
             if budget.isFull, let last = rows.last {
-                // The rest of the last entry, which has a bounded number of rows.
+                // Add the remaining rows of the last log entry, whose number is bounded.
                 let end = try reader.firstRow(
                     after: last.position,
                     through: try reader.header().ledger.journalSequence
@@ -42,7 +44,7 @@ package struct ChangeReader {
         }
     }
 
-    /// The sequence of the last row at or before a position.
+    /// Returns the sequence number of the last journal row at or before `position`.
     package func sequence(at position: Position) throws(DatabaseError) -> UInt64 {
         try reader.snapshot { (reader) throws(DatabaseError) in
             guard position >= (try reader.rows.cut().position) else { throw Self.cutOff }

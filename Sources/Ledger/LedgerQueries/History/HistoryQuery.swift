@@ -1,44 +1,43 @@
 package import Ledger
 import LedgerDatabase
 
-/// A question for the past: which rows of the journal concern something, a page at a time.
+/// A query for one page of the journal rows that concern a subject.
 package struct HistoryQuery: Equatable, Sendable {
-    /// What the rows are to concern.
+    /// The item, location or document whose history is requested.
     package enum Subject: Equatable, Sendable {
         case all
-        /// The item itself and its stock everywhere.
+        /// Selects the item's edits and its stock movements at all locations.
         case item(SKU)
-        /// The location itself and all stock there.
+        /// Selects the location's edits and all stock movements there.
         case location(LocationID)
         case level(SKU, LocationID)
         case reservation(ReservationID)
-        /// A document elsewhere: an order, a delivery note.
+        /// Selects the rows that refer to an external document, such as an order or a delivery note.
         case document(Reference)
         case request(RequestID)
         case sale(SaleID)
         case transfer(TransferID)
     }
 
-    /// Which rows come first.
     package enum Order: UInt8, Sendable {
         case newestFirst = 1
         case oldestFirst = 2
     }
 
-    /// The greatest page that can be asked for.
+    /// The largest page size that a client may request.
     package static let pageSizeMax = 5_000
-    /// The page of whoever asks for none.
+    /// The page size that is used if the client specifies none.
     package static let pageSizeDefault = 100
 
     package var subject: Subject
     package var order: Order
-    /// Nothing from before this time.
+    /// The earliest log time to include.
     package var from: LogTime?
-    /// Nothing from this time on.
+    /// The exclusive upper bound on the log time.
     package var until: LogTime?
-    /// 1 to ``pageSizeMax``; a page may have fewer rows and still not be the last.
+    /// The maximum number of rows, from 1 to ``pageSizeMax``; a shorter page is not necessarily the last.
     package var pageSize: Int
-    /// What the page before gave; nil for the first.
+    /// The token from the previous page, or nil for the first page.
     package var pageToken: String?
 
     package init(
@@ -57,7 +56,7 @@ package struct HistoryQuery: Equatable, Sendable {
         self.pageToken = pageToken
     }
 
-    /// What a page token is bound to: everything but the page's size.
+    /// A hash of all parameters except the page size, which binds a page token to this query.
     var fingerprint: UInt64 {
         var hash = QueryFingerprint(kind: 1)
         hash.add(UInt64(order.rawValue))
@@ -69,7 +68,7 @@ package struct HistoryQuery: Equatable, Sendable {
 }
 
 extension HistoryQuery.Subject {
-    /// The subject's kind and names.
+    /// The subject's kind and identifiers as strings, for the query's fingerprint.
     fileprivate var texts: [String] {
         switch self {
         case .all: ["all"]
@@ -85,14 +84,14 @@ extension HistoryQuery.Subject {
     }
 }
 
-/// A row of the journal with the names of what moved.
+/// A journal row together with the SKUs and location ids of its movements.
 package struct HistoryEntry: Equatable, Sendable {
     package var row: JournalRow
-    /// The row's movements, in their order.
+    /// The row's movements with their names, in the same order as in the row.
     package var movements: [NamedMovement]
 }
 
-/// The change of one level, named by text.
+/// A movement together with the SKU and the location id of its level.
 package struct NamedMovement: Equatable, Sendable {
     package var sku: SKU
     package var location: LocationID
@@ -102,16 +101,16 @@ package struct NamedMovement: Equatable, Sendable {
 /// A page of history.
 package struct HistoryPage: Equatable, Sendable {
     package var entries: [HistoryEntry]
-    /// Nil when there is nothing behind this page.
+    /// The token for the next page, or nil if this is the last page.
     package var nextPageToken: String?
 }
 
 extension JournalRow {
-    /// Whether the row is about something; `movements` are its own, with names.
+    /// Whether a row that the index found really concerns `subject`, and is not just a hash collision.
     func concerns(_ subject: HistoryQuery.Subject, _ movements: [NamedMovement]) -> Bool {
         switch subject {
         case .all: return true
-        // Found by their keys, not by hashes.
+        // These subjects are indexed by exact keys, so they have no collisions.
         case .item, .location, .level: return true
         case .reservation(let id):
             return reservation?.id == id || refusal?.reservation == id

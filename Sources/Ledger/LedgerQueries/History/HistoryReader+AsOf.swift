@@ -4,23 +4,23 @@ import SQLiteSupport
 
 /// A moment in the ledger's past.
 package enum AsOf: Equatable, Sendable {
-    /// After the entry at a position.
+    /// The moment just after the entry at this position was applied.
     case position(Position)
-    /// After the last entry at or before a time.
+    /// The moment just after the last entry at or before this time was applied.
     case time(LogTime)
 }
 
-/// Levels as they were.
+/// An item's stock levels at a moment in the past.
 package struct LevelsAsOf: Equatable, Sendable {
-    /// Sorted by location; those that were never written by then are absent.
+    /// The levels, sorted by location; those that had not been written by then are omitted.
     package var levels: [LevelView]
-    /// The position of the last journal row that they include.
+    /// The position of the last journal row that the levels reflect.
     package var position: Position
 }
 
-/// Levels of the past, from what the journal says they were after each movement.
+/// Reads past stock levels from the journal, which records each level's values after every movement.
 extension HistoryReader {
-    /// An item's level at a location, or all levels of the item, and the position of the database.
+    /// Returns an item's levels at a past moment, at one location or at all, and the database's current position.
     package func levels(
         _ sku: SKU,
         at location: LocationID?,
@@ -46,7 +46,7 @@ extension HistoryReader {
         }
     }
 
-    /// The locations where an item has levels now, by id; it never had others.
+    /// Returns the locations at which an item has a level, sorted by id; levels are never deleted, so none is missed.
     private func locations(
         of item: ItemKey
     ) throws(DatabaseError) -> [(id: LocationID, key: LocationKey)] {
@@ -58,7 +58,7 @@ extension HistoryReader {
         return locations.sorted { $0.id < $1.id }
     }
 
-    /// The first row that is after a moment.
+    /// Returns the sequence number of the first journal row after `moment`.
     private func end(_ moment: AsOf, through last: UInt64) throws(DatabaseError) -> UInt64 {
         switch moment {
         case .position(let position): return try reader.firstRow(after: position, through: last)
@@ -68,18 +68,18 @@ extension HistoryReader {
         }
     }
 
-    /// A level as the last row before `end` that moved it left it.
+    /// Returns the level as of its last movement before row `end`, or nil if it had none.
     private func level(_ key: LevelKey, before end: UInt64) throws(DatabaseError) -> StockLevel? {
         let cut = try reader.rows.cut().sequence
         let floor = end > cut ? cut : 0
-        // Rows about a level's offer don't move it.
+        // Skip the rows about the level's offer, which are indexed under the level but don't move it.
         let row = try reader.newestRow(IndexTermRange(IndexTerm(key)), before: end, behind: floor) {
             $0.movements.contains { $0.key == key }
         }
         if let row { return row.movements.last { $0.key == key }?.after }
         let opening = try reader.rows.volumes?.openingLevel(key)
         guard end <= cut else { return opening }
-        // It has moved before the cut, and nobody knows any more whether before `end`.
+        // The level moved before the cut, and the dropped volumes may have had a movement before `end`.
         if opening != nil, try reader.archive.dropped() > 0 { throw .dropped }
         return nil
     }

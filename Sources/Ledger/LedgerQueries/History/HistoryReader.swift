@@ -9,7 +9,7 @@ package struct HistoryReader {
 
     package init(_ reader: DatabaseReader) { self.reader = reader }
 
-    /// A page, and the position that it is as of.
+    /// Returns a page of history, and the log position at which it was read.
     package func history(
         _ query: HistoryQuery
     ) throws(LedgerQueryError) -> (page: HistoryPage, position: Position) {
@@ -51,7 +51,7 @@ package struct HistoryReader {
                 return HistoryPage(entries: entries, nextPageToken: token.text)
             }
             let entry = try reader.entry(try reader.anyRow(sequence))
-            // Two names may have one hash.
+            // The index stores hashes, so skip rows that match only by a collision.
             guard entry.row.concerns(query.subject, entry.movements) else { continue }
             budget.take(entry.row)
             entries.append(entry)

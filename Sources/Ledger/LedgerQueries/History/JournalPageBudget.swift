@@ -4,7 +4,7 @@ package import Ledger
 ///
 /// By default, gRPC clients refuse messages over 4 MiB, and would request a refused page again forever.
 package struct JournalPageBudget {
-    /// With the longest names a line comes to some 500 bytes, its movement included.
+    /// The maximum number of lines per page; with the longest names, a line and its movement take about 500 bytes.
     private static let linesMax = 4_096
 
     private var rows: Int
@@ -21,7 +21,7 @@ package struct JournalPageBudget {
 }
 
 extension Outcome {
-    /// Lines that it may have though nothing has moved.
+    /// The number of lines in the outcome, which can exceed the row's number of movements.
     fileprivate var lineCount: Int {
         switch self {
         case .levels(let levels): levels.count
@@ -29,7 +29,7 @@ extension Outcome {
         case .sale(let sale): sale.lines.count
         case .transfer(let transfer): transfer.lines.count
         case .allotments(_, let allotments): allotments.count
-        // The longest property is as long as two lines.
+        // An attribute can be as large as two lines.
         case .offer(let offer): 2 * offer.attributes.count
         case .reservation(let reservation): reservation.lines.count
         case .refused(.insufficientStock(let shortages)): shortages.count

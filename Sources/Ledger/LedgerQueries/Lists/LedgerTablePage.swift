@@ -13,20 +13,20 @@ package enum LedgerTable: UInt8, Equatable, Sendable {
 package enum LedgerTableRows: Equatable, Sendable {
     case locations([Location])
     case levels([LevelView])
-    /// Those in volumes as they ended, then the others in the order of their creation.
+    /// Archived reservations in the order in which they ended, followed by the others in creation order.
     case reservations([Reservation])
     case offers([Offer])
-    /// Those in volumes as they ended, then the others in the order of their creation.
+    /// Archived transfers in the order in which they ended, followed by the others in creation order.
     case transfers([Transfer])
 }
 
 /// One page of a ledger table.
 package struct LedgerTablePage: Equatable, Sendable {
     package var rows: LedgerTableRows
-    /// Nil when there is nothing behind this page.
+    /// The token for the next page, or nil if this is the last page.
     package var nextPageToken: String?
-    /// When the agents of the locations in it were last heard of; those without an agent are left out.
+    /// The time at which the agent of each listed location was last seen; locations without an agent are omitted.
     package var seen: [LocationID: LogTime] = [:]
-    /// The ledger's time: how long an agent is silent is told by it.
+    /// The ledger's current time, against which the times in `seen` are measured.
     package var logTime = LogTime(microseconds: 0)
 }

@@ -2,12 +2,12 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// What there is of one location, for the copy that its agent keeps.
+/// Lists one location's levels, offers and open documents, which its agent copies into its mirror.
 extension StoreLister {
-    /// Open holds, or transfers ever made, that one page looks at.
+    /// The maximum number of open holds or of transfers that are scanned for one page.
     private static let scannedMax = 8_192
 
-    /// The levels of one location or of all, by their keys, which begin with the location.
+    /// Returns a page of levels at one location or at all, sorted by key, and the key at which the next page starts.
     func levels(
         at location: LocationKey?,
         from first: UInt64?,
@@ -39,7 +39,7 @@ extension StoreLister {
         return (rows, nil)
     }
 
-    /// The offers of one location or of all, by their keys, which begin with the location.
+    /// Returns a page of offers at one location or at all, sorted by key, and the key at which the next page starts.
     func offers(
         at location: LocationKey?,
         from first: UInt64?,
@@ -60,7 +60,7 @@ extension StoreLister {
         return (page.rows, nil)
     }
 
-    /// Open reservations with units of a location, found among all that are open.
+    /// Returns a page of the open reservations that hold units at a location, found by scanning all open ones.
     func openReservations(
         at location: LocationID,
         from first: UInt64?,
@@ -86,7 +86,7 @@ extension StoreLister {
         return (page.rows, nil)
     }
 
-    /// The reservation that a row has created, as it is now, if it holds units of a location.
+    /// Returns the current state of the reservation that row `key` created, if it still holds units at `location`.
     private func openReservation(
         _ key: UInt64,
         at location: LocationID
@@ -100,13 +100,13 @@ extension StoreLister {
         return newest.isOpen && holds ? newest : nil
     }
 
-    /// Open transfers from or to a location, found among all that were ever made.
+    /// Returns a page of the open transfers from or to a location, found by scanning all transfers.
     func openTransfers(
         at location: LocationID,
         from first: UInt64?,
         _ limit: Int
     ) throws(DatabaseError) -> ([Transfer], UInt64?) {
-        // The kind is in the statement's text, so that the index of just these rows is used.
+        // The kind is inlined into the SQL, because SQLite doesn't use the partial index for a bound parameter.
         let statement = try reader.prepare(
             """
             SELECT sequence, body FROM journal WHERE kind = \(Schema.transferKind) AND sequence >= ?1

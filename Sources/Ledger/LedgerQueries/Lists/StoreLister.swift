@@ -8,10 +8,10 @@ package struct StoreLister {
 
     package init(_ reader: DatabaseReader) { self.reader = reader }
 
-    /// Bytes of payloads on one page.
+    /// The total size of quarantined payloads at which a page ends.
     private static let payloadBytesMax = 1 << 20
 
-    /// A page of a table about stores, and the position that it is as of.
+    /// Returns a page of a table about stores, and the log position at which it was read.
     package func list(
         _ table: StoreTable,
         pageSize: Int,
@@ -32,7 +32,7 @@ package struct StoreLister {
         }
     }
 
-    /// A fact that is put aside, and the position that it is as of; nil when there is none.
+    /// Returns a quarantined fact, or nil if there is none, and the log position at which it was read.
     package func quarantinedFact(
         _ mark: FactMark
     ) throws(LedgerQueryError) -> (fact: QuarantinedFact?, position: Position) {
@@ -155,8 +155,9 @@ package struct StoreLister {
 
     // MARK: - Records by key
 
-    /// Shows the records of some kinds, of all stores or one, from a key on, until `show` wants no more;
-    /// gives the key of the first one that it didn't want.
+    /// Passes records of the given kinds to `show`, for one store or all, starting at the key `first`.
+    ///
+    /// Returns the key of the first record for which `show` returns false, or nil if it accepted all.
     private func records(
         _ kinds: [StoreRecordKey.Kind],
         _ location: LocationKey?,
@@ -190,7 +191,7 @@ package struct StoreLister {
         return nil
     }
 
-    /// The first agents, by key.
+    /// Returns the first `limit` agents in key order.
     func agents(limit: Int) throws(DatabaseError) -> [StoreAgent] {
         var agents: [StoreAgent] = []
         _ = try records([.agent], nil, from: nil) { (_, record) throws(DatabaseError) in
@@ -200,7 +201,7 @@ package struct StoreLister {
         return agents
     }
 
-    /// How many records of some kinds there are, of all stores or one, counted up to a bound.
+    /// Counts the records of the given kinds for one store or all, stopping at `limit`.
     func count(
         _ kinds: [StoreRecordKey.Kind],
         _ location: LocationKey?,
@@ -227,17 +228,17 @@ package struct StoreLister {
 }
 
 extension StoreRecordKey.Kind {
-    /// The kinds under which conflicts are kept.
+    /// The kinds of record that hold conflicts.
     static let conflicts: [Self] = [
         .oversold, .negativeOnHand, .factConflict, .editConflict, .fork,
     ]
 }
 
 extension StoreRecordKey {
-    /// Of a page that has no records: only a number goes on.
+    /// Wraps a number as a key, for the page token of a table whose rows are not store records.
     init(number: UInt64) { self.init(kind: .agent, place: number, sequence: 0, line: 0) }
 
-    /// Where the records of a store are, or of all stores.
+    /// Returns the range of `place` values for one store's records, or for all stores if `location` is nil.
     static func keyRange(_ location: LocationKey?) -> ClosedRange<UInt64> {
         guard let location else { return 0...UInt64(Int64.max) }
         let first = UInt64(location.rawValue) << 32
@@ -246,7 +247,7 @@ extension StoreRecordKey {
 }
 
 extension PageToken {
-    /// A token whose place is a key.
+    /// Creates a token whose cursor is a store record's key.
     init(fingerprint: UInt64, key: StoreRecordKey) {
         var cursor = [key.kind.rawValue]
         for number in [key.place, key.sequence, UInt64(key.line)] {
@@ -255,7 +256,7 @@ extension PageToken {
         self.init(fingerprint: fingerprint, cursor: cursor)
     }
 
-    /// The key in a token of a question.
+    /// Returns the store record key in a query's token.
     static func key(
         _ text: String,
         _ fingerprint: UInt64

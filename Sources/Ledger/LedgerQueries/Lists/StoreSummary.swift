@@ -1,38 +1,38 @@
 package import Ledger
 import LedgerDatabase
 
-/// What is known of all stores together, for those who watch over them.
+/// Statistics over all stores with an agent, for monitoring.
 package struct StoreSummary: Equatable, Sendable {
-    /// A store that wasn't heard of for longer is silent; what is known of it is old then, too.
+    /// The time without contact after which a store counts as silent, and its data as outdated.
     package static let silence = Milliseconds(60_000)
-    /// Stores that are looked at, and conflicts of a kind that are counted.
+    /// The maximum number of stores that are examined, and of conflicts of each kind that are counted.
     package static let countMax = 100_000
 
-    /// The ledger's time: ages are told by it.
+    /// The ledger's current time, against which silence and staleness are measured.
     package var logTime = LogTime(microseconds: 0)
     package var stores = 0
     package var frozen = 0
-    /// Stores that were not heard of for longer than ``silence``.
+    /// The number of stores whose agent has not been seen for longer than ``silence``.
     package var silent = 0
-    /// Stores of which what is known is older than ``silence``, or that never told all.
+    /// The number of stores whose facts are complete only up to more than ``silence`` ago, or never were complete.
     package var outdated = 0
-    /// The greatest age of what is known of a store that has told all at least once.
+    /// The greatest staleness of any store whose facts have been complete at least once.
     package var ageMax = Milliseconds(0)
-    /// Facts taken in, since the ledger began.
+    /// The total number of facts that the ledger has accepted.
     package var facts: UInt64 = 0
-    /// Facts that opened a conflict, since the ledger began.
+    /// The total number of facts that have caused a conflict.
     package var conflicted: UInt64 = 0
-    /// Facts that were put aside, since the ledger began.
+    /// The total number of facts that have ever been quarantined.
     package var setAside: UInt64 = 0
-    /// Conflicts that are open, by kind; those about documents and unknown items are one kind of row.
+    /// The number of open conflicts by kind; unmatched documents and unknown items count as one kind.
     package var openConflicts: [OpenConflicts] = []
-    /// Facts that are put aside now.
+    /// The number of facts that are currently quarantined.
     package var quarantined = 0
     package var allottedUnits: Quantity = 0
-    /// Of them those of stores that are silent.
+    /// The part of `allottedUnits` that is allotted to silent stores.
     package var allottedSilent: Quantity = 0
 
-    /// So many conflicts of one kind.
+    /// The number of open conflicts of one kind.
     package struct OpenConflicts: Equatable, Sendable {
         package var kind: StoreRecordKey.Kind
         package var count: Int
@@ -42,10 +42,10 @@ package struct StoreSummary: Equatable, Sendable {
 }
 
 extension StoreLister {
-    /// What is known of all stores, in one look at the rows of their agents.
+    /// Summarizes all stores in one pass over their agents' records.
     ///
-    /// `now` gives the ledger's time where the log's last one is known, and `refreshing` an agent with what is
-    /// known of it beyond the log, which is read up to a position.
+    /// `now` maps the last entry's time to the current time. `refreshing` updates an agent's record, read at the given
+    /// position, with heartbeats that are not in the log.
     package func storeSummary(
         now: (LogTime) -> LogTime = { $0 },
         refreshing refreshed: (StoreAgent, Position) -> StoreAgent = { agent, _ in agent }

@@ -1,21 +1,21 @@
 package import Ledger
 
-/// What is known of stores and their agents, to be read page by page.
+/// A list about stores and their agents that can be read page by page.
 package enum StoreTable: Hashable, Sendable {
-    /// All agents, or one store's.
+    /// Lists the agent of one store, or all agents if the location is nil.
     case stores(LocationID?)
-    /// Everything that waits for a person, or what does at one store.
+    /// Lists the open conflicts of one store, or of all stores if the location is nil.
     case conflicts(LocationID?)
     case quarantined(LocationID?)
     case allotments(LocationID)
     case levels(LocationID)
     case offers(LocationID)
-    /// Those that hold units of the location.
+    /// Lists the open reservations that hold units at the location.
     case openReservations(LocationID)
-    /// Those from or to the location.
+    /// Lists the open transfers from or to the location.
     case openTransfers(LocationID)
 
-    /// The location that it is about; nil: all.
+    /// The location to which the list is restricted, or nil for all locations.
     package var location: LocationID? {
         switch self {
         case .stores(let id), .conflicts(let id), .quarantined(let id): id
@@ -25,7 +25,7 @@ package enum StoreTable: Hashable, Sendable {
         }
     }
 
-    /// What a page token is bound to.
+    /// A hash of the table and its location, which binds a page token to this list.
     var fingerprint: UInt64 {
         var hash = QueryFingerprint(kind: 5)
         hash.add(number)
@@ -55,33 +55,32 @@ package enum StoreRows: Equatable, Sendable {
     case allotments([AllotmentView])
     case levels([LevelView])
     case offers([Offer])
-    /// In the order of their creation.
+    /// Open reservations, in creation order.
     case reservations([Reservation])
-    /// In the order of their creation.
+    /// Open transfers, in creation order.
     case transfers([Transfer])
 }
 
-/// A page of what is known of stores.
+/// One page of a ``StoreTable``.
 package struct StoreList: Equatable, Sendable {
     package var rows: StoreRows
-    /// Nil when there is nothing behind this page.
+    /// The token for the next page, or nil if this is the last page.
     ///
-    /// A page may have fewer rows than were asked for, or
-    /// none, and still not be the last.
+    /// A page may be short or even empty without being the last.
     package var nextPageToken: String?
-    /// The ledger's time: ages are told by it.
+    /// The ledger's current time, against which ages are measured.
     package var logTime = LogTime(microseconds: 0)
 }
 
-/// A store's agent, with what waits there for a person.
+/// A store's agent, with the numbers of its open conflicts and quarantined facts.
 package struct StoreReport: Equatable, Sendable {
-    /// Counts end here.
+    /// The value at which the counts in a report are capped.
     package static let countMax = 1_000
 
     package var agent: StoreAgent
-    /// Conflicts that are open, at most ``countMax``.
+    /// The number of open conflicts, capped at ``countMax``.
     package var openConflicts: Int
-    /// Facts that are put aside, at most ``countMax``.
+    /// The number of quarantined facts, capped at ``countMax``.
     package var quarantined: Int
 
     package init(agent: StoreAgent, openConflicts: Int, quarantined: Int) {

@@ -2,18 +2,20 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// All reservations or transfers, each once: those that ended in volumes, and then those of the database.
+/// Lists every reservation or transfer exactly once: first those in volumes, then those in the database.
 extension TableLister {
-    /// Rows of the journal that one page looks at when it looks for what they have made.
+    /// The maximum number of journal rows that are scanned for one page of documents.
     private static let scannedRowsMax: UInt64 = 65_536
-    /// Blocks of volumes that one page looks for.
+    /// The maximum number of volume blocks that are read for one page.
     private static let blocksMax = 64
 
-    /// Where a list goes on, in one number.
+    /// The point at which the next page starts, which can be packed into one number.
     private enum Bookmark {
-        /// A document of a block of the volume that has a row; the two make one number, since a block has a row's worth.
+        /// A document in a volume's block.
+        ///
+        /// `row` identifies both the volume and the block: the volume's first row plus the block's number.
         case archive(row: UInt64, document: Int)
-        /// From a row on, while the volumes end where this stamp says.
+        /// A journal row in the database; `stamp` detects volumes that are sealed while the client is paging.
         case database(key: UInt64, stamp: UInt64)
 
         static let archiveBit: UInt64 = 1 << 63
@@ -51,7 +53,7 @@ extension TableLister {
                 return (found, next.number)
             }
         case .database(let key, let stamp):
-            // What was sealed since may be before the bookmark or behind it.
+            // If a newly sealed volume includes the bookmark's row, continuing could skip or repeat documents.
             guard stamp == Bookmark.stamp(sealed) || key > sealed else {
                 throw LedgerQueryError.malformed(
                     field: "page_token",
@@ -66,7 +68,7 @@ extension TableLister {
         )
     }
 
-    /// A volume's n-th block is named by its n-th row.
+    /// Returns a page of documents from volumes; a volume's n-th block is addressed by its n-th row.
     private func archived(
         _ section: VolumeFormat.Section,
         from row: UInt64,
@@ -89,7 +91,7 @@ extension TableLister {
         return (page.rows, .archive(row: row, document: 0))
     }
 
-    /// Those that rows of the database have made, but for what a volume has.
+    /// Returns a page of the documents that rows in the database created, except those that a volume lists.
     private func stored(
         _ section: VolumeFormat.Section,
         from first: UInt64,
@@ -98,7 +100,7 @@ extension TableLister {
         _ header: LedgerHeader
     ) throws(DatabaseError) -> ([Document], UInt64?) {
         let last = header.journalSequence
-        // Up to the cut there are few rows, however far apart.
+        // Only rows after the cut count against the scan limit, because few rows remain before it.
         let end = min(
             max(first, try reader.rows.cut().sequence + 1) + Self.scannedRowsMax,
             last + 1
@@ -129,7 +131,7 @@ extension TableLister {
         return (page.rows, end <= last ? end : nil)
     }
 
-    /// Whether it ends in the last volume, whose rows are still being cut out.
+    /// Whether a sealed volume already lists the document, although its rows have not been cut from the database yet.
     private func isSealed(
         _ now: NewestDocument,
         through sealed: UInt64

@@ -8,7 +8,7 @@ package struct TableLister {
 
     package init(_ reader: DatabaseReader) { self.reader = reader }
 
-    /// A page of a table, and the position that it is as of.
+    /// Returns a page of a table, and the log position at which it was read.
     package func list(
         _ table: LedgerTable,
         pageSize: Int,
@@ -59,7 +59,7 @@ package struct TableLister {
         }
     }
 
-    /// When the agents of some locations were last heard of.
+    /// Returns the time at which the agent of each of these locations was last seen.
     private func agentsSeen(
         _ locations: [Location]
     ) throws(DatabaseError) -> [LocationID: LogTime] {

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerDatabase
 
-/// The rows of a page: as many as were asked for, and fewer where no answer could carry them.
+/// Collects the rows of a page, up to the requested count and the maximum size of a response.
 struct PageRows<Row: LongRow> {
     private(set) var rows: [Row] = []
     private let limit: Int
@@ -20,9 +20,9 @@ struct PageRows<Row: LongRow> {
     }
 }
 
-/// A row of which a page's worth may be very long.
+/// A row that can be so large that a full page might exceed the maximum size of a response.
 protocol LongRow {
-    /// Rather more than it takes in an answer.
+    /// A generous estimate of the row's size in a response.
     var answerBytes: Int { get }
 }
 

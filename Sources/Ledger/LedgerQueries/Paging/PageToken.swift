@@ -1,22 +1,23 @@
 import CChecksum
 import Ledger
 
-/// Where the next page begins, as a text that means nothing to whoever keeps it.
+/// An opaque token that tells the server where the next page of a query begins.
 ///
+/// It is these bytes in base64url:
 /// ```
 /// 1      version
-/// 8      fingerprint of the question, so that a token is not used with another one
-/// n      the place, in the terms of whoever made the token
-/// 4      CRC-32C of all that
+/// 8      the query's fingerprint, so that the token can't be used with another query
+/// n      the cursor, whose format depends on the query
+/// 4      CRC-32C of the preceding bytes
 /// ```
-/// in the letters of base64url. It holds no secret; the checksum is for texts that were cut off or mistyped.
+/// A token contains no secret; the checksum only detects truncated or mistyped tokens.
 package struct PageToken: Equatable {
-    /// What is wrong with a token, for people.
+    /// The reason why a token is invalid, in words for the client.
     package struct Flaw: Error, Equatable {
         package var reason: String
     }
 
-    /// Longer texts are not even looked at.
+    /// The maximum length of a token; longer text is rejected without being decoded.
     static let lengthMax = 512
     private static let version: UInt8 = 1
     private static let headBytes = 9
@@ -30,7 +31,7 @@ package struct PageToken: Equatable {
         self.cursor = cursor
     }
 
-    /// The token that a text is, if it belongs to the question with this fingerprint.
+    /// Parses a token, and throws unless it belongs to the query with this fingerprint.
     package init(_ text: String, fingerprint: UInt64) throws(Flaw) {
         guard text.utf8.count <= Self.lengthMax, let bytes = Base64URL.decode(text),
             bytes.count >= Self.headBytes + Self.checksumBytes
@@ -63,7 +64,7 @@ package struct PageToken: Equatable {
 }
 
 extension PageToken {
-    /// A token whose place is a number.
+    /// Creates a token whose cursor is a number.
     init(fingerprint: UInt64, number: UInt64) {
         self.init(
             fingerprint: fingerprint,
@@ -102,7 +103,7 @@ package struct QueryFingerprint: Hashable {
 
     var count: Int { bytes.count }
 
-    /// `kind` keeps the questions of one kind apart from those of another.
+    /// Starts a fingerprint; `kind` distinguishes different types of query with the same parameters.
     package init(kind: UInt8) { bytes = [kind] }
 
     package mutating func add(_ text: String) {
@@ -119,7 +120,7 @@ package struct QueryFingerprint: Hashable {
         if let number { add(number) }
     }
 
-    /// Two checksums over the bytes, one of them behind a byte more.
+    /// The 64-bit hash, made of a CRC-32C of the bytes and a second one of the reversed bytes.
     package var value: UInt64 {
         let first = bytes.withUnsafeBytes { estoque_crc32c(0, $0.baseAddress, $0.count) }
         let second = ([0xA5] + bytes.reversed()).withUnsafeBytes {

@@ -1,15 +1,15 @@
 import Ledger
 
-/// A number for each `name:value` that some item has, and the texts of those that people can choose from.
+/// Assigns a number to each distinct `name:value` attribute, and stores the text of those that can be facets.
 struct AttributeNumbers {
-    /// Characters of a value that is offered.
+    /// The maximum number of characters of a value that is offered as a facet.
     private static let lengthMax = 60
-    /// Values of an attribute that is offered.
+    /// The maximum number of distinct values that an attribute may have to be offered as a facet.
     private static let choicesMax = 100
     private static let namesMax = 64
     private static let notOffered: Int32 = -1
 
-    /// By a hash of 64 bits with this process's secret seed: descriptions would else be here whole.
+    /// The numbers, keyed by a randomly seeded 64-bit hash so that long values such as descriptions aren't stored.
     private var numbers: [Int: UInt32] = [:]
     private var nameNumbers: [[UInt8]: Int32] = [:]
     private var names = Runs<UInt8>()
@@ -18,10 +18,10 @@ struct AttributeNumbers {
 
     var count: Int { nameOfNumber.count }
 
-    /// Nil where no item has that `name:value`.
+    /// Returns the number of a `name:value` attribute, or nil if no item has it.
     func number(of text: String) -> UInt32? { numbers[Self.hash(Array(text.utf8))] }
 
-    /// The number of a `name:value` whose name has so many bytes.
+    /// Returns the number of a `name:value` attribute, assigning one if it is new; the name is `nameBytes` long.
     mutating func add(_ text: [UInt8], nameBytes: Int) -> UInt32 {
         let hash = Self.hash(text)
         if let known = numbers[hash] { return known }
@@ -36,7 +36,7 @@ struct AttributeNumbers {
         return UInt32(number)
     }
 
-    /// Of the numbers that are marked, those of attributes with few and short values, by name and value.
+    /// Returns the marked attributes that qualify as facets, having few and short values, sorted by name and value.
     func choices(among isMarked: [Bool]) -> [UInt32] {
         var byName = [[Int]](repeating: [], count: nameNumbers.count)
         for number in isMarked.indices where isMarked[number] {

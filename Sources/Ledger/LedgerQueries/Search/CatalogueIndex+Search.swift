@@ -1,5 +1,7 @@
 extension CatalogueIndex {
-    /// The page behind an item, 0 for none, among `candidates`: those that the question's texts find, in their order.
+    /// Filters and sorts `candidates`, and returns the page after the item with key `after`, or the first page for 0.
+    ///
+    /// `candidates` are the keys that match the query's text and SKU prefix, in ascending order.
     func find(_ query: ItemSearch, among candidates: [Int], after: Int) -> SearchResult {
         let found = fitting(query, among: candidates)
         return SearchResult(
@@ -42,14 +44,14 @@ extension CatalogueIndex {
         }
     }
 
-    /// Sorts only those that may still be among the first.
+    /// Returns the first `count` items that follow `after` in this order, without sorting all of `found`.
     private func first(
         _ count: Int,
         of found: [Int],
         after: Int,
         by precedes: (Int, Int) -> Bool
     ) -> [Int] {
-        // The token may be of a node that is further.
+        // The token may come from a node that is ahead, and name an item that this index doesn't have yet.
         guard after < rows.count else { return [] }
         var best: [Int] = []
         var bound: Int?

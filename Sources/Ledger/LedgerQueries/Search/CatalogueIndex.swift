@@ -2,31 +2,31 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// What filters, orders and facets need of all items, in one reader's memory and as of its read transaction.
+/// One reader's in-memory copy of the item data that filters, sorting and facets need.
 ///
-/// Those look at every item that is found, which takes SQLite a microsecond or more and this some nanoseconds.
+/// Those operations examine every matching item, which takes nanoseconds here and at least a microsecond in SQLite.
 final class CatalogueIndex {
     struct Row {
         var price: Int64 = 0
-        /// Its letters as a number; the greatest where there is no price.
+        /// The currency code packed into a number, or the maximum value if the item has no price.
         var currency = UInt32.max
         var isActive = false
     }
 
-    /// Of all items, in their order; the other arrays are by key.
+    /// The keys of all items in ascending order; the other arrays are indexed by key.
     private(set) var keys: [Int] = []
     private(set) var rows: [Row] = []
-    /// As they are sorted by.
+    /// Each item's title, folded to lower case without accents for sorting.
     private(set) var titles = Runs<UInt8>()
     private(set) var attributes = Runs<UInt32>()
     private(set) var numbers = AttributeNumbers()
-    /// What was found since the last edit.
+    /// The results of searches since the last edit of any item.
     var cache = SearchResultCache()
     private var position: Position
     private let itemRows: Statement
     private let attributeRows: Statement
 
-    /// Reads all items; `position` is that of the read transaction under way.
+    /// Loads all items; `position` is that of the current read transaction.
     init(_ reader: DatabaseReader, at position: Position) throws(DatabaseError) {
         self.position = position
         itemRows = try reader.prepare(
@@ -41,10 +41,10 @@ final class CatalogueIndex {
         try read(0...Int.max)
     }
 
-    /// Nothing is ever taken out, so one that edits have filled is better read anew.
+    /// Whether edits have left so much unused data in the index that it should be rebuilt.
     var needsRebuild: Bool { titles.isMostlyWasted || attributes.isMostlyWasted }
 
-    /// Reads the items that were edited on the way to the read transaction under way.
+    /// Reloads the items that were edited between the index's last position and `position`.
     func advance(to position: Position, by edits: ItemEdits) throws(DatabaseError) {
         guard position != self.position else { return }
         let edited = edits.keys(after: self.position)
@@ -68,7 +68,7 @@ final class CatalogueIndex {
             let key = Int(itemRows.integer(0))
             try readItem(key, through: &text)
             run.removeAll(keepingCapacity: true)
-            // Damage may leave attributes without their item.
+            // A damaged database may contain attributes without an item, so skip those.
             while hasAttribute, attributeRows.integer(0) <= key {
                 if attributeRows.integer(0) == key { run.append(try readAttribute(through: &text)) }
                 hasAttribute = try attributeRows.step()
@@ -77,7 +77,7 @@ final class CatalogueIndex {
         }
     }
 
-    /// `text` is room to work in.
+    /// Copies the current row of `itemRows` into the index; `text` is a reusable scratch buffer.
     private func readItem(_ key: Int, through text: inout [UInt8]) throws(DatabaseError) {
         if key >= rows.count { keys.append(key) }
         rows.lengthen(through: key, with: Row())

@@ -1,37 +1,37 @@
 package import Ledger
 
-/// A question for items of the catalogue.
+/// A query for one page of catalogue items.
 package struct ItemSearch: Equatable, Sendable {
-    /// The greatest page that can be asked for.
+    /// The largest page size that a client may request.
     package static let pageSizeMax = 1_000
-    /// UTF-8 bytes of the text.
+    /// The maximum length of the search text, in UTF-8 bytes.
     package static let textBytesMax = 256
-    /// Words of the text.
+    /// The maximum number of words in the search text.
     package static let wordsMax = 16
     package static let attributesMax = 16
 
-    /// Items that are equal in it come as they were created; those without a price after all with one.
+    /// The order of the results; ties are in creation order, and items without a price come last when sorting by price.
     package enum Sort: String, CaseIterable, Sendable {
         case oldest, newest, title, price
         case priceDescending = "price_descending"
     }
 
-    /// Words that are all in the title; the last one may be the beginning of one.
+    /// The words that a title must all contain, or nil to match any title.
     ///
-    /// Case and accents don't matter. Nil: any title.
+    /// The last word may be a prefix, and case and accents are ignored.
     package var text: String?
-    /// What the SKU begins with; nil or empty: any.
+    /// The prefix that SKUs must have; nil or an empty string matches every SKU.
     package var skuPrefix: String?
     package var includesArchived: Bool
-    /// 1 to ``pageSizeMax``.
+    /// The maximum number of items per page, from 1 to ``pageSizeMax``.
     package var pageSize: Int
-    /// What the page before gave; nil for the first.
+    /// The token from the previous page, or nil for the first page.
     package var pageToken: String?
-    /// The text finds singulars, plurals and beginnings of SKUs too; and, if nothing else, what is a letter off.
+    /// Whether the text also matches singular and plural forms and SKU prefixes, and as a last resort one-letter typos.
     package var isForgiving = false
-    /// Each is `name:value`; an item has them all.
+    /// The attributes that an item must all have, each written as `name:value`.
     package var attributes: [String] = []
-    /// Nil: by SKU where only a prefix is asked for, else the oldest first.
+    /// The order of the results; the default is by SKU for a search by prefix alone, and otherwise oldest first.
     package var sort: Sort?
     package var wantsFacets = false
 
@@ -49,10 +49,10 @@ package struct ItemSearch: Equatable, Sendable {
         self.pageToken = pageToken
     }
 
-    /// What a page token is bound to: everything but the page's size.
+    /// A hash of the parameters that select and order items, which binds a page token to this search.
     var fingerprint: UInt64 { selection.value }
 
-    /// All that decides what the page behind an item is.
+    /// Returns the cache key for this search's page after the item `key`.
     func cacheKey(after key: Int) -> QueryFingerprint {
         var cacheKey = selection
         cacheKey.add("\(key) \(pageSize) \(wantsFacets)")
@@ -72,7 +72,7 @@ package struct ItemSearch: Equatable, Sendable {
 
     var isRefined: Bool { isForgiving || sort != nil || !attributes.isEmpty }
 
-    /// The reader that answers it keeps an index of all items from then on.
+    /// Whether the search needs a ``CatalogueIndex``, which its reader then keeps in memory.
     package var needsIndex: Bool { isRefined || wantsFacets }
 
     func words() throws(LedgerQueryError) -> [String] {
@@ -85,7 +85,7 @@ package struct ItemSearch: Equatable, Sendable {
                 reason: "must have at most \(Self.textBytesMax) bytes, none of control"
             )
         }
-        // What has no letter or digit isn't in the index.
+        // Drop words without a letter or digit, because the full-text index doesn't contain them.
         let words = text.split(separator: " ").filter { word in
             word.unicodeScalars.contains {
                 $0.properties.isAlphabetic || $0.properties.numericType != nil
@@ -97,15 +97,15 @@ package struct ItemSearch: Equatable, Sendable {
         return words.map(String.init)
     }
 
-    /// What is behind every SKU with the prefix: no SKU has this letter.
+    /// Returns an upper bound for all SKUs with this prefix, by appending a character that no SKU contains.
     static func end(ofPrefix prefix: String) -> String { prefix + "\u{10FFFF}" }
 }
 
 /// A page of items.
 package struct ItemPage: Equatable, Sendable {
     package var items: [Item]
-    /// Nil when there is nothing behind this page.
+    /// The token for the next page, or nil if this is the last page.
     package var nextPageToken: String?
-    /// The attributes to choose from among all that was found, by name and value; nil unless asked for.
+    /// The attribute values by which all results can be filtered further, or nil unless facets were requested.
     package var facets: [Attribute]?
 }

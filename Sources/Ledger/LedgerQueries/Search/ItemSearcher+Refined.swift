@@ -2,7 +2,7 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// Searches that a ``CatalogueIndex`` answers, within a read transaction at `position`.
+/// The searches that use a ``CatalogueIndex``; call them within a read transaction at `position`.
 extension ItemSearcher {
     func refinedPage(
         _ query: ItemSearch,
@@ -27,7 +27,7 @@ extension ItemSearcher {
         return result
     }
 
-    /// The facets of a search whose page comes from elsewhere.
+    /// Returns only the facets of a search, for when SQLite supplies the page of items.
     func facets(
         _ query: ItemSearch,
         _ words: [String],
@@ -48,7 +48,7 @@ extension ItemSearcher {
         if let cached = index.cache[fingerprint] {
             result = cached
         } else {
-            // Damage may leave a title without its item.
+            // A damaged full-text index may return the key of an item that doesn't exist.
             let candidates =
                 try candidates(query, words)?.filter(index.rows.indices.contains) ?? index.keys
             result = index.find(query, among: candidates, after: after)
@@ -59,7 +59,7 @@ extension ItemSearcher {
 
     /// Returns the reader's index, brought up to date or rebuilt.
     private func catalogueIndex(at position: Position) throws(DatabaseError) -> CatalogueIndex {
-        // The index is detached while it changes, so that one that an error leaves half updated is dropped.
+        // Detach the index while updating it, so that an error drops it instead of leaving it half updated.
         var cached = reader.searchIndex.take() as? CatalogueIndex
         if cached?.needsRebuild == true { cached = nil }
         try cached?.advance(to: position, by: reader.itemEdits)
@@ -68,7 +68,7 @@ extension ItemSearcher {
         return index
     }
 
-    /// The keys of what the words and the beginning of the SKU find, in their order; nil where neither is asked for.
+    /// Returns the sorted keys of the items that match the words and the SKU prefix, or nil if the query has neither.
     private func candidates(_ query: ItemSearch, _ words: [String]) throws(DatabaseError) -> [Int]?
     {
         var bySKU: [Int]?
@@ -93,7 +93,7 @@ extension ItemSearcher {
         return try statement.integers()
     }
 
-    /// Each key once; one letter may begin all SKUs, which are slow to sort.
+    /// Sorts and deduplicates keys with a bitmap, because a short prefix can match every item.
     private static func ordered(_ keys: [Int]) -> [Int] {
         var isThere = [Bool](repeating: false, count: (keys.max() ?? 0) + 1)
         for key in keys { isThere[key] = true }
@@ -102,7 +102,7 @@ extension ItemSearcher {
 }
 
 extension Statement {
-    /// The first column of all rows.
+    /// Runs the statement, and returns the first column of every row.
     fileprivate func integers() throws(DatabaseError) -> [Int] {
         var found: [Int] = []
         while try step() { found.append(Int(integer(0))) }

@@ -12,14 +12,14 @@ package struct ItemSearcher {
 
     package init(_ reader: DatabaseReader) { self.reader = reader }
 
-    /// A page of items, and the position that it is as of.
+    /// Returns a page of matching items, and the log position at which it was read.
     package func search(
         _ query: ItemSearch
     ) throws(LedgerQueryError) -> (page: ItemPage, position: Position) {
         try LedgerQueryError.checkPageSize(query.pageSize, max: ItemSearch.pageSizeMax)
         let words = try query.words()
         let prefix = query.skuPrefix ?? ""
-        // A letter more, since a SKU can go on where it can't end: after a blank.
+        // Append a character before validating, because a prefix may end with a space but a SKU may not.
         guard prefix.isEmpty || SKU(prefix.utf8.count < 64 ? prefix + "-" : prefix) != nil else {
             throw .malformed(field: "sku_prefix", reason: "must be the beginning of a SKU")
         }
@@ -109,7 +109,7 @@ package struct ItemSearcher {
         return ItemPage(items: page.rows, nextPageToken: nil)
     }
 
-    /// The item in the columns 0 to 5, its key in column 6.
+    /// Reads an item from the statement's current row, which has the item in columns 0 to 5 and its key in column 6.
     private func item(_ statement: Statement) throws(DatabaseError) -> Item {
         let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
         return try reader.rows.item(key, in: statement)
@@ -123,7 +123,7 @@ extension ItemSearch {
 }
 
 extension Statement {
-    /// Binds the bounds of what begins with a prefix.
+    /// Binds the lower and upper bounds of the strings that start with `prefix` to two parameters.
     func bindPrefix(_ prefix: String, _ first: Int32, _ end: Int32) {
         bind(first, prefix)
         bind(end, ItemSearch.end(ofPrefix: prefix))

@@ -1,11 +1,11 @@
 import LedgerDatabase
 
-/// A short array for each number, all in one allocation.
+/// Stores a short array for each index, with all arrays sharing one allocation.
 struct Runs<Element: Equatable> {
     private(set) var elements: [Element] = []
-    /// Where each number's are.
+    /// The range of `elements` that holds each index's array.
     private(set) var ranges: [Range<Int>] = []
-    /// Elements that were replaced, and still take their room.
+    /// The number of replaced elements that still take up space.
     private(set) var wasted = 0
 
     mutating func set(_ run: [Element], at number: Int) {
@@ -28,7 +28,7 @@ extension Runs<UInt8> {
         String(decoding: elements[ranges[number]], as: UTF8.self)
     }
 
-    /// By their bytes, and equal ones by their numbers.
+    /// Compares the strings at two indices by their bytes, and breaks ties by index.
     func precedes(_ first: Int, _ second: Int) -> Bool {
         for (one, other) in zip(ranges[first], ranges[second])
         where elements[one] != elements[other] {

@@ -1,8 +1,8 @@
 /// The result of a search in a ``CatalogueIndex``.
 struct SearchResult {
-    /// Of a page's items, and of one more if there is a next page.
+    /// The keys of the page's items, plus one more if there is a next page.
     var keys: [Int]
-    /// See ``AttributeNumbers``.
+    /// The facets, as numbers from ``AttributeNumbers``.
     var facets: [UInt32]
 }
 
@@ -15,7 +15,7 @@ struct SearchResultCache {
 
     subscript(fingerprint: QueryFingerprint) -> SearchResult? { cache[fingerprint] }
 
-    /// A full memory begins anew: what is asked for often is back at once.
+    /// Caches a result, first clearing the whole cache if it is full; frequent searches are soon cached again.
     mutating func insert(_ result: SearchResult, for fingerprint: QueryFingerprint) {
         let more = 256 + 2 * fingerprint.count + 8 * (result.keys.count + result.facets.count)
         if bytes + more > Self.bytesMax { self = SearchResultCache() }

@@ -1,8 +1,8 @@
-/// What else a word of a search may stand for.
+/// Generates alternative spellings of a search word.
 ///
-/// Forms that are no words do no harm: the index doesn't have them.
+/// Some results are not real words, which is harmless because they match nothing in the index.
 enum Spelling {
-    /// Endings of singular and plural, in English and Portuguese.
+    /// Pairs of singular and plural endings in English and Portuguese.
     private static let endings = [
         ("", "s"), ("", "es"), ("y", "ies"), ("f", "ves"), ("fe", "ves"), ("m", "ns"), ("l", "is"),
         ("il", "is"), ("ao", "oes"), ("ao", "aes"),
@@ -15,12 +15,12 @@ enum Spelling {
         word.lowercased().map { plainLetters[$0] ?? $0 }
     }
 
-    /// Of the letters from U+00C0 on, whose first byte is 0xC3, by the rest of their second one.
+    /// The unaccented ASCII letter for each of U+00C0…U+00FF, indexed by the low six bits of its second UTF-8 byte.
     private static let plainBytes = (0xC0...0xFF).map { (letter: UInt8) in
         plainLetters[Character(Character(Unicode.Scalar(letter)).lowercased())]?.asciiValue
     }
 
-    /// A text as it is sorted: bytes alone would put Água after Zinco.
+    /// Appends the text in lower case without accents, for sorting; raw bytes would put Água after Zinco.
     static func fold(_ text: UnsafeRawBufferPointer, into folded: inout [UInt8]) {
         for byte in text {
             if folded.last == 0xC3, let plain = plainBytes[Int(byte & 0x3F)] {
@@ -32,7 +32,7 @@ enum Spelling {
         }
     }
 
-    /// Its singulars and plurals.
+    /// Returns the possible singular and plural forms of a word.
     static func numbers(of word: String) -> [String] {
         let word = String(folded(word))
         guard word.count >= 3 else { return [] }
@@ -42,7 +42,9 @@ enum Spelling {
             .filter { $0.count >= 3 }
     }
 
-    /// With a letter more, less, changed or swapped; short words and numbers would become other things.
+    /// Returns the word's variants with one letter added, removed, replaced or swapped.
+    ///
+    /// Short words and words with digits get none, because their variants would mean something else.
     static func neighbours(of word: String) -> [String] {
         let letters = folded(word)
         guard (4...20).contains(letters.count), letters.allSatisfy(\.isLetter) else { return [] }

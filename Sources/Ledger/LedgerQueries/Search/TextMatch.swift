@@ -1,17 +1,17 @@
 import LedgerDatabase
 import SQLiteSupport
 
-/// What the words of a search stand for.
+/// The full-text query and the SKU prefixes into which a search's words expand.
 struct TextMatch {
-    /// For the index of titles.
+    /// The FTS5 `MATCH` expression for the index of titles.
     let expression: String
-    /// Beginnings of SKUs, whose items are found besides.
+    /// The SKU prefixes whose items match in addition to those found by title.
     private(set) var prefixes: [String] = []
 
-    /// Each costs some hundred looks into the index.
+    /// The maximum number of misspelt words to correct; each costs a few hundred index lookups.
     private static let misspeltMax = 3
 
-    /// There is at least one word.
+    /// Expands the words of a search, of which there must be at least one.
     init(_ words: [String], isForgiving: Bool, in reader: DatabaseReader) throws(DatabaseError) {
         var terms = words.map(Self.quoted)
         terms[terms.count - 1] += " *"
@@ -27,7 +27,7 @@ struct TextMatch {
         expression = terms.joined(separator: " AND ")
     }
 
-    /// A word that some title has is taken as meant.
+    /// Adds one-letter variants to each term that matches no title; other terms are assumed to be spelt correctly.
     private static func correct(
         _ terms: inout [String],
         _ words: [String],
@@ -47,7 +47,7 @@ struct TextMatch {
         "(\(([term] + others.map(quoted)).joined(separator: " OR ")))"
     }
 
-    /// Quoted, nothing in a word is taken for the search engine's own language.
+    /// Quotes a word, so that FTS5 doesn't interpret any of it as query syntax.
     private static func quoted(_ word: String) -> String {
         "\"" + word.replacing("\"", with: "\"\"") + "\""
     }
