@@ -33,7 +33,7 @@ struct DatabaseBench {
             try reserve(words[2], numbers, skewed: true)
         case ("open", 0): try open(words[2])
         case ("verify", 0): try verify(words[2])
-        default: print("unknown: \(words.dropFirst())")
+        default: print("unknown arguments: \(words.dropFirst())")
         }
         print("peak memory \(peakMegabytes()) MB")
     }

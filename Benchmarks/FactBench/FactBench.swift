@@ -11,32 +11,43 @@ import NIOPosix
 @main
 struct FactBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Facts of many stores at once, beside other writes. See Benchmarks/run facts."
+        abstract:
+            "Submit the facts of many stores at once, while measuring other writes. See 'Benchmarks/run facts'."
     )
 
-    @Option(help: "gRPC addresses of the nodes, with commas between.")
+    @Option(help: "The nodes' gRPC addresses, separated by commas.")
     var node: String
-    @Option(help: "Stores that come back at once.")
+    @Option(help: "The number of stores that reconnect at once.")
     var stores = 20
-    @Option(help: "Facts, of all stores together.")
+    @Option(help: "The total number of facts across all stores.")
     var facts = 100_000
-    @Option(help: "Facts in a submission at most; 1 is a store that tells each sale as it is made.")
+    @Option(
+        help:
+            "The maximum number of facts in a submission. With 1, each sale is sent as it is made."
+    )
     var atOnce = LedgerLimits.factsMax
     @Option(
-        help: "Facts that all stores together make in a second. Without it they have all been made."
+        help:
+            "The facts per second that all stores create together (default: all facts exist from the start)."
     )
     var perSecond: Int?
-    @Option(help: "Items that they sell.")
+    @Option(help: "The number of items that the stores sell.")
     var skus = 1_000
-    @Option(help: "Other writes a second.")
+    @Option(help: "The number of other writes per second.")
     var rate = 500
-    @Option(help: "Seconds for which the other writes are first measured alone.")
+    @Option(help: "The seconds for which the other writes are first measured alone.")
     var seconds = 10
-    @Option(help: "Orders that were promised all of each item at each store: every fact oversells.")
+    @Option(
+        help:
+            "The number of orders that together reserve all stock of each level, so that every fact oversells."
+    )
     var orders = 0
-    @Option(help: "Holds on the last units of each item at each store, which facts take and end.")
+    @Option(
+        help:
+            "The number of holds on the last units of each level, which the facts cause to be released."
+    )
     var holds = 0
-    @Option(help: "Sales that are made elsewhere before the stores come back.")
+    @Option(help: "The number of sales made at another location before the stores reconnect.")
     var salesBefore = 0
 
     private static let stockEach: Quantity = 1_000_000
@@ -49,7 +60,7 @@ struct FactBench: AsyncParsableCommand {
             (1...LedgerLimits.factsMax).contains(atOnce), (1...1_000_000).contains(perSecond ?? 1),
             (0...1_000).contains(orders), (0...1_000_000).contains(salesBefore),
             (0...10_000).contains(holds)
-        else { throw ValidationError("a number is out of bounds") }
+        else { throw ValidationError("a number is out of range") }
         guard holds == 0 || orders > 0 else { throw ValidationError("--holds needs --orders") }
     }
 

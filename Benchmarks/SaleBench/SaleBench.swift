@@ -10,20 +10,26 @@ import LedgerClient
 @main
 struct SaleBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Sales by four callers, at a steady rate, or in bulk, for Benchmarks/run."
+        abstract:
+            "Measure sales by four clients, at a steady rate, or in bulk. Used by Benchmarks/run."
     )
 
-    @Option(help: "gRPC addresses of the nodes, with commas between; the first is asked.")
+    @Option(help: "The nodes' gRPC addresses, separated by commas. Requests go to the first.")
     var node: String
-    @Option(help: "Items that are stocked.")
+    @Option(help: "The number of items that are stocked.")
     var skus = 10
-    @Option(help: "For how long.")
+    @Option(help: "The duration in seconds.")
     var seconds = 3
-    @Option(help: "So many a second, with the p99 of each second, in place of four callers.")
+    @Option(
+        help:
+            "Sell at this rate per second instead of with four clients, and report each second's p99."
+    )
     var rate: Int?
-    @Flag(help: "With a rate: no longer than the standard input is open.")
+    @Flag(help: "With --rate: stop when standard input is closed.")
     var untilInputEnds = false
-    @Option(help: "So many in all, of five lines each and in batches, in place of four callers.")
+    @Option(
+        help: "Make this many sales of five lines each, in batches, instead of using four clients."
+    )
     var fill: Int?
 
     private static let place = LocationID(unchecked: "online")
@@ -32,7 +38,7 @@ struct SaleBench: AsyncParsableCommand {
         guard (5...100_000).contains(skus), (1...600).contains(seconds),
             (1...50_000).contains(rate ?? 1),
             (1...100_000_000).contains(fill ?? 1)
-        else { throw ValidationError("a number is out of bounds") }
+        else { throw ValidationError("a number is out of range") }
     }
 
     func run() async throws {

@@ -24,7 +24,7 @@ struct AllotmentUpkeepTests {
         }
         #expect(grants == 1)
         shop.submit(.receive(Receive(lines: [Shop.line(500)])))
-        #expect(shop.stock().usableAllotment < 100, "received goods don't stay the agent's alone")
+        #expect(shop.stock().usableAllotment < 100, "the excess of a delivery is given back")
         shop.expectAgreement()
     }
 

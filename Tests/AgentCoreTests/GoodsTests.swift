@@ -35,7 +35,7 @@ struct GoodsTests {
         shop.submit(.writeOff(WriteOff(lines: [Shop.line(2)], reason: reason)))
         #expect(
             shop.stock().usableAllotment == 3,
-            "what is written off had given its rights before"
+            "damaged units have already left the allotment"
         )
         #expect(shop.stock().onHand == 96)
         shop.submit(.adjust(Adjust(lines: [Shop.line(-20)], reason: reason)))
@@ -55,7 +55,7 @@ struct GoodsTests {
         }
         let mark = MarkUnavailable(lines: [Shop.line(-1)], reason: reason)
         guard case .exceedsUnavailable? = shop.submit(.markUnavailable(mark)).refusal else {
-            Issue.record("made fit")
+            Issue.record("more units were restored than were unavailable")
             return
         }
     }
@@ -82,7 +82,7 @@ struct GoodsTests {
         let line = CountLine(sku: Shop.tea, location: Shop.location, counted: 95, book: 0)
         let command = Command.count(Count(lines: [line]))
         #expect(shop.submit(command, countsAgainstBook: true).receipt?.lines.map(\.onHand) == [95])
-        #expect(shop.stock().usableAllotment == 3, "the two that are missing are the agent's")
+        #expect(shop.stock().usableAllotment == 3, "the two missing units reduce the allotment")
         let more = CountLine(sku: Shop.tea, location: Shop.location, counted: 99, book: 95)
         shop.submit(.count(Count(lines: [more])))
         #expect(shop.stock().usableAllotment == 7)
@@ -119,7 +119,7 @@ struct GoodsTests {
         #expect(shop.stock().usableAllotment == 6)
         #expect(shop.stock().unavailable == 1)
         guard case .exceedsSoldQuantity(let excess)? = shop.submit(back(2, .restock)).refusal else {
-            Issue.record("taken back twice")
+            Issue.record("the same units were returned twice")
             return
         }
         #expect(excess.map(\.available) == [1])
@@ -166,7 +166,10 @@ struct GoodsTests {
         #expect(shop.core.pickUps(limit: 9).map(\.id) == [id])
         shop.cut()
         #expect(shop.submit(.fulfill(Fulfill(reservation: id))).receipt != nil)
-        #expect(shop.stock().usableAllotment == 8, "a pick-up is promised to its customer already")
+        #expect(
+            shop.stock().usableAllotment == 8,
+            "a pick-up uses reserved units, not the allotment"
+        )
         #expect(shop.core.pickUps(limit: 9).first?.lines.map(\.open) == [0])
         #expect(shop.submit(.fulfill(Fulfill(reservation: id))).refusal != nil)
         let other = ReservationID(unchecked: "order-2")

@@ -21,7 +21,7 @@ struct IdentityTests {
         shop.restart()
         shop.settle()
         #expect(shop.sell(1) == .unavailable(.frozen(.oldCopy)))
-        #expect(shop.cluster.conflicts.isEmpty, "nothing was told that could be another chain")
+        #expect(shop.cluster.conflicts.isEmpty, "the old copy submitted no facts")
     }
 
     @Test("When two clones of a database have both sold, the second to connect freezes as forked")
@@ -38,7 +38,7 @@ struct IdentityTests {
         shop.reconnect()
         #expect(shop.core.head.frozen == .forked)
         #expect(shop.cluster.agent(Shop.location)?.lastSequence == first.fact(1)?.sequence)
-        #expect(shop.level().onHand == 98, "nothing of the clone was swallowed or booked")
+        #expect(shop.level().onHand == 98, "the clone's sale was not booked")
     }
 
     @Test("A connected clone freezes when the feed shows the other clone's facts")

@@ -21,7 +21,7 @@ struct MirrorTests {
         #expect(shop.stock().onHand == 97)
         shop.reconnect()
         #expect(shop.stock().onHand == 107)
-        #expect(pages(shop.madeCalls) == 6, "the feed goes on where it was")
+        #expect(pages(shop.madeCalls) == 6, "the feed resumes without a new download")
         shop.expectAgreement()
     }
 

@@ -37,7 +37,10 @@ struct OutboxTests {
             return
         }
         shop.handle([.answered(call: first.id, .applied(answer, credit: 3))])
-        #expect(submissions(shop.calls).count == 3, "six facts are under way, and three may be")
+        #expect(
+            submissions(shop.calls).count == 3,
+            "six facts are in flight, but the credit is three"
+        )
         shop.settle()
         shop.expectAgreement()
     }
@@ -113,7 +116,7 @@ struct OutboxTests {
         var pauses: [UInt64] = []
         for _ in 0..<14 {
             guard let call = shop.calls.first else {
-                Issue.record("nothing is tried")
+                Issue.record("the agent made no call")
                 return
             }
             shop.calls = []

@@ -192,7 +192,7 @@ struct SellingTests {
         #expect(first.receipt != nil)
         core.rows.commitsUntilFull = 0
         #expect(try sell(1, "second") == .unavailable(.diskFull("the disk")))
-        #expect(try sell(2, "first") == first, "what was told is told again")
+        #expect(try sell(2, "first") == first, "a retry gets the same answer")
         let stock = try core.stock(Shop.tea)
         #expect(stock?.onHand == 98)
         let status = try core.status()

@@ -91,7 +91,7 @@ struct WorldTests {
             await Task.yield()
         }
         let facts = world.devices.map(\.core.head.sequence)
-        #expect(facts.contains { $0 > 10 }, "a world in which nothing happens shows nothing")
+        #expect(facts.contains { $0 > 10 }, "the run must produce facts to be meaningful")
         world.isHealing = true
         world.run(steps: 400)
     }
@@ -124,7 +124,7 @@ extension World {
         for sku in Self.skus {
             let level = cluster.level(sku, device.location)
             guard let stock = stock(&device, sku) else {
-                Issue.record("no copy of \(sku)")
+                Issue.record("the mirror lacks \(sku)")
                 continue
             }
             #expect(stock.onHand == level.onHand)
@@ -166,7 +166,10 @@ extension World {
             guard case .done(let receipt) = answer, receipt.sequence > 0 else { continue }
             let isNew = sequences.insert(receipt.sequence).inserted
             #expect(isNew, "\(id) shares its fact with another request")
-            #expect(marks.contains(receipt.sequence), "\(id) was told and isn't in the ledger")
+            #expect(
+                marks.contains(receipt.sequence),
+                "\(id) has a receipt, but isn't in the ledger"
+            )
         }
     }
 

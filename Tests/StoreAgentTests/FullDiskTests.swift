@@ -56,7 +56,7 @@ struct FullDiskTests {
                 return true
             }
             let done = reported.values.count { if case .done = $0 { true } else { false } } + 1
-            try await eventually("all of it is told, once") {
+            try await eventually("the outbox is empty") {
                 guard await cluster.factCount >= UInt64(done) else { return false }
                 return try await service.status().head.outboxDepth == 0
             }

@@ -134,7 +134,7 @@ struct RowsTests {
         let other = #expect(throws: DatabaseError.self) {
             _ = try Self.open(folder, location: LocationID(unchecked: "other"))
         }
-        #expect(other?.message.contains("is of shop, not of other") == true)
+        #expect(other?.message.contains("belongs to store shop, not to other") == true)
         #expect(other?.code == .unrecognizedFile)
 
         let foreign = Folder()
@@ -146,7 +146,11 @@ struct RowsTests {
         try Connection(path: folder.file(), mode: .write, busyMilliseconds: 0)
             .execute("PRAGMA user_version = 2")
         let version = #expect(throws: DatabaseError.self) { _ = try Self.open(folder) }
-        #expect(version?.message.contains("has schema 2; this program knows 1") == true)
+        #expect(
+            version?.message.contains(
+                "has schema version 2, but this release supports only version 1"
+            ) == true
+        )
     }
 
     @Test("A damaged agent database is refused as corrupt")
@@ -182,7 +186,7 @@ struct RowsTests {
             try rows.commit(writes)
         }
         let hole = #expect(throws: DatabaseError.self) { _ = try Self.open(folder) }
-        #expect(hole?.message.contains("is not what its head says") == true)
+        #expect(hole?.message.contains("does not match its head record") == true)
     }
 
     @Test("An agent's database can't be opened while another connection has it open")

@@ -46,7 +46,7 @@ struct ServiceTests {
                 }
             )
             #expect(sequences.count == 200)
-            try await eventually("told") { await cluster.level.onHand == 800 }
+            try await eventually("synced") { await cluster.level.onHand == 800 }
             try await eventually("acknowledged") {
                 try await service.status().head.outboxDepth == 0
             }
@@ -68,7 +68,7 @@ struct ServiceTests {
             let first = await cluster.lastWaiter
             await cluster.clog()
             _ = try await sell(1, "a", service)
-            try await eventually("it follows anew") { await cluster.lastWaiter > first }
+            try await eventually("a new feed starts") { await cluster.lastWaiter > first }
             try await eventually("the first has ended") { await cluster.openFeeds == 1 }
         }
     }
@@ -86,7 +86,7 @@ struct ServiceTests {
             try await eventually("cut off") { try await service.status().isCutOff }
             first = try await sell(2, "a", service)
             guard case .refused(.insufficientStock) = try await sell(500, "b", service) else {
-                Issue.record("sold what it has no right to")
+                Issue.record("the agent sold beyond its allotment")
                 return
             }
             #expect(try await service.stock(TestClusterConnection.tea)?.onHand == 998)
@@ -96,7 +96,7 @@ struct ServiceTests {
         try await with(folder, cluster) { service in
             #expect(try await sell(2, "a", service) == first)
             await cluster.set(isReachable: true)
-            try await eventually("told") { await cluster.level.onHand == 998 }
+            try await eventually("synced") { await cluster.level.onHand == 998 }
         }
         #expect(await cluster.factCount == 1)
         #expect(await cluster.violations.isEmpty)
@@ -167,7 +167,7 @@ struct ServiceTests {
                 lines: [ReturnLine(sku: tea, soldAt: TestClusterConnection.location, quantity: 1)]
             )
             #expect(isDone(try await service.returnGoods(back, id: id("10"))))
-            try await eventually("told") { await cluster.level.onHand == 991 }
+            try await eventually("synced") { await cluster.level.onHand == 991 }
         }
         #expect(await cluster.violations.isEmpty)
     }

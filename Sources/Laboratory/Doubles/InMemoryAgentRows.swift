@@ -100,7 +100,7 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
             facts[index] = row
         } else {
             let isNext = facts.last.map { $0.sequence + 1 == row.sequence } ?? true
-            precondition(isNext, "the chain has no gaps")
+            precondition(isNext, "facts must be appended without gaps")
             facts.append(row)
         }
         guard let till = row.till else { return }

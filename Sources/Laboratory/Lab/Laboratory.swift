@@ -6,7 +6,7 @@ import CLI
 struct Laboratory: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "estoque",
-        abstract: "The laboratory of Estoque.",
+        abstract: "Estoque's demo, benchmark and simulator.",
         version: Estoque.configuration.version,
         subcommands: [
             DemoCommand.self, BenchCommand.self, SimulateCommand.self, ReplayCommand.self,

@@ -72,7 +72,7 @@ struct Device {
                 clock: clock
             )
         } catch {
-            fatalError("nobody dies before the first commit")
+            fatalError("no crash is armed before the first commit")
         }
     }
 
@@ -132,7 +132,7 @@ struct Device {
     private mutating func note(_ answer: TillAnswer, to request: TillRequest) {
         if case .unavailable = answer { return }
         if let before = reported[request.id], before != answer {
-            faults.append("\(request.id) was told \(before), then \(answer)")
+            faults.append("\(request.id) was answered \(before), then \(answer)")
         }
         reported[request.id] = answer
         if case .done(let receipt) = answer, receipt.sale != nil { lastSale = receipt }

@@ -133,7 +133,7 @@ struct Shop {
                 return
             }
         }
-        Issue.record("never quiet")
+        Issue.record("messages are still in flight after 200 rounds")
     }
 
     /// Checks that an idle agent doesn't keep requesting immediate ticks.
@@ -142,7 +142,7 @@ struct Shop {
             guard let wake = wakeAt, wake <= clock.steady else { return }
             handle([.tick])
         }
-        Issue.record("it never rests")
+        Issue.record("the agent keeps requesting immediate ticks")
     }
 
     /// Delivers the new feed rows to the agent, and returns false if there are none.
@@ -255,7 +255,7 @@ struct Shop {
     // MARK: Inspection
 
     mutating func stock(_ sku: SKU = Self.tea) -> AgentStock {
-        guard let stock = core.stock(sku) else { fatalError("\(sku) is in the copy") }
+        guard let stock = core.stock(sku) else { fatalError("\(sku) is not in the mirror") }
         return stock
     }
 

@@ -58,7 +58,7 @@ import Testing
         Issue.record(
             """
             step \(failure.step), \(failure.time) s: \(failure.violation)
-            to see it again: estoque simulate --agents --seed \(seed) --trace
+            to reproduce it: estoque simulate --agents --seed \(seed) --trace
             \(failure.trace.suffix(40).joined(separator: "\n"))
             """
         )

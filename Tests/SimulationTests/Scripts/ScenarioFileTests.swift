@@ -18,7 +18,7 @@ import Testing
         let script = try Script.read(file: file, ScenarioFiles.content(of: file)).get()
         let run = runScript(script)
         #expect(run.tally.failures == 0, "\(run.printed.joined(separator: "\n"))")
-        #expect(run.tally.expectations > 0, "a script that expects nothing shows nothing")
+        #expect(run.tally.expectations > 0, "a script must have an expectation")
         try compare(run.shown, with: url.deletingPathExtension().appendingPathExtension("golden"))
     }
 

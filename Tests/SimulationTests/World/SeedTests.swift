@@ -82,7 +82,7 @@ import Testing
         Issue.record(
             """
             step \(failure.step), \(failure.time) s: \(failure.violation)
-            to see it again: estoque simulate \(words) --trace
+            to reproduce it: estoque simulate \(words) --trace
             \(failure.trace.suffix(60).joined(separator: "\n"))
             """
         )

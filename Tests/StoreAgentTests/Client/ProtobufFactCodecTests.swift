@@ -65,7 +65,7 @@ struct ProtobufFactCodecTests {
         #expect(encoded.kind == UInt32(command.kind.rawValue))
         #expect(codec.decode(encoded, at: Self.shop) == fact)
         let later = codec.encode(fact, occurredAt: LogTime(microseconds: 78))
-        #expect(later.bytes != encoded.bytes, "a clone's fact is told from its original's")
+        #expect(later.bytes != encoded.bytes, "the time distinguishes a clone's fact")
         var other = encoded
         other.version += 1
         #expect(codec.decode(other, at: Self.shop) == nil)

@@ -7,7 +7,7 @@ struct AnswerCheck {
             if !request.differing.isEmpty {
                 return HistoryFault(
                     .answerChanged,
-                    "request \(request.id) was answered in different ways: "
+                    "request \(request.id) got different answers: "
                         + indexed.summary(for: request.calls),
                     calls: request.calls
                 )
@@ -15,7 +15,7 @@ struct AnswerCheck {
             guard request.firsts.count > 1 else { return nil }
             return HistoryFault(
                 .answerChanged,
-                "request \(request.id) was applied for the first time more than once: "
+                "request \(request.id) was applied more than once: "
                     + indexed.summary(for: request.firsts),
                 calls: request.firsts
             )

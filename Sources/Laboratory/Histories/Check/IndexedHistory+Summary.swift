@@ -44,7 +44,7 @@ extension ReadPromise {
         switch self {
         case .stale: "stale"
         case .bounded(let staleness): "at most \(staleness) ns old"
-        case .session(let position): "session, from \(position.rawValue) on"
+        case .session(let position): "session, including position \(position.rawValue)"
         case .linearizable: "linearizable"
         }
     }
@@ -56,7 +56,7 @@ extension CallOutcome {
         case .answered(let answer): answer.summary
         case .read(let report):
             "\(report.value.summary) at \(report.position.map { "\($0.rawValue)" } ?? "?"), "
-                + (report.claimedStaleness.map { "at most \($0) ns old" } ?? "of unknown age")
+                + (report.claimedStaleness.map { "at most \($0) ns old" } ?? "staleness unknown")
         case .notApplied: "not applied"
         case .unknown: "unknown"
         }

@@ -92,11 +92,14 @@ struct PositionCheck {
         let calls = [missing.call, demand.call]
         let staleness = demand.begin.nanoseconds - demand.since.nanoseconds
         let promise =
-            staleness == 0 ? "before it began" : "more than \(staleness) ns before it began"
+            staleness == 0
+            ? "before the call began" : "more than \(staleness) ns before the call began"
         return HistoryFault(
             demand.kind,
-            "position \(missing.position.rawValue) was seen \(promise), and yet it is at "
-                + "\(demand.position.rawValue): " + indexed.summary(for: calls),
+            """
+            position \(missing.position.rawValue) was seen \(promise), but the call's position is \
+            \(demand.position.rawValue): \(indexed.summary(for: calls))
+            """,
             calls: calls
         )
     }
@@ -168,14 +171,14 @@ struct PositionCheck {
             where read.report.position.map { $0 < minPosition } ?? false:
                 HistoryFault(
                     .sessionBehind,
-                    "position \(minPosition.rawValue) was to be included: "
+                    "the read had to include position \(minPosition.rawValue): "
                         + indexed.summary(for: [read.call]),
                     calls: [read.call]
                 )
             case .bounded where read.report.position != nil && read.report.claimedStaleness == nil:
                 HistoryFault(
                     .staleness,
-                    "an age was asked for and none was claimed: "
+                    "a bounded read reported no staleness bound: "
                         + indexed.summary(for: [read.call]),
                     calls: [read.call]
                 )

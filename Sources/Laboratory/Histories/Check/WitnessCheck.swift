@@ -5,6 +5,7 @@ import Ledger
 /// The positions define one order, the witness, which is a linearization if the cluster is correct. The check is cheap
 /// and exact, and covers what the search can't, such as reads of any staleness. Unlike the search, it trusts the
 /// positions.
+///
 /// Clients don't see everything. If a command may have been applied without an answer, the part of the history that
 /// shares variables with it is skipped. Ticks can expire holds between two known entries. The check assumes such a tick
 /// where an answer requires one, and the log times and positions allow it.
@@ -125,7 +126,7 @@ struct WitnessCheck {
             }
         return HistoryFault(
             .witnessDiffers,
-            "in the order of positions this is \(expected ?? "refused, for its id is taken"): "
+            "replaying in position order gives \(expected ?? "a refusal of the reused id"): "
                 + indexed.summary(for: [observation.call]),
             calls: [observation.call]
         )

@@ -5,7 +5,7 @@ extension ModelState {
     /// Expires a hold, which releases all its open units.
     func expire(_ slot: Slot) {
         guard var held = reservations[slot.index], held.isHeld else {
-            preconditionFailure("only what is held expires")
+            preconditionFailure("only a hold can expire")
         }
         giveBack(held)
         held.reservation.state = .expired
@@ -111,7 +111,7 @@ extension ModelState {
         var lines: [ModelLine] = []
         for (line, level) in zip(expired.reservation.lines, expired.levels) where line.open > 0 {
             guard let place = places.first(where: { $0.level == level }) else {
-                preconditionFailure("every line that a reservation may have was prepared")
+                preconditionFailure("every level of the reservation must have been compiled")
             }
             lines.append(ModelLine(place: place, quantity: line.open))
         }

@@ -36,9 +36,9 @@ package struct HistoryRecorder: Sendable {
         at instant: HistoryInstant
     ) {
         let call = calls[id.rawValue]
-        precondition(call.returnedAt == nil, "a call ends once")
-        precondition(call.invokedAt <= instant, "a call ends after it began")
-        precondition(call.operation.fits(outcome), "a call is answered in kind")
+        precondition(call.returnedAt == nil, "a call can be completed only once")
+        precondition(call.invokedAt <= instant, "a call must end after it began")
+        precondition(call.operation.fits(outcome), "the outcome must suit the kind of call")
         calls[id.rawValue].outcome = outcome
         calls[id.rawValue].returnedAt = instant
     }

@@ -58,7 +58,8 @@ struct LinearizabilityCheck {
         let call = problem.operations[end.returning].call
         let why =
             kind == .undecided
-            ? "the search gave up; the longest order found" : "no order explains it; the longest"
+            ? "the search gave up; the longest order found"
+            : "no order explains the answers; the longest valid order"
         let state = replay(end.order).summary(
             for: problem.operations[end.returning].footprint,
             problem.variables
@@ -70,9 +71,11 @@ struct LinearizabilityCheck {
         let latest = placed.suffix(8).map { problem.operations[$0].call }
         return HistoryFault(
             kind,
-            "\(why) has \(placed.count) of \(end.total) operations and then, with \(state), "
-                + "must find a place for \(indexed.summary(for: [call])). The last of that order: "
-                + indexed.summary(for: latest),
+            """
+            \(why) has \(placed.count) of \(end.total) operations and reaches the state \(state), where it cannot \
+            place \(indexed.summary(for: [call])). The last operations of that order: \
+            \(indexed.summary(for: latest))
+            """,
             calls: [call]
         )
     }
@@ -87,7 +90,7 @@ struct LinearizabilityCheck {
                 case .operation(let index): configuration.execute(index, by: ever)
                 case .expiry(let slot): configuration.expire(slot, by: ever)
                 }
-            precondition(isDone, "what the search did can be done again")
+            precondition(isDone, "an order that the search found must be replayable")
         }
         return configuration.state
     }

@@ -5,6 +5,7 @@ import Ledger
 /// The search is depth first. It skips a configuration that it has reached before with the same operations linearized
 /// and the same state, because that one could not be completed. Operations that leave the state unchanged (reads and
 /// refusals) are linearized as soon as they match, without branching, since placing them later gains nothing.
+///
 /// The log's order is tried first. That is only a hint: a wrong hint costs time, and every other order that real time
 /// allows is tried too.
 final class LinearizabilitySearch {

@@ -5,6 +5,7 @@ import Ledger
 /// A hold with expiry E ends with the first entry whose log time is E or later. Log time rises from entry to entry,
 /// including ticks, which no client sees. So an operation with log time L sees the hold if L < E, and sees it expired
 /// if L ≥ E. A read has no log time, and may see the hold expired whenever nothing contradicts that.
+///
 /// One entry expires a bounded number of holds. If more were due at once, an operation may still see some of them.
 /// `isCertain` is false for those holds until the backlog must have been cleared.
 struct LogTimeFacts: Sendable {

@@ -100,7 +100,7 @@ extension OperationCompiler {
                 items.append(availability(report, at: location, interval, &footprint))
             }
             return .availability(items)
-        default: preconditionFailure("a call is answered in kind")
+        default: preconditionFailure("the result must suit the kind of read")
         }
     }
 

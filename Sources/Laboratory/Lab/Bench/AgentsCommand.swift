@@ -11,19 +11,19 @@ struct AgentsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "agents",
         abstract:
-            "Connect the agents of many stores, all in this process, until standard input ends.",
+            "Run the agents of many stores in this process, until standard input is closed.",
         discussion: """
-            It prints 'connected' once all are. For each line that it reads, every store takes in a unit of an item; \
-            it prints 'told' once the ledger has them all.
+            Prints 'connected' once all agents are connected. For each line of standard input, every store receives \
+            one unit of an item, and 'told' is printed once the ledger has all those facts.
 
             Example: estoque-lab agents --stores 1000 --node 127.0.0.1:7011,127.0.0.1:7012,127.0.0.1:7013
             """
     )
 
-    @Option(name: .long, help: "How many, 1 to 10000.")
+    @Option(name: .long, help: "The number of stores, from 1 to 10000.")
     var stores: Int
 
-    @Option(name: .long, help: "HOST:PORT,… for gRPC.")
+    @Option(name: .long, help: "The nodes' gRPC addresses, as HOST:PORT,…")
     var node: String
 
     @OptionGroup var certificates: CertificateOptions

@@ -57,15 +57,15 @@ struct BenchAudit: Sendable {
                 }
             }
         } catch {
-            result.problems.append("the levels can't be read: \(error)")
+            result.problems.append("cannot read the stock levels: \(error)")
             return
         }
         if levelCount != stock.levelCount {
-            result.problems.append("\(levelCount) levels instead of \(stock.levelCount)")
+            result.problems.append("found \(levelCount) stock levels, expected \(stock.levelCount)")
         }
         if reserved != Quantity(acknowledged) {
             result.problems.append(
-                "\(acknowledged) reservations were acknowledged, \(reserved) units are reserved"
+                "\(acknowledged) reservations were acknowledged, but \(reserved) units are reserved"
             )
         }
     }
@@ -84,7 +84,7 @@ struct BenchAudit: Sendable {
 
     private func checkDigests(_ result: inout Result) async {
         guard let leader = await probe.leader() else {
-            result.problems.append("none of the nodes leads")
+            result.problems.append("no node is the leader")
             return
         }
         do {
@@ -95,7 +95,7 @@ struct BenchAudit: Sendable {
             )
             result.problems += comparison.problems
         } catch {
-            result.problems.append("no digest: \(error)")
+            result.problems.append("cannot compare the nodes' digests: \(error)")
         }
     }
 }

@@ -7,21 +7,20 @@ import ProcessSupport
 struct BenchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bench",
-        abstract: "Measure how many reservations a cluster acknowledges, and how fast.",
+        abstract: "Measure a cluster's reservation throughput and latency.",
         discussion: """
-            Callers in a closed loop reserve one unit each, with a new id each, wait for the \
-            answer and reserve the next. By default three nodes are started on this machine and \
-            ended afterwards; --node names the nodes of a cluster that runs already.
+            Each client reserves one unit with a new request id, waits for the answer, and repeats (a closed loop). \
+            By default, three nodes are started on this machine and stopped afterwards. Use --node to measure a \
+            running cluster instead.
 
             Modes:
-              unary    a call for each reservation, as a till makes it
-              session  callers share streams; what they ask at the same time goes together
-              batch    calls with --batch reservations each, as an import makes them
+              unary    one call for each reservation, as a till sends it
+              session  clients share streams, and concurrent requests are sent together
+              batch    --batch reservations in each call, as an import sends them
 
-            After a second of warm-up it counts for --duration. Then it checks the books: every \
-            acknowledged reservation is in the ledger and nothing else is, nowhere is more \
-            reserved than there is, and all nodes have the same digest. The exit code is 0 only \
-            if they balance.
+            After one second of warm-up, the benchmark measures for --duration. Then it audits the ledger: it must \
+            hold exactly the acknowledged reservations, no level may have more reserved than on hand, and all nodes \
+            must have the same digest. The exit code is 0 only if the audit passes.
 
             Examples:
               estoque bench
@@ -30,7 +29,7 @@ struct BenchCommand: AsyncParsableCommand {
               estoque bench --mode batch --batch 64 --clients 4 --hot --output json
               estoque bench --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
 
-            In a running cluster, items named bench-… stay behind; their holds end after ten \
+            In a running cluster, the benchmark leaves items named bench-… behind. Their holds expire after ten \
             minutes.
             """
     )
@@ -38,66 +37,75 @@ struct BenchCommand: AsyncParsableCommand {
     @Option(name: .long, help: "Start this many nodes on this machine (default: 3).")
     var local: Int?
 
-    @Option(name: .long, help: "HOST:PORT,… for gRPC: use a cluster that runs.")
+    @Option(name: .long, help: "Measure a running cluster at these gRPC addresses, as HOST:PORT,…")
     var node: String?
 
     @OptionGroup var certificates: CertificateOptions
 
-    @Flag(name: .long, help: "The local nodes speak TLS, with certificates made for them.")
+    @Flag(name: .long, help: "Use TLS for the local nodes, with generated certificates.")
     var secure = false
 
-    @Option(name: .long, help: "Where the local nodes keep their files (default: temporary).")
+    @Option(
+        name: .long,
+        help: "The directory for the local nodes' files (default: a temporary directory)."
+    )
     var data: String?
 
-    @Option(name: .long, help: "unary, session or batch.")
+    @Option(name: .long, help: "How reservations are sent: unary, session or batch.")
     var mode = BenchMode.unary
 
-    @Option(name: .long, help: "Callers at once (default: 64; with --mode batch: 4).")
+    @Option(
+        name: .long,
+        help: "The number of concurrent clients (default: 64, or 4 with --mode batch)."
+    )
     var clients: Int?
 
-    @Option(name: .long, help: "Reservations in a call of --mode batch (default: 64).")
+    @Option(
+        name: .long,
+        help: "The number of reservations in each call of --mode batch (default: 64)."
+    )
     var batch: Int?
 
-    @Flag(name: .long, help: "Everyone wants the same SKU at the same location.")
+    @Flag(name: .long, help: "Make all clients reserve the same SKU at the same location.")
     var hot = false
 
-    @Option(name: .long, help: "Different SKUs.")
+    @Option(name: .long, help: "The number of SKUs.")
     var skus = 1_000
 
-    @Option(name: .long, help: "Locations, each with all the SKUs.")
+    @Option(name: .long, help: "The number of locations, each of which stocks all SKUs.")
     var locations = 10
 
     @Option(
         name: .long,
-        help: "Reservations a second at most, all callers together (default: as many as it gets)."
+        help: "The maximum reservations per second for all clients together (default: no limit)."
     )
     var rate: Int?
 
     @Option(
         name: .long,
         help: """
-            Store agents that are connected meanwhile, with nothing to tell; each copies the \
-            catalogue first, so --skus should be few.
+            The number of idle store agents to keep connected. Each downloads the catalogue first, so keep --skus \
+            small.
             """
     )
     var stores = 0
 
-    @Option(name: .long, help: "The measured part: 500ms, 5s, 2m.")
+    @Option(name: .long, help: "How long to measure, such as 500ms, 5s or 2m.")
     var duration = DurationArgument(.seconds(5))
 
     @Option(
         name: .long,
         help: """
-            HTTP/2 connections to the leader, or with --spread to each node (default: one for \
-            each 1000 clients).
+            The number of HTTP/2 connections to the leader, or to each node with --spread (default: one per 1000 \
+            clients).
             """
     )
     var connections: Int?
 
-    @Flag(name: .long, help: "Ask all nodes in turn; followers forward to the leader.")
+    @Flag(name: .long, help: "Send to all nodes in turn, so that followers forward to the leader.")
     var spread = false
 
-    @Option(name: .long, help: "table or json.")
+    @Option(name: .long, help: "The output format: table or json.")
     var output = BenchOutput.table
 
     /// Builds the benchmark's plan from the flags, and throws if they are invalid.
@@ -107,7 +115,7 @@ struct BenchCommand: AsyncParsableCommand {
         plan.clients = clients ?? (mode == .batch ? 4 : 64)
         if let batch {
             guard mode == .batch else {
-                throw ValidationError("--batch is for --mode batch")
+                throw ValidationError("--batch requires --mode batch")
             }
             plan.batch = batch
         } else if mode == .batch {
@@ -132,14 +140,20 @@ struct BenchCommand: AsyncParsableCommand {
         _ = try plan()
         _ = try addresses()
         if let local {
-            guard node == nil else { throw ValidationError("either --local or --node, not both") }
+            guard node == nil else {
+                throw ValidationError("use either --local or --node, not both")
+            }
             try BenchPlan.check(local, "--local", BenchPlan.Bounds.nodes)
         }
         guard !secure || node == nil else {
-            throw ValidationError("--secure is for nodes that are started here, not for --node")
+            throw ValidationError(
+                "--secure applies only to local nodes, and cannot be used with --node"
+            )
         }
         guard data == nil || node == nil else {
-            throw ValidationError("--data is for nodes that are started here, not for --node")
+            throw ValidationError(
+                "--data applies only to local nodes, and cannot be used with --node"
+            )
         }
     }
 

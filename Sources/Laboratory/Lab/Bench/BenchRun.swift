@@ -99,12 +99,12 @@ struct BenchRun: Sendable {
             throw error
         }
         await stores.stop()
-        log("checking the books")
+        log("auditing the ledger")
         let audit = await BenchAudit(stock: stock, client: client, probe: probe)
             .check(measured.tally)
-        for problem in audit.problems { Terminal.err("books: \(problem)") }
-        if let refusal = measured.tally.firstRefusal { Terminal.err("refused: \(refusal)") }
-        if let retry = measured.tally.firstRetry { Terminal.err("asked again: \(retry)") }
+        for problem in audit.problems { Terminal.err("audit: \(problem)") }
+        if let refusal = measured.tally.firstRefusal { Terminal.err("first refusal: \(refusal)") }
+        if let retry = measured.tally.firstRetry { Terminal.err("first retry: \(retry)") }
         return BenchReport(
             plan,
             measured,

@@ -105,7 +105,9 @@ final class BenchStores: Sendable {
                 return
             }
             guard ContinuousClock.now < deadline else {
-                throw CommandFailure("the agent of \(store.agent.location) isn't connected")
+                throw CommandFailure(
+                    "timed out waiting for the agent of \(store.agent.location) to connect and sync"
+                )
             }
             try await Task.sleep(for: .milliseconds(20))
         }
@@ -117,7 +119,9 @@ final class BenchStores: Sendable {
             let line = StockLine(sku: sku, location: store.agent.location, quantity: 1)
             let request = TillRequest(id: .mint(), command: .receive(Receive(lines: [line])))
             guard case .done = try await store.agent.submit(request) else {
-                throw CommandFailure("the agent of \(store.agent.location) takes no goods")
+                throw CommandFailure(
+                    "the agent of \(store.agent.location) did not accept a delivery"
+                )
             }
         }
         let deadline = ContinuousClock.now + Self.startTimeout

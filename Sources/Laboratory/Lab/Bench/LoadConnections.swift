@@ -26,7 +26,7 @@ struct LoadConnections: Sendable {
         var nodes = Array(probe.addresses.indices)
         if !plan.isSpread {
             guard let leader = await probe.leader() else {
-                throw CommandFailure("none of the nodes leads", isUnavailable: true)
+                throw CommandFailure("no node is the leader", isUnavailable: true)
             }
             nodes = [leader.node]
         }

@@ -60,7 +60,7 @@ final class BatchPath: LoadPath {
             switch result {
             case .success(let reply):
                 var ends = [CommandOutcome](
-                    repeating: .open("left out of the answer"),
+                    repeating: .open("missing from the response"),
                     count: count
                 )
                 let isRead = AnswerScan.entries(reply.message.readableBytesSpan) { index, end in

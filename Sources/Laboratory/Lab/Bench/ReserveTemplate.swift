@@ -54,7 +54,7 @@ struct ReserveTemplate {
     private static func find(_ mark: [UInt8], in bytes: [UInt8]) -> Int {
         let starts = 0...max(0, bytes.count - mark.count)
         guard let offset = starts.first(where: { bytes[$0...].starts(with: mark) }) else {
-            preconditionFailure("a command holds its own fields")
+            preconditionFailure("the encoded command must contain the placeholder")
         }
         return offset
     }
@@ -99,7 +99,10 @@ private struct FixedTexts {
     init(_ texts: [String]) {
         width = texts.first?.utf8.count ?? 0
         count = texts.count
-        precondition(texts.allSatisfy { [width] in $0.utf8.count == width }, "of one length")
+        precondition(
+            texts.allSatisfy { [width] in $0.utf8.count == width },
+            "all texts must have the same length"
+        )
         bytes = texts.flatMap(\.utf8)
     }
 

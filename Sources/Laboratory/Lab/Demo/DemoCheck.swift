@@ -46,11 +46,13 @@ struct DemoCheck: Sendable {
         let all = records.count
         let resent =
             entries.count == all
-            ? "all were asked again" : "\(DemoText.number(entries.count)) of them were asked again"
+            ? "retrying all of them" : "retrying \(DemoText.number(entries.count)) of them"
         return Finding(
             title: "answers",
-            text: "\(DemoText.number(all)) acknowledged; \(resent), of each node in turn, "
-                + "and got the same answer as a replay",
+            text: """
+                \(DemoText.number(all)) requests acknowledged; \(resent) across the nodes gave the same answers and \
+                applied nothing twice
+                """,
             problems: problems
         )
     }
@@ -71,7 +73,7 @@ struct DemoCheck: Sendable {
         do {
             results = try await client.batch(entries.map(\.request), timeout: .seconds(30))
         } catch {
-            problems.append("requests can't be asked again: \(error)")
+            problems.append("cannot retry the requests: \(error)")
             return
         }
         for (entry, result) in zip(entries, results) {
@@ -80,7 +82,7 @@ struct DemoCheck: Sendable {
             case .success(let answer): again = answer
             case .failure(let error):
                 guard let refused = error.refused else {
-                    problems.append("\(entry.request.id) got no answer again: \(error)")
+                    problems.append("the retry of \(entry.request.id) got no answer: \(error)")
                     continue
                 }
                 again = refused
@@ -88,7 +90,7 @@ struct DemoCheck: Sendable {
             var expected = entry.answer
             expected.replayed = true
             if again != expected {
-                problems.append("\(entry.request.id) got another answer: \(again)")
+                problems.append("the retry of \(entry.request.id) got a different answer: \(again)")
             }
         }
     }
@@ -97,7 +99,10 @@ struct DemoCheck: Sendable {
 
     private func checkLevels(_ client: EstoqueClient) async -> (stock: Finding, oversell: Finding) {
         var stock = Finding(title: "stock", text: "")
-        var oversell = Finding(title: "oversell", text: "nowhere is more promised than there is")
+        var oversell = Finding(
+            title: "oversell",
+            text: "no stock level has more units reserved or allotted than on hand"
+        )
         let expected = records.expectedLevels
         let deadline = ContinuousClock.now + Self.expiryTimeout
         var levels: [DemoLevelKey: StockLevel] = [:]
@@ -109,7 +114,7 @@ struct DemoCheck: Sendable {
                 levels = try await readLevels(client)
             }
         } catch {
-            stock.problems.append("the levels can't be read: \(error)")
+            stock.problems.append("cannot read the stock levels: \(error)")
         }
         var units: Quantity = 0
         for (levelKey, wanted) in expected.sorted(by: { $0.key < $1.key }) {
@@ -117,20 +122,26 @@ struct DemoCheck: Sendable {
             units += level.onHand
             if level.onHand != wanted.onHand || level.reserved != wanted.reserved {
                 stock.problems.append(
-                    "\(levelKey.sku) at \(levelKey.location): on hand \(level.onHand), reserved "
-                        + "\(level.reserved); by the answers \(wanted.onHand) and \(wanted.reserved)"
+                    """
+                    \(levelKey.sku) at \(levelKey.location): \(level.onHand) on hand and \(level.reserved) reserved, \
+                    but the shops' records give \(wanted.onHand) and \(wanted.reserved)
+                    """
                 )
             }
             if level.reserved + level.allotted > level.onHand || level.reserved < 0 {
                 oversell.problems.append(
-                    "\(levelKey.sku) at \(levelKey.location): \(level.reserved) reserved and "
-                        + "\(level.allotted) for the store's agent, of \(level.onHand)"
+                    """
+                    \(levelKey.sku) at \(levelKey.location): \(level.reserved) reserved and \(level.allotted) \
+                    allotted, with \(level.onHand) on hand
+                    """
                 )
             }
         }
         stock.text =
-            "\(expected.count) shelves with \(DemoText.number(Int(units))) units are as the "
-            + "answers say: received, sold, handed over, reserved"
+            """
+            \(expected.count) stock levels with \(DemoText.number(Int(units))) units match the shops' records of \
+            deliveries, sales and reservations
+            """
         return (stock, oversell)
     }
 
@@ -160,7 +171,7 @@ struct DemoCheck: Sendable {
     private func checkDigests() async -> Finding {
         var finding = Finding(title: "nodes", text: "")
         guard let leader = await cluster.probe.leader() else {
-            finding.problems.append("none of the nodes leads")
+            finding.problems.append("no node is the leader")
             return finding
         }
         do {
@@ -177,7 +188,7 @@ struct DemoCheck: Sendable {
                 "\(count == 1 ? "one digest" : "\(count) equal digests") at position "
                 + "\(DemoText.number(Int(clamping: comparison.position))): \(digest)"
         } catch {
-            finding.problems.append("no digest: \(error)")
+            finding.problems.append("cannot compare the nodes' digests: \(error)")
         }
         return finding
     }

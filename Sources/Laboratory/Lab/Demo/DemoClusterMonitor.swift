@@ -15,7 +15,7 @@ struct DemoClusterMonitor: Sendable {
                 // The demo may have killed the node on purpose since `killed` was read.
                 guard !scoreboard.current.killed.contains(node) else { continue }
                 missing.insert(node)
-                scoreboard.reportProblem("\(cluster.nodes[node].id) ended, and nobody killed it")
+                scoreboard.reportProblem("\(cluster.nodes[node].id) exited unexpectedly")
             }
             if let leader = await cluster.probe.leader(among: running) { note(leader) }
             try? await Task.sleep(for: .milliseconds(100))

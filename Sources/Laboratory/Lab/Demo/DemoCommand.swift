@@ -6,26 +6,25 @@ struct DemoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",
         abstract:
-            "See it work: nodes, shops that sell, one cut off, and the leader killed in the middle.",
+            "Run a local cluster with shops that keep selling through a store outage and a leader crash.",
         discussion: """
-            Starts real node processes on this machine, fills a small catalogue, and lets four \
-            stores and a web shop sell at the same time: they reserve, confirm and hand over, \
-            change their minds, walk away, ask for what isn't there. HTTP readers ask the \
-            followers what is available, and show the age that each follower claims.
+            Starts real node processes on this machine, loads a small catalogue, and lets four stores and a web shop \
+            sell at the same time. Customers reserve, buy, cancel, abandon their carts, and order more than is in \
+            stock. HTTP clients read availability from the followers, and the demo shows each follower's staleness \
+            bound.
 
-            Two of the stores have an agent beside their tills ('estoque store run'). One of them is \
-            cut off from all nodes for a third of the time, and goes on selling what it has rights to; \
-            connected again, it tells what happened.
+            Two of the stores sell through an agent ('estoque store run'). One of them is disconnected from all nodes \
+            for a third of the time, and keeps selling from its allotment. When it reconnects, it sends its sales to \
+            the cluster.
 
-            Halfway the leader is killed with SIGKILL; later it comes back. At the end the books \
-            are checked: every acknowledged request, asked again, gets the same answer; every fact \
-            of an agent is in the ledger once, without a conflict; the stock on every shelf is what \
-            the answers say; nothing is promised twice; all nodes have the same digest. The exit code \
-            is 0 only if they balance.
+            Halfway through, the leader is killed with SIGKILL, and later restarted. At the end the demo audits the \
+            ledger: every retried request gets its original answer; every fact of an agent is booked once, without a \
+            conflict; every stock level matches the shops' records; nothing is oversold; and all nodes have the same \
+            digest. The exit code is 0 only if the audit passes.
 
-            Without --duration a store is cut off once, after seven seconds and for fifteen, the \
-            leader is killed once, after ten seconds, and the shops go on at an easy pace until \
-            Ctrl-C, so that there is time to look around with curl and the other commands.
+            Without --duration, the store is disconnected after 7 seconds for 15 seconds, and the leader is killed \
+            after 10 seconds. The shops then keep selling slowly until Ctrl-C, so that you can explore with a \
+            browser, curl and the other commands.
 
             Examples:
               estoque demo --duration 20s
@@ -33,18 +32,24 @@ struct DemoCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(name: .long, help: "How long the shops are open: 20s, 2m (default: until Ctrl-C).")
+    @Option(
+        name: .long,
+        help: "How long the shops stay open, such as 20s or 2m (default: until Ctrl-C)."
+    )
     var duration: DurationArgument?
 
-    @Option(name: .long, help: "How many nodes, 1 to 5.")
+    @Option(name: .long, help: "The number of nodes, from 1 to 5.")
     var nodes = 3
 
-    @Option(name: .long, help: "Where the nodes keep their files (default: temporary).")
+    @Option(
+        name: .long,
+        help: "The directory for the nodes' files (default: a temporary directory)."
+    )
     var data: String?
 
     @Flag(
         name: .long,
-        help: "The nodes speak TLS, and let in only whom they know; it says how to come in."
+        help: "Use TLS and access control. The demo prints the credentials to connect with."
     )
     var secure = false
 

@@ -8,27 +8,30 @@ enum DemoOutput {
     static func introduce(_ cluster: LocalCluster, _ stores: [DemoStore], keeping keepsFiles: Bool)
     {
         let count = cluster.nodes.count
-        Terminal.out("\(count == 1 ? "A node runs" : "\(count) nodes run") on this machine:")
+        Terminal.out(
+            "\(count == 1 ? "One node is" : "\(count) nodes are") running on this machine:"
+        )
         let scheme = cluster.clientFolder == nil ? "http" : "https"
         for node in cluster.nodes {
             Terminal.out("  \(node.id)  RPC grpc://\(node.rpc)  HTTP \(scheme)://\(node.http)")
         }
-        Terminal.out("Stores with an agent of their own, which sells even while it is cut off:")
+        Terminal.out("These stores have an agent, which keeps selling while the store is offline:")
         for store in stores { Terminal.out("  \(store.location)  till http://\(store.http)/") }
-        let removal = keepsFiles ? "" : ", removed at the end"
-        Terminal.out("Their files are in \(cluster.directory.path)\(removal).")
+        let removal = keepsFiles ? "" : " and are deleted at the end"
+        Terminal.out("The data and logs are in \(cluster.directory.path)\(removal).")
         guard let last = cluster.nodes.last, let sku = DemoCatalogue.products.first?.sku else {
             return
         }
         Terminal.out(
-            "Open \(scheme)://\(last.http)/ to shop, and \(scheme)://\(last.http)/ops to watch."
+            "Open \(scheme)://\(last.http)/ to shop, and \(scheme)://\(last.http)/ops to watch the cluster."
         )
         var curl = "curl -i"
         if let folder = cluster.clientFolder {
             Terminal.out(
                 """
-                The nodes let in whom they know. Pages ask for a token: \(AdminToken.path(in: last.data)) has one;
-                a browser also has to trust \(folder)/authority.pem, or be told to go on.
+                The nodes require credentials. The web pages ask for a token, which is in \
+                \(AdminToken.path(in: last.data)).
+                Your browser must trust \(folder)/authority.pem, or you can accept its warning.
                 """
             )
             curl =
@@ -61,7 +64,7 @@ enum DemoOutput {
         _ faults: DemoFaults,
         _ findings: [DemoCheck.Finding]
     ) {
-        Terminal.out("The books:")
+        Terminal.out("Audit of the ledger:")
         for finding in findings {
             print(finding.isGood, finding.title, finding.text, finding.problems)
         }
@@ -72,8 +75,10 @@ enum DemoOutput {
         }
         if let cut = faults.store { Terminal.out(describe(cut)) }
         Terminal.out(
-            "Followers answered \(DemoText.number(score.reads)) reads over HTTP; the greatest age "
-                + "that one claimed was \(DemoText.number(score.stalenessMax)) ms."
+            """
+            Followers answered \(DemoText.number(score.reads)) reads over HTTP, with data at most \
+            \(DemoText.number(score.stalenessMax)) ms old.
+            """
         )
         let isGood = score.problems.isEmpty && findings.allSatisfy(\.isGood)
         Terminal.out(isGood ? "The books balance." : "THE BOOKS DO NOT BALANCE.")
@@ -81,10 +86,12 @@ enum DemoOutput {
 
     private static func describe(_ cut: StoreOutageFault.Outcome) -> String {
         var text =
-            "\(cut.score.location) was cut off for \(DemoText.seconds(cut.length)): "
-            + "\(cut.score.meanwhileText); \(DemoText.number(cut.outboxDepth)) facts waited"
+            """
+            \(cut.score.location) was offline for \(DemoText.seconds(cut.length)): \(cut.score.meanwhileText); \
+            \(DemoText.number(cut.outboxDepth)) facts waited in its outbox
+            """
         if let syncTime = cut.syncTime {
-            text += ", and were told within \(DemoText.seconds(syncTime)) of the connection"
+            text += " and were synced \(DemoText.seconds(syncTime)) after it reconnected"
         }
         return text + "."
     }
@@ -110,13 +117,13 @@ enum DemoOutput {
         _ fault: LeaderKillFault.Outcome,
         _ longestPause: Duration
     ) -> String {
-        var text = "\(fault.killed) was killed at \(DemoText.clock(fault.at))"
+        var text = "The leader \(fault.killed) was killed at \(DemoText.clock(fault.at))"
         if let election = fault.election {
-            text += "; another node led after \(DemoText.seconds(election))"
+            text += "; a new leader was elected after \(DemoText.seconds(election))"
         }
-        text += "; the longest time without an answer was \(DemoText.seconds(longestPause))"
+        text += "; writes paused for at most \(DemoText.seconds(longestPause))"
         if let catchingUp = fault.catchingUp {
-            text += "; it came back and caught up in \(DemoText.seconds(catchingUp))"
+            text += "; the old leader restarted and caught up in \(DemoText.seconds(catchingUp))"
         }
         return text + "."
     }

@@ -56,7 +56,7 @@ struct DemoRun: Sendable {
         guard let first = tills.first else { return true }
         for command in DemoCatalogue.commands {
             guard await first.submit(command, counting: nil) else {
-                throw CommandFailure("the shops can't be set up")
+                throw CommandFailure("cannot load the demo's catalogue and stock")
             }
         }
         let agents = try await DemoStores.start(
@@ -69,7 +69,7 @@ struct DemoRun: Sendable {
         scoreboard.open()
         let faults = await runShops(cluster, tills, agents.stores, scoreboard)
         for till in tills { await till.client.close() }
-        Terminal.out("\nThe shops are closed after \(DemoText.seconds(scoreboard.elapsed)).")
+        Terminal.out("\nThe shops closed after \(DemoText.seconds(scoreboard.elapsed)).")
         // Check the agents first: that waits for their facts, which the expected stock levels include.
         let agentFindings = await StoreCheck(cluster: cluster, stores: agents.stores).run()
         let findings = agentFindings + (await DemoCheck(cluster: cluster, records: records).run())

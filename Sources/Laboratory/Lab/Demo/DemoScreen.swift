@@ -75,7 +75,7 @@ struct DemoScreen: Sendable {
 
     private func block(_ score: Score, _ rate: Int) -> [String] {
         let time = DemoText.clock(scoreboard.elapsed)
-        let end = duration.map { " of \(DemoText.clock($0))" } ?? ", Ctrl-C ends it"
+        let end = duration.map { " of \(DemoText.clock($0))" } ?? ", press Ctrl-C to stop"
         let readings = cluster.nodes.indices.map { index in
             "\(cluster.nodes[index].id) \(DemoText.reading(score.readings[index]))"
         }
@@ -87,19 +87,18 @@ struct DemoScreen: Sendable {
             "  reservations  \(reservations(score))",
             "  at the till   \(DemoText.number(score[.sold])) sold, "
                 + "\(DemoText.number(score[.delivered])) deliveries",
-            "  HTTP readers  \(readings.joined(separator: ", ")); "
-                + "\(DemoText.number(score.reads)) answers",
+            "  HTTP readers  \(readings.joined(separator: ", ")); \(DemoText.number(score.reads)) reads",
         ]
         return lines + score.stores.map { "  store agent   \($0.text)" }
             + (duration == nil ? [""] + addresses : [])
     }
 
     private func reservations(_ score: Score) -> String {
-        "\(DemoText.number(score[.held])) held, \(DemoText.number(score[.confirmed])) confirmed, "
-            + "\(DemoText.number(score[.fulfilled])) fulfilled, "
-            + "\(DemoText.number(score[.released])) released, "
-            + "\(DemoText.number(score[.abandoned])) left to expire, "
-            + "\(DemoText.number(score[.refused])) refused"
+        """
+        \(DemoText.number(score[.held])) held, \(DemoText.number(score[.confirmed])) confirmed, \
+        \(DemoText.number(score[.fulfilled])) fulfilled, \(DemoText.number(score[.released])) released, \
+        \(DemoText.number(score[.abandoned])) abandoned, \(DemoText.number(score[.refused])) refused
+        """
     }
 
     private func leader(_ score: Score) -> String {

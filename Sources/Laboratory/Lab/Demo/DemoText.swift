@@ -30,7 +30,7 @@ enum DemoText {
         case .none: "–"
         case .leads: "leads"
         case .staleness(let milliseconds?): "≤ \(milliseconds) ms old"
-        case .staleness(nil): "age unknown"
+        case .staleness(nil): "staleness unknown"
         case .down: "down"
         }
     }

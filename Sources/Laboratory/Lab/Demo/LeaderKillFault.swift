@@ -27,7 +27,7 @@ struct LeaderKillFault: Sendable {
     func run() async -> Outcome? {
         guard await !scoreboard.pause(for: delay) else { return nil }
         guard let leader = await cluster.probe.leader() else {
-            scoreboard.reportProblem("nobody leads: no leader to kill")
+            scoreboard.reportProblem("there is no leader to kill")
             return nil
         }
         let node = leader.node
@@ -46,7 +46,7 @@ struct LeaderKillFault: Sendable {
             let election = scoreboard.elapsed - killedAt
             outcome.election = election
             scoreboard.announce(
-                "\(cluster.nodes[next.node].id) leads term \(next.term) after "
+                "\(cluster.nodes[next.node].id) is the new leader (term \(next.term)) after "
                     + DemoText.seconds(election)
             )
         }
@@ -73,7 +73,7 @@ struct LeaderKillFault: Sendable {
             }
             await Uncancelled.sleep(for: .milliseconds(5))
         }
-        scoreboard.reportProblem("nobody led within \(DemoText.seconds(Self.limit))")
+        scoreboard.reportProblem("no leader was elected within \(DemoText.seconds(Self.limit))")
         return nil
     }
 
@@ -83,11 +83,11 @@ struct LeaderKillFault: Sendable {
         do {
             try cluster.start(node)
         } catch {
-            scoreboard.reportProblem("\(name) can't be started again: \(error)")
+            scoreboard.reportProblem("cannot restart \(name): \(error)")
             return
         }
         scoreboard.change { $0.killed.remove(node) }
-        scoreboard.announce("\(name) starts again")
+        scoreboard.announce("\(name) is restarting")
         let deadline = ContinuousClock.now + Self.limit
         while ContinuousClock.now < deadline {
             if await isCaughtUp(node) {

@@ -212,11 +212,11 @@ final class LocalCluster: Sendable {
         while ContinuousClock.now < deadline {
             if let leader = await probe.leader() { return leader.node }
             if let dead = nodes.indices.first(where: { pid($0) == nil }) {
-                throw failure("node \(nodes[dead].id) ended", showing: [dead])
+                throw failure("node \(nodes[dead].id) exited", showing: [dead])
             }
             try await Task.sleep(for: .milliseconds(20))
         }
-        throw failure("no node leads after \(limit)", showing: Array(nodes.indices))
+        throw failure("no leader was elected within \(limit)", showing: Array(nodes.indices))
     }
 
     /// Builds an error that names the logs' directory, and quotes the end of the given nodes' logs.

@@ -21,7 +21,7 @@ struct ReplayAudit: Sendable {
         var problems: [String] = []
         if tally.failures > 0 {
             problems.append(
-                "\(tally.failures) commands failed, the first: \(tally.firstFailure ?? "?")"
+                "\(tally.failures) commands failed; the first failure was: \(tally.firstFailure ?? "?")"
             )
         }
         let levels = try await levels(of: skus)
@@ -35,7 +35,7 @@ struct ReplayAudit: Sendable {
                 within: .seconds(60)
             ).problems
         } else {
-            problems.append("none of the nodes leads")
+            problems.append("no node is the leader")
         }
         if let totals { try write(levels, to: totals) }
         return (levels.count, problems)
@@ -74,7 +74,7 @@ struct ReplayAudit: Sendable {
             )
             try file.closeAfter { _ = try file.writeAll(text.utf8) }
         } catch {
-            throw CommandFailure("\(path) can't be written: \(error)")
+            throw CommandFailure("cannot write \(path): \(error)")
         }
     }
 }

@@ -10,29 +10,29 @@ import Tabular
 struct ReplayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Play the orders of the Online Retail data set on a cluster of its own.",
+        abstract: "Replay the orders of the Online Retail data set on a temporary local cluster.",
         discussion: """
-            Starts three nodes on this machine, receives what the file's orders need, and plays \
-            the file (doi.org/10.24432/C5BW33) through a Session: each invoice is one atomic \
-            reservation of all its lines that is confirmed and fulfilled; cancellations come back, \
-            other negative lines are adjustments. Then all nodes must hold the same, with nothing \
-            left reserved. --totals writes what the ledger holds of each item at each location, to \
-            be compared with another program's sums, as Benchmarks/run online-retail does.
+            Starts three nodes on this machine, receives enough stock for the file's orders, and replays the file \
+            (doi.org/10.24432/C5BW33) through a Session. Each invoice is one atomic reservation of all its lines, \
+            which is then confirmed and fulfilled. Cancellations become returns, and other negative lines become \
+            adjustments. At the end, all nodes must have the same state, with nothing left reserved. --totals writes \
+            the final stock of each item at each location, so that you can compare it with another program's sums, as \
+            'Benchmarks/run online-retail' does.
 
             Example: estoque replay online-retail.csv.xz --totals totals.csv --output json
             """
     )
 
     @Argument(
-        help: "The CSV file, plain or packed by gzip or xz.",
+        help: "The CSV file, which may be compressed with gzip or xz.",
         completion: .file(extensions: ["csv", "xz", "gz"])
     )
     var file: String
 
-    @Option(name: .long, help: "How many nodes to start.")
+    @Option(name: .long, help: "The number of nodes to start.")
     var local = 3
 
-    @Option(name: .long, help: "Invoices that are under way at once.")
+    @Option(name: .long, help: "The number of invoices in flight at once.")
     var invoicesAtOnce = 1_000
 
     @Option(
@@ -41,14 +41,16 @@ struct ReplayCommand: AsyncParsableCommand {
     )
     var totals: String?
 
-    @Option(name: .long, help: "table for people, json for programs.")
+    @Option(name: .long, help: "The output format: table or json.")
     var output: OutputFormat = .table
 
     func validate() throws {
         try BenchPlan.check(local, "--local", BenchPlan.Bounds.nodes)
         try BenchPlan.check(invoicesAtOnce, "--invoices-at-once", 1...5_000)
         guard file != "-" else {
-            throw ValidationError("the file is read more than once, so it can't be standard input")
+            throw ValidationError(
+                "the input is read more than once, so it must be a file and not standard input"
+            )
         }
     }
 
@@ -72,7 +74,7 @@ struct ReplayCommand: AsyncParsableCommand {
                     ?? (error as? FileError).map { CommandFailure($0.description) } ?? error
             }
         }
-        for problem in report.problems { Terminal.err("books: \(problem)") }
+        for problem in report.problems { Terminal.err("audit: \(problem)") }
         Report(json: report.json, tables: report.tables, notes: report.notes).print(as: output)
         guard report.problems.isEmpty else {
             throw CommandFailure("the books do not balance")

@@ -51,15 +51,15 @@ struct AgentSeedRun {
 
     private func show(_ failure: AgentRun.Failure) {
         if !isTraced, count == 1 {
-            Terminal.out("the last \(failure.trace.count) things that happened:")
+            Terminal.out("the last \(failure.trace.count) events:")
             for line in failure.trace { Terminal.out("  \(line)") }
         }
         Terminal.out(
-            "seed \(failure.seed) broke a promise in step \(failure.step), at \(failure.time) s:"
+            "seed \(failure.seed) violated an invariant in step \(failure.step), at \(failure.time) s:"
         )
         Terminal.out("  \(failure.violation)")
         Terminal.out(
-            "  to see it again: estoque simulate --agents --seed \(failure.seed) --trace"
+            "  to reproduce it: estoque simulate --agents --seed \(failure.seed) --trace"
                 + (stores.map { " --stores \($0)" } ?? "")
         )
     }

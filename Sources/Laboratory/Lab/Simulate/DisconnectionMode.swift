@@ -49,7 +49,9 @@ struct DisconnectionMode {
         Report(
             json: json,
             tables: [table],
-            notes: ["Units in percent of those that customers wanted in \(study.weekCount) weeks."]
+            notes: [
+                "Percentages are of the units that customers wanted in \(study.weekCount) weeks."
+            ]
         ).print(as: format)
     }
 

@@ -51,7 +51,7 @@ struct ScriptMode {
             let content = Data(ScriptGolden.content(of: shown).utf8)
             try content.write(to: URL(fileURLWithPath: file), options: .atomic)
         } catch {
-            throw CommandFailure("\(file) can't be written: \(error.localizedDescription)")
+            throw CommandFailure("cannot write \(file): \(error.localizedDescription)")
         }
     }
 

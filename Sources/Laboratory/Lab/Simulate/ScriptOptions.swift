@@ -11,14 +11,17 @@ struct ScriptOptions: ParsableArguments {
 
     @Option(
         name: .long,
-        help: ArgumentHelp("Compare what 'show' prints with this file.", valueName: "file")
+        help: ArgumentHelp(
+            "Compare the output of the scripts' 'show' commands with this file.",
+            valueName: "file"
+        )
     )
     var golden: String?
 
-    @Flag(name: .long, help: "Write the golden file anew, if everything passes.")
+    @Flag(name: .long, help: "Rewrite the --golden file if all scenarios pass.")
     var update = false
 
-    @Flag(name: .long, help: "Print every input and effect of the cores.")
+    @Flag(name: .long, help: "Print every input and effect of the simulated nodes or agents.")
     var trace = false
 
     /// Whether the user asked to run scripts.
@@ -26,6 +29,8 @@ struct ScriptOptions: ParsableArguments {
 
     /// Throws if the options contradict each other.
     func validateTogether() throws {
-        if update, golden == nil { throw ValidationError("--update writes the file of --golden.") }
+        if update, golden == nil {
+            throw ValidationError("--update requires --golden, which names the file to write.")
+        }
     }
 }

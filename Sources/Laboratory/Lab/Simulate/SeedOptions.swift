@@ -2,31 +2,40 @@ import ArgumentParser
 
 /// The command-line options for seeded simulation runs.
 struct SeedOptions: ParsableArguments {
-    @Option(name: .long, help: "Run the world of this seed (default: one at random, printed).")
+    @Option(
+        name: .long,
+        help: "The seed of the simulation (default: a random seed, which is printed)."
+    )
     var seed: UInt64?
 
-    @Option(name: .long, help: "So many worlds, of this seed and those that follow it.")
+    @Option(
+        name: .long,
+        help: "The number of runs, with consecutive seeds starting at --seed (default: 1)."
+    )
     var seeds: UInt64?
 
-    @Option(name: .long, help: "Nodes that each cluster begins with, 1 to 5 (default: drawn).")
+    @Option(
+        name: .long,
+        help: "The initial number of nodes, from 1 to 5 (default: chosen by the seed)."
+    )
     var nodes: Int?
 
-    @Option(name: .long, help: "Client operations begun before the faults end.")
+    @Option(name: .long, help: "The number of client operations to start before the faults stop.")
     var operations = 300
 
-    @Option(name: .long, help: "The faults end after so many events at the latest.")
+    @Option(name: .long, help: "The maximum number of events before the faults stop.")
     var steps = 2_000_000
 
     @Flag(
         name: .long,
         help:
-            "Worlds of stores with their agents, in place of clusters: cut off for days, cloned, lost."
+            "Simulate store agents instead of a cluster, with long outages and cloned or lost databases."
     )
     var agents = false
 
     @Option(
         name: .long,
-        help: "With --agents: a chain of so many stores, 10 to 1000 (default: one to three)."
+        help: "With --agents: the number of stores, from 10 to 1000 (default: one to three)."
     )
     var stores: Int?
 
@@ -39,13 +48,15 @@ struct SeedOptions: ParsableArguments {
             throw ValidationError("--seeds must be between 1 and 1000000000.")
         }
         if let seed, seed > UInt64.max - (seeds ?? 1) {
-            throw ValidationError("--seed must leave room for the seeds that follow it.")
+            throw ValidationError("--seed is too large: --seed plus --seeds must fit in 64 bits.")
         }
         if agents, nodes != nil {
-            throw ValidationError("--nodes is for clusters; with --agents the ledger is one.")
+            throw ValidationError(
+                "--nodes cannot be used with --agents, which doesn't simulate the cluster's nodes."
+            )
         }
         if let stores, !agents || !(10...1_000).contains(stores) {
-            throw ValidationError("--stores goes with --agents, and must be between 10 and 1000.")
+            throw ValidationError("--stores requires --agents, and must be between 10 and 1000.")
         }
         if let nodes, !(1...5).contains(nodes) {
             throw ValidationError("--nodes must be between 1 and 5.")

@@ -64,14 +64,14 @@ struct SeedRun {
 
     private func show(_ failure: SimulationRun.Failure) {
         if !isTraced, count == 1 {
-            Terminal.out("the last \(failure.trace.count) things that happened:")
+            Terminal.out("the last \(failure.trace.count) events:")
             for line in failure.trace { Terminal.out("  \(line)") }
         }
         Terminal.out(
-            "seed \(failure.seed) broke a promise in step \(failure.step), at \(failure.time) s:"
+            "seed \(failure.seed) violated an invariant in step \(failure.step), at \(failure.time) s:"
         )
         Terminal.out("  \(failure.violation)")
-        Terminal.out("  to see it again: \(reproduction(of: failure.seed))")
+        Terminal.out("  to reproduce it: \(reproduction(of: failure.seed))")
     }
 
     private func reproduction(of seed: UInt64) -> String {

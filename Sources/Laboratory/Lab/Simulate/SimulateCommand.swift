@@ -4,31 +4,29 @@ import ArgumentParser
 struct SimulateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "simulate",
-        abstract: "Run clusters in memory, deterministically.",
+        abstract: "Simulate clusters and stores in memory, deterministically.",
         discussion: """
-            With --seed, whole nodes (consensus, log, ledger) run with clients over a simulated \
-            network, disks and clocks, under every fault that the seed draws, and are checked after \
-            each step; what the clients saw is checked for linearizability. The same seed is the \
-            same run, bit by bit.
+            With --seed, whole nodes (consensus, log and ledger) and their clients run on a simulated network, disks \
+            and clocks, with faults chosen by the seed. Invariants are checked after each step, and the clients' \
+            history is checked for linearizability. The same seed always gives exactly the same run.
 
-            With --agents, the worlds are of stores: the ledger's rules and the agents' core, with tills \
-            and a digital channel, over days in which stores are cut off, killed, cloned, restored \
-            from old copies and lost, and the ledger from a backup.
+            With --agents, the simulation runs the ledger's rules and the store agents' logic, with tills and online \
+            orders, for several simulated days. Stores are cut off, killed, cloned, restored from old copies and \
+            lost, and the ledger is restored from a backup.
 
-            With --script, scenarios drive the consensus cores command by command, with a hand on \
-            every clock, message and disk write.
+            With --script, scenario files drive the Raft cores one command at a time, and control every clock tick, \
+            message and disk write.
 
-            With --disconnections, the demand of an Online Retail file (doi.org/10.24432/C5BW33) is \
-            played on a store that is cut off for minutes to days, with each way of sharing its \
-            stock with the digital channel; tells what was lost, oversold and cancelled.
+            With --disconnections, the demand in an Online Retail file (doi.org/10.24432/C5BW33) is replayed on a \
+            store that is offline for minutes to days, once for each strategy of sharing its stock with online sales. \
+            It reports the lost sales, oversold units and cancelled orders.
 
-            With --shelf-accuracy, the same file is replayed over ten stores with thin shelves, with \
-            and without outages. It reports how often online stock was wrong and how many orders were \
-            lost: with recalls, with hidden allotments, and with a sync every 15 minutes.
+            With --shelf-accuracy, the same file is replayed over ten stores with little stock, with and without \
+            outages. It reports how often online stock was wrong and how many orders were lost: with recalls, with \
+            hidden allotments, and with a sync every 15 minutes.
 
-            Exit codes: 0 all is well; 1 a promise, an expectation, an invariant or 'converge' \
-            failed, or what was shown differs from the golden file; 2 wrong use, or a script is \
-            wrong, and nothing ran.
+            Exit codes: 0 if everything passed; 1 if an invariant, an expectation or 'converge' failed, or the output \
+            differs from the golden file; 2 if the arguments or a script are invalid, and nothing ran.
 
             Examples: estoque simulate --seed 7 --trace
                       estoque simulate --seed 1 --seeds 100 --nodes 5
@@ -48,12 +46,12 @@ struct SimulateCommand: ParsableCommand {
         guard modeCount == 1 else {
             throw ValidationError(
                 modeCount > 1
-                    ? "Give one of --script, --seed, --disconnections and --shelf-accuracy."
+                    ? "Give only one of --script, --seed, --disconnections and --shelf-accuracy."
                     : "Give --seed N, --script FILE…, --disconnections FILE or --shelf-accuracy FILE."
             )
         }
         if !scripts.isSelected, scripts.golden != nil || scripts.update {
-            throw ValidationError("--golden and --update go with --script.")
+            throw ValidationError("--golden and --update require --script.")
         }
         try scripts.validateTogether()
         try seeds.validateTogether()

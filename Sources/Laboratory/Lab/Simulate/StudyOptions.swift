@@ -6,7 +6,7 @@ struct StudyOptions: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "Play the demand of this Online Retail file on a store that is cut off.",
+            "Replay the demand in this Online Retail file on a store that goes offline.",
             valueName: "file"
         ),
         completion: .file(extensions: ["csv", "xz", "gz"])
@@ -25,7 +25,7 @@ struct StudyOptions: ParsableArguments {
 
     @Option(
         name: .long,
-        help: "With --disconnections or --shelf-accuracy: table for people, json for programs."
+        help: "The output format of --disconnections and --shelf-accuracy: table or json."
     )
     var output: OutputFormat = .table
 }

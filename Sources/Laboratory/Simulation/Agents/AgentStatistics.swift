@@ -71,17 +71,19 @@ package struct AgentStatistics: Equatable, Sendable {
     /// The counters as human-readable lines.
     package var lines: [String] {
         [
-            "tills      \(done) done, \(refused) refused, \(unanswered) without an answer",
-            "facts      \(facts) taken in, \(overdrawn) overdrawn, \(conflicts) conflicts, "
-                + "\(cures) holds released",
-            "stores     \(cutOffs) cut off, \(kills) killed, \(clockJumps) clocks jumped, "
-                + "\(redials) redials, \(resyncs) copies, \(grants) grants asked for",
-            "databases  \(clones) cloned, \(restores) restored, \(lostDisks) lost, "
-                + "\(secondAgents) seconds, \(reprovisions) set up anew; \(forks) forks and "
-                + "\(outdatedDatabases) old copies flagged",
+            "tills      \(done) done, \(refused) refused, \(unanswered) unavailable",
+            "facts      \(facts) booked, \(overdrawn) overdrawn, \(conflicts) conflicts, \(cures) holds released",
+            """
+            stores     \(cutOffs) cut off, \(kills) killed, \(clockJumps) clock jumps, \(redials) redials, \(resyncs) \
+            mirror downloads, \(grants) grant requests
+            """,
+            """
+            databases  \(clones) cloned, \(restores) restored, \(lostDisks) lost, \(secondAgents) second agents, \
+            \(reprovisions) reprovisioned; \(forks) forks and \(outdatedDatabases) old copies detected
+            """,
             "recalls    \(recalls) sent, \(doneAfterRecall) requests done after one, \(recallTimeouts) timed out",
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
-            "centre     \(revocations) revocations, \(clusterRestores) times restored",
+            "cluster    \(revocations) revocations, \(clusterRestores) restores",
         ]
     }
 }

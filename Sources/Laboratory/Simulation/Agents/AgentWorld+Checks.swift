@@ -7,7 +7,10 @@ extension AgentWorld {
     /// Checks the invariants after the log has advanced beyond `position`.
     func check(after position: Position) throws(Violation) {
         guard cluster.changedFates.isEmpty else {
-            throw Violation(.answers, "told otherwise than before: \(cluster.changedFates)")
+            throw Violation(
+                .answers,
+                "a resubmitted fact got a different result: \(cluster.changedFates)"
+            )
         }
         if keepsPromises { try checkPromises(after: position) }
         guard chance.once(in: 8), let agent = agents.isEmpty ? nil : chance.pick(agents) else {
@@ -23,12 +26,15 @@ extension AgentWorld {
             if case .fact(let trace, actor: _, outcome: _) = row.cause,
                 !trace.fate.isDisjoint(with: [.overdrawn, .oversold, .negativeOnHand])
             {
-                throw Violation(.ledger, "sold what wasn't the store's: \(trace)")
+                throw Violation(
+                    .ledger,
+                    "a store sold units that it had no allotment or stock for: \(trace)"
+                )
             }
         }
         for kind in [StoreRecordKey.Kind.oversold, .negativeOnHand] {
             if let open = cluster.state.storeRecords(kind).first {
-                throw Violation(.ledger, "a promise was made twice: \(open.record)")
+                throw Violation(.ledger, "the same units were promised twice: \(open.record)")
             }
         }
     }
@@ -63,8 +69,10 @@ extension AgentWorld {
             guard claimed <= open else {
                 throw Violation(
                     .ledger,
-                    "\(agent.location)#\(agent.index) has or used rights to \(claimed) \(sku), "
-                        + "\(open) are allotted to it"
+                    """
+                    \(agent.location)#\(agent.index) holds or has used an allotment of \(claimed) \(sku), but only \
+                    \(open) are allotted to it
+                    """
                 )
             }
         }
@@ -106,7 +114,10 @@ extension AgentWorld {
                 epoch: trace.mark.epoch
             )
             guard let instance = cluster.owners[epoch] else {
-                throw Violation(.answers, "nobody's fact was taken in: \(trace.mark)")
+                throw Violation(
+                    .answers,
+                    "a fact was booked for an epoch that no agent owns: \(trace.mark)"
+                )
             }
             let name = FactName(
                 location: trace.mark.location,
@@ -114,7 +125,7 @@ extension AgentWorld {
                 sequence: trace.mark.sequence
             )
             if taken.updateValue(row, forKey: name) != nil {
-                throw Violation(.answers, "taken in twice: \(trace.mark) of \(instance)")
+                throw Violation(.answers, "a fact was booked twice: \(trace.mark) of \(instance)")
             }
         }
         return taken
@@ -153,8 +164,10 @@ extension AgentWorld {
             guard moved == acknowledgedFacts.changes.filter({ $0.value != 0 }) else {
                 throw Violation(
                     .answers,
-                    "\(agent.location)#\(agent.index): fact \(sequence) moved \(moved), "
-                        + "the till was told \(acknowledgedFacts.changes)"
+                    """
+                    \(agent.location)#\(agent.index): fact \(sequence) moved \(moved), but the till's receipt says \
+                    \(acknowledgedFacts.changes)
+                    """
                 )
             }
         }
@@ -180,17 +193,21 @@ extension AgentWorld {
             else {
                 throw Violation(
                     .history,
-                    "\(agent.location)#\(agent.index) has another item or offer than the ledger: "
-                        + "\(stock.item), \(String(describing: offer))"
+                    """
+                    \(agent.location)#\(agent.index) has an item or offer that differs from the ledger's: \
+                    \(stock.item), \(String(describing: offer))
+                    """
                 )
             }
             let level = cluster.state.level(key)
             guard stock.onHand == level.onHand, stock.reserved == level.reserved else {
                 throw Violation(
                     .history,
-                    "\(agent.location)#\(agent.index) has \(stock.onHand) \(sku) on hand and "
-                        + "\(stock.reserved) reserved, the ledger \(level) at "
-                        + "\(cluster.state.header.position); the copy is \(String(describing: core.head.mirror))"
+                    """
+                    \(agent.location)#\(agent.index) has \(stock.onHand) \(sku) on hand and \(stock.reserved) \
+                    reserved, but the ledger has \(level) at \(cluster.state.header.position); the mirror is \
+                    \(String(describing: core.head.mirror))
+                    """
                 )
             }
         }

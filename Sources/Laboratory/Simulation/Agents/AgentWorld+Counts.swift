@@ -53,7 +53,7 @@ extension AgentWorld {
             guard cluster.state.storeRecord(.countConflict(count.level)) != nil else {
                 throw Violation(
                     .ledger,
-                    "\(count.agent.location): sales before a count were booked again, unnoticed"
+                    "\(count.agent.location): sales that a count included were booked again without a conflict"
                 )
             }
             statistics.lateCounts += 1

@@ -86,7 +86,7 @@ extension AgentWorld {
     func receive(_ answer: TillAnswer, _ ticket: UInt64, _ agent: SimulatedAgent) throws(Violation)
     {
         guard let request = agent.open.removeValue(forKey: ticket) else {
-            throw Violation(.answers, "a till is answered twice: \(answer)")
+            throw Violation(.answers, "a till request was answered twice: \(answer)")
         }
         switch answer {
         case .refused: statistics.refused += 1
@@ -102,7 +102,7 @@ extension AgentWorld {
             {
                 throw Violation(
                     .answers,
-                    "\(agent.location)#\(agent.index) told two things as fact \(receipt.sequence)"
+                    "\(agent.location)#\(agent.index) issued two different receipts for fact \(receipt.sequence)"
                 )
             }
             if agent.acknowledgedFacts[receipt.sequence] == nil {

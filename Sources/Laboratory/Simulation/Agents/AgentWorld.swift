@@ -7,6 +7,7 @@ import Ledger
 /// (``World``). Here the log is one sequence, whose answers may come late, twice or never, and which may be restored
 /// from a backup. Agents are cut off for days, killed between any two steps, cloned, restored from old copies and run
 /// twice. They also lose their disks, and their clocks jump.
+///
 /// A run has two phases. First it injects faults. Then everything becomes reachable, and the outboxes must drain until
 /// the agents and the ledger agree.
 final class AgentWorld {
@@ -94,7 +95,7 @@ final class AgentWorld {
     func run() throws(Violation) {
         while true {
             guard let (time, event) = queue.next() else {
-                throw Violation(.liveness, "nothing is left to happen")
+                throw Violation(.liveness, "the event queue is empty before the end of the run")
             }
             now = time
             step += 1
@@ -106,7 +107,7 @@ final class AgentWorld {
             }
             try take(event)
             guard step < 3_000_000 else {
-                throw Violation(.liveness, "it goes on and on")
+                throw Violation(.liveness, "the run exceeded its limit of steps")
             }
         }
         try judge()
@@ -193,12 +194,14 @@ final class AgentWorld {
         }
         guard now < healedAt.advanced(by: Span.seconds(4 * 3_600)) else {
             let depths = busy.map { agent in
-                "\(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) to tell, "
-                    + "copy \(String(describing: agent.core?.head.mirror)), "
-                    + "frozen \(String(describing: agent.core?.head.frozen)), "
-                    + "the ledger's: \(agent.core.map { isLedgers($0.head, agent) } ?? false), "
-                    + "feed after \(String(describing: agent.feedAfter)) of "
-                    + "\(cluster.state.header.position), reachable \(agent.isReachable)"
+                """
+                \(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) in the outbox, mirror \
+                \(String(describing: agent.core?.head.mirror)), frozen \
+                \(String(describing: agent.core?.head.frozen)), chain matches the ledger: \
+                \(agent.core.map { isLedgers($0.head, agent) } ?? false), feed after \
+                \(String(describing: agent.feedAfter)) of \(cluster.state.header.position), reachable \
+                \(agent.isReachable)
+                """
             }
             throw Violation(.liveness, "outboxes don't drain: \(depths)")
         }

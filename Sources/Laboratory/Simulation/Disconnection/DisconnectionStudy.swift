@@ -48,7 +48,7 @@ package struct DisconnectionStudy: Sendable {
 
     /// Simulates all weeks with one strategy and a weekly outage of `cutOff` seconds, from 0 up to a week.
     package func play(_ strategy: DisconnectionStrategy, cutOff: Int64) -> DisconnectionOutcome {
-        precondition((0...Self.week).contains(cutOff), "a week stands alone")
+        precondition((0...Self.week).contains(cutOff), "an outage must fit within one week")
         var sum = DisconnectionOutcome()
         for (index, week) in weeks.enumerated() {
             // Start the outage during opening hours, on a different day each week, or earlier if it wouldn't fit in the

@@ -133,7 +133,10 @@ struct StudyLedger {
                 facts: facts
             )
             let outcome = send(.submitFacts(submission))
-            precondition(!outcome.isRefusal, "facts of one agent are taken in: \(outcome)")
+            precondition(
+                !outcome.isRefusal,
+                "the ledger must accept the facts of its only agent: \(outcome)"
+            )
         }
     }
 }

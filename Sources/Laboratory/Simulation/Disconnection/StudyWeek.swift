@@ -95,7 +95,7 @@ struct StudyWeek {
     private mutating func handOver() {
         for order in open {
             let done = ledger.send(.fulfill(Fulfill(reservation: order.id, lines: [])))
-            precondition(!done.isRefusal, "what is promised and there is handed over: \(done)")
+            precondition(!done.isRefusal, "an order that stock covers must be fulfilled: \(done)")
             outcome.soldOnline += order.quantity
             shelf[order.sku, default: 0] -= order.quantity
         }

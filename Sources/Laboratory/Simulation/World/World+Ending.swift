@@ -127,7 +127,10 @@ extension World {
         }
         try checks.answers.check(leader.machine.state)
         for id in clientPool.notApplied where leader.machine.state.rememberedAnswer(id) != nil {
-            throw Violation(.refusals, "\(id) was never applied, its client was told")
+            throw Violation(
+                .refusals,
+                "\(id) was applied, although its client was told that it was not"
+            )
         }
         try checks.attempts.check(checks.committed.entries)
         try checkHistory(leader.machine.state)

@@ -122,7 +122,10 @@ extension World {
                 founding: node.isSpare ? .empty : bootstrapConfiguration
             )
         } catch {
-            throw Violation(.recovery, "\(node.id) can't join log and ledger: \(error)")
+            throw Violation(
+                .recovery,
+                "\(node.id) can't reconcile its log with its database: \(error)"
+            )
         }
     }
 

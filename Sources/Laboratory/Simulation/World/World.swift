@@ -128,7 +128,7 @@ final class World {
     func run() throws(Violation) {
         while stage != .done {
             guard let (time, event) = queue.next() else {
-                throw Violation(.liveness, "nothing is left to happen")
+                throw Violation(.liveness, "the event queue is empty before the end of the run")
             }
             now = time
             step += 1

@@ -12,7 +12,10 @@ extension AgentCore {
             guard isNamed.insert(line.sku).inserted else {
                 return .refuse(
                     .malformed(
-                        FieldViolation(field: "lines", description: "must not come twice")
+                        FieldViolation(
+                            field: "lines",
+                            description: "must not contain the same item twice"
+                        )
                     )
                 )
             }

@@ -62,7 +62,12 @@ extension AgentCore {
             return malformed("location_id", "must be the store of this agent")
         }
         guard offer.fields == .price, offer.expectedVersion == nil, offer.basePrice == nil
-        else { return malformed("fields", "must be the price alone, based on what is shown") }
+        else {
+            return malformed(
+                "fields",
+                "must contain only the price, without an expected version or a base price"
+            )
+        }
         let ledgerRequest = Request(
             id: RequestID(unchecked: "check"),
             actor: Actor(unchecked: head.location.text),

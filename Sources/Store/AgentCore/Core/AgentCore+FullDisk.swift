@@ -46,7 +46,7 @@ extension AgentCore {
     private mutating func restart() throws(Rows.Failure) {
         staged = StagedRows(staged.rows)
         guard case .head(let saved)? = try staged.record(.head) else {
-            preconditionFailure("rows have a head from the beginning")
+            preconditionFailure("the agent's rows must contain a head record")
         }
         head = saved
         savedHead = saved

@@ -6,6 +6,7 @@ import Ledger
 /// A new mirror is built beside the old one. The pages come first, each at its own position. Then the feed is followed
 /// from before the first page until it is past the last. The feed contains every change in between, so all rows end up
 /// at one position, and the agent knows which of its facts they include.
+///
 /// Tills wait while the new rows replace the old ones, so the new mirror holds only the rows that differ.
 extension AgentCore {
     /// Requests the next page of the mirror's download.

@@ -89,7 +89,7 @@ extension AgentCore {
         guard sequence > head.acknowledged else { return }
         guard let row = try staged.fact(sequence),
             let oldest = try staged.fact(head.acknowledged + 1)
-        else { preconditionFailure("what isn't acknowledged is kept") }
+        else { preconditionFailure("unacknowledged facts must be retained") }
         counts.delays.note(from: oldest.claimedTime, to: clock.wall)
         outbox.drop(sequence - head.acknowledged)
         head.acknowledged = sequence

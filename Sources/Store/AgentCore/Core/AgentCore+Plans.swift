@@ -32,7 +32,8 @@ extension AgentCore {
                 .malformed(
                     FieldViolation(
                         field: "command",
-                        description: "must be about goods at the store, or a price of it"
+                        description:
+                            "must move or count goods at this store, or set one of its prices"
                     )
                 )
             )

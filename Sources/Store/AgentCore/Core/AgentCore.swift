@@ -9,6 +9,7 @@ import Ledger
 /// * A fact and its outbox entry are one row, and facts are numbered 1, 2, 3, … without a gap.
 /// * An allotment is the units that the ledger is known to have granted in the epoch, less those that facts have used.
 /// * The store's stock is the mirrored level plus the agent's facts that the mirror doesn't include yet.
+///
 /// If the rows fail, the driver discards the core and rebuilds it from them. If the disk is only full, the core does
 /// that itself (`AgentCore+FullDisk.swift`).
 package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
@@ -73,7 +74,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     ) throws(Rows.Failure) {
         var rows = rows
         guard case .head(let head)? = try rows.record(.head) else {
-            preconditionFailure("rows have a head from the beginning")
+            preconditionFailure("the agent's rows must contain a head record")
         }
         self.settings = settings
         self.head = head

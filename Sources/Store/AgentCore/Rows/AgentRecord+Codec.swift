@@ -46,7 +46,7 @@ extension AgentRecord {
         case .transfer, .nextTransfer: self = .transfer(try reader.record())
         case .allotment:
             guard case .allotment(let allotment) = try reader.record() as StoreRecord else {
-                throw AgentCodecError(what: "no rights where they should be")
+                throw AgentCodecError(what: "an allotment row holds another kind of record")
             }
             self = .allotment(allotment)
         case .answer: self = .answer(try AnsweredTill(from: &reader))
@@ -109,7 +109,7 @@ extension AnsweredTill {
         case .refused(let refusal):
             writer.add(ifAny: TillReceipt?.none) { _, _ in }
             writer.add(Outcome.refused(refusal))
-        case .unavailable: preconditionFailure("what wasn't done isn't kept")
+        case .unavailable: preconditionFailure("an answer of unavailable must not be stored")
         }
     }
 
@@ -125,7 +125,7 @@ extension AnsweredTill {
             return
         }
         guard case .refused(let refusal) = try reader.record() as Outcome else {
-            throw AgentCodecError(what: "no refusal where one should be")
+            throw AgentCodecError(what: "a stored answer is neither a receipt nor a refusal")
         }
         self.init(request: request, digest: digest, answer: .refused(refusal))
     }
@@ -211,7 +211,7 @@ extension AgentHead {
         let reason: UInt8 = try reader.narrow()
         frozen = Frozen(rawValue: reason)
         guard reason == 0 || frozen != nil else {
-            throw AgentCodecError(what: "an unknown reason to be frozen")
+            throw AgentCodecError(what: "an unknown reason for freezing the agent")
         }
         cluster = try reader.ifAny { reader throws(AgentCodecError) in try reader.identifier() }
         isRestored = try reader.number() != 0
@@ -237,7 +237,7 @@ extension AgentHead {
         lastEdit = try reader.number()
         lastAnswer = try reader.number()
         guard firstRetained <= acknowledged + 1, acknowledged <= sequence else {
-            throw AgentCodecError(what: "a head that contradicts itself")
+            throw AgentCodecError(what: "the head record's sequence numbers are inconsistent")
         }
     }
 }

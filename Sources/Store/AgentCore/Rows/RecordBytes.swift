@@ -52,7 +52,7 @@ struct RecordReader {
     init(_ bytes: [UInt8]) throws(AgentCodecError) {
         reader = ByteReader(bytes)
         guard try byte() == Self.format else {
-            throw AgentCodecError(what: "a row of another format")
+            throw AgentCodecError(what: "a row in an unknown format")
         }
     }
 
@@ -62,7 +62,7 @@ struct RecordReader {
 
     private mutating func take(_ count: Int) throws(AgentCodecError) -> [UInt8] {
         guard let bytes = reader.take(count) else {
-            throw AgentCodecError(what: "a row that is cut off")
+            throw AgentCodecError(what: "a truncated row")
         }
         return Array(bytes)
     }
@@ -95,7 +95,9 @@ struct RecordReader {
     mutating func text() throws(AgentCodecError) -> String {
         let chunk = try chunk()
         let text = String(decoding: chunk, as: UTF8.self)
-        guard Array(text.utf8) == chunk else { throw AgentCodecError(what: "bad text") }
+        guard Array(text.utf8) == chunk else {
+            throw AgentCodecError(what: "text that is not valid UTF-8")
+        }
         return text
     }
     mutating func identifier<Identifier: ClientIdentifier>() throws(AgentCodecError)
@@ -108,7 +110,7 @@ struct RecordReader {
     }
     mutating func hash() throws(AgentCodecError) -> FactHash {
         guard let hash = FactHash(bytes: try take(32)) else {
-            throw AgentCodecError(what: "a bad link")
+            throw AgentCodecError(what: "an invalid hash")
         }
         return hash
     }
@@ -126,7 +128,7 @@ struct RecordReader {
         switch try byte() {
         case 0: return nil
         case 1: return try body(&self)
-        default: throw AgentCodecError(what: "neither there nor missing")
+        default: throw AgentCodecError(what: "an invalid marker for an optional value")
         }
     }
     mutating func money() throws(AgentCodecError) -> Money {

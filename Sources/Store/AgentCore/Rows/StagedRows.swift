@@ -65,12 +65,12 @@ struct StagedRows<Rows: AgentRows> {
         after name: String?,
         limit: Int
     ) throws(Rows.Failure) -> [AgentEntry] {
-        precondition(writes.isEmpty, "lists are read between commits")
+        precondition(writes.isEmpty, "staged writes must be flushed before rows are listed")
         return try rows.records(kind, after: name, limit: limit)
     }
 
     mutating func item(withCode code: ItemCode) throws(Rows.Failure) -> Item? {
-        precondition(writes.isEmpty, "lists are read between commits")
+        precondition(writes.isEmpty, "staged writes must be flushed before rows are listed")
         return try rows.item(withCode: code)
     }
 
@@ -80,12 +80,12 @@ struct StagedRows<Rows: AgentRows> {
         among count: Int,
         limit: Int
     ) throws(Rows.Failure) -> AgentSearch.Found {
-        precondition(writes.isEmpty, "lists are read between commits")
+        precondition(writes.isEmpty, "staged writes must be flushed before rows are listed")
         return try rows.items(matching: text, after: name, among: count, limit: limit)
     }
 
     mutating func facts(after sequence: UInt64, limit: Int) throws(Rows.Failure) -> [OutboxRow] {
-        precondition(writes.isEmpty, "lists are read between commits")
+        precondition(writes.isEmpty, "staged writes must be flushed before rows are listed")
         return try rows.facts(after: sequence, limit: limit)
     }
 

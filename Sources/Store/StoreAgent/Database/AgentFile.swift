@@ -63,7 +63,7 @@ package enum AgentFile {
         checksIntegrity: Bool = true
     ) throws(DatabaseError) -> SQLiteAgentRows {
         guard instance.text.utf8.count <= 32 else {
-            throw DatabaseError(.sqlite, "the name of an agent's database has at most 32 bytes")
+            throw DatabaseError(.sqlite, "an agent's instance id must have at most 32 bytes")
         }
         // Check before SQLite opens the file, because SQLite would replace a damaged write-ahead log with a new one.
         if checksIntegrity, try WriteAheadLog.hasLostTransactions(of: path) {
@@ -87,7 +87,10 @@ package enum AgentFile {
         guard isNew || version == schemaVersion else {
             throw DatabaseError(
                 .unrecognizedFile,
-                "\(path) has schema \(version); this program knows \(schemaVersion)"
+                """
+                \(path) has schema version \(version), but this release supports only version \(schemaVersion); run \
+                the release that wrote it
+                """
             )
         }
         // Full syncs ensure that a sale is on the disk before it is confirmed to the till.
@@ -104,7 +107,7 @@ package enum AgentFile {
         guard head.location == location else {
             throw DatabaseError(
                 .unrecognizedFile,
-                "\(path) is of \(head.location), not of \(location)"
+                "\(path) belongs to store \(head.location), not to \(location)"
             )
         }
         if checksIntegrity {
@@ -147,8 +150,10 @@ package enum AgentFile {
     }
 
     private static let remedy =
-        "restore nothing over it: 'estoque store reprovision' makes the store a new database and keeps "
-        + "this one, and 'estoque store salvage' tells the ledger what can still be read of it"
+        """
+        do not restore a backup over it. Run 'estoque store reprovision' to give the store a new database (this one \
+        is kept), then 'estoque store salvage' to send the facts that are still readable to the ledger
+        """
 
     /// Checks that the outbox has no gaps, ends at the head's last fact, and hasn't lost facts that the watermark
     /// records.
@@ -165,14 +170,16 @@ package enum AgentFile {
                 && span.count == head.sequence - head.firstRetained + 1
         let last = try rows.fact(head.sequence)
         guard isWhole, last == nil || last?.hash == head.hash else {
-            throw DatabaseError(.corrupt, "the outbox in \(path) is not what its head says")
+            throw DatabaseError(.corrupt, "the outbox in \(path) does not match its head record")
         }
         let written = rows.writtenThrough(head)
         guard written <= head.sequence else {
             throw DatabaseError(
                 .corrupt,
-                "\(path) ends at fact \(head.sequence), and tills were told of \(written): its "
-                    + "write-ahead log is damaged, or it is an old copy; \(remedy)"
+                """
+                \(path) ends at fact \(head.sequence), but tills have receipts up to fact \(written): its write-ahead \
+                log is damaged, or it is an old copy; \(remedy)
+                """
             )
         }
     }

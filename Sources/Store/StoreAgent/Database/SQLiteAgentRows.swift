@@ -27,7 +27,7 @@ package struct SQLiteAgentRows: AgentRows {
     /// Returns the head record, which holds the agent's identity and progress.
     package func head() throws(DatabaseError) -> AgentHead {
         guard case .head(let head)? = try record(.head) else {
-            throw DatabaseError(.corrupt, "\(path) doesn't say whose it is")
+            throw DatabaseError(.corrupt, "\(path) has no head record that names its store")
         }
         return head
     }
@@ -160,7 +160,9 @@ package struct SQLiteAgentRows: AgentRows {
         let statement = try connection.prepare(
             "SELECT ifnull(min(sequence), 0), ifnull(max(sequence), 0), count(*) FROM outbox"
         )
-        guard try statement.step() else { throw DatabaseError(.corrupt, "no row of sums") }
+        guard try statement.step() else {
+            throw DatabaseError(.corrupt, "the query for the outbox's size returned no row")
+        }
         return (statement.unsigned(0), statement.unsigned(1), statement.unsigned(2))
     }
 
@@ -269,7 +271,7 @@ extension OutboxRow {
             let epoch = UInt32(exactly: statement.integer(1)),
             let kind = UInt32(exactly: statement.integer(4)),
             let version = UInt32(exactly: statement.integer(5))
-        else { throw DatabaseError(.corrupt, "a bad fact in the outbox") }
+        else { throw DatabaseError(.corrupt, "an invalid fact in the outbox") }
         var till: AnsweredTill?
         if !statement.isNull(8) {
             do throws(AgentCodecError) {

@@ -43,12 +43,14 @@ package struct AgentDirectory: Sendable {
         guard !isSwapping else {
             throw DatabaseError(
                 .unrecognizedFile,
-                "the reprovisioning of \(path) was interrupted; run 'estoque store reprovision' again, "
-                    + "and it names the directory of the old database"
+                """
+                the reprovisioning of \(path) was interrupted; run 'estoque store reprovision' again, which prints \
+                the directory of the old database
+                """
             )
         }
         guard try exists(database) else {
-            throw DatabaseError(.unrecognizedFile, "there is no agent's database in \(path)")
+            throw DatabaseError(.unrecognizedFile, "there is no agent database in \(path)")
         }
         return try LockedAgentDirectory(self, files)
     }

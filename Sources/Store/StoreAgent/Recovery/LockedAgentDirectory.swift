@@ -49,8 +49,10 @@ package struct LockedAgentDirectory: Sendable {
         let process = process.flatMap { Int($0) }.map { "process \($0)" } ?? "another process"
         return DatabaseError(
             .busy,
-            "\(directory.path) is in use by \(process): a store's directory has one agent at a time; "
-                + "stop that one first, or name another directory"
+            """
+            \(directory.path) is in use by \(process), and only one agent can use a directory at a time; stop that \
+            process, or choose another directory
+            """
         )
     }
 

@@ -38,7 +38,7 @@ package struct Salvage: Sendable {
                 try rows.facts(after: sequence, limit: LedgerLimits.factsMax)
             )
             guard let first = facts.first, let last = facts.last, first.previous == previous else {
-                throw DatabaseError(.corrupt, "the chain breaks behind fact \(sequence)")
+                throw DatabaseError(.corrupt, "the hash chain is broken after fact \(sequence)")
             }
             _ = try await client.submitFacts(submission(facts, first))
             report.submittedCount += UInt64(facts.count)

@@ -9,7 +9,7 @@ package enum AgentExit: Error, Equatable, Sendable, CustomStringConvertible {
 
     package var description: String {
         switch self {
-        case .stopped: "it was asked to"
+        case .stopped: "it was asked to stop"
         case .failed(let error): "its database failed: \(error)"
         }
     }

@@ -78,7 +78,9 @@ final class DemoStore: Sendable {
         }
         let commandOutput = (try? String(contentsOfFile: log, encoding: .utf8)) ?? ""
         let last = commandOutput.split(separator: "\n").suffix(5).map { "\n    \($0)" }.joined()
-        throw CommandFailure("the agent of \(location) has no rights; it said:\(last)")
+        throw CommandFailure(
+            "the agent of \(location) received no allotment; its log ends with:\(last)"
+        )
     }
 
     /// Stops the agent and its relay.

@@ -41,8 +41,10 @@ struct StoreCheck: Sendable {
         let which = resent == count ? "each" : "each of \(DemoText.number(resent))"
         return DemoCheck.Finding(
             title: "tills",
-            text: "\(DemoText.number(count)) sales through agents; \(which) has the same receipt "
-                + "when it is asked again, and is in the ledger as the receipt says",
+            text: """
+                \(DemoText.number(count)) sales through store agents; \(which) got the same receipt on a retry, and \
+                matches the ledger
+                """,
             problems: problems
         )
     }
@@ -54,13 +56,14 @@ struct StoreCheck: Sendable {
             do {
                 let again = try await exchange.post("/v1/sales", json: sold.request, key: sold.key)
                 guard again.status == 200, again.body == sold.body else {
-                    return "sale \(sold.receipt.sale) got another answer: \(again.status)"
+                    return
+                        "the retry of sale \(sold.receipt.sale) got a different answer, with status \(again.status)"
                 }
                 return nil
             } catch {
                 // A broken connection is not an answer, so retry as a till would.
                 guard ContinuousClock.now < deadline else {
-                    return "sale \(sold.receipt.sale) got no answer again: \(error)"
+                    return "the retry of sale \(sold.receipt.sale) got no answer: \(error)"
                 }
                 await Uncancelled.sleep(for: .milliseconds(50))
             }
@@ -87,9 +90,9 @@ struct StoreCheck: Sendable {
                 )
             }
             return found.lines == wanted
-                ? nil : "sale \(name) is in the ledger otherwise: \(found.lines)"
+                ? nil : "sale \(name) has different lines in the ledger: \(found.lines)"
         } catch {
-            return "sale \(name) can't be found: \(error)"
+            return "cannot find sale \(name) in the ledger: \(error)"
         }
     }
 
@@ -102,12 +105,16 @@ struct StoreCheck: Sendable {
             do throws(EstoqueError) {
                 taken += try await waitUntilSynced(store, client, &finding.problems)
             } catch {
-                finding.problems.append("\(store.location) can't be looked at: \(error)")
+                finding.problems.append(
+                    "cannot read the ledger's record of \(store.location): \(error)"
+                )
             }
         }
         finding.text =
-            "\(DemoText.number(Int(clamping: taken))) facts told by agents, as many taken in; "
-            + "no outbox holds any, none opened a conflict or was put aside"
+            """
+            \(DemoText.number(Int(clamping: taken))) facts (sales and other store events) reached the ledger; none is \
+            unsent, in conflict or quarantined
+            """
         return finding
     }
 
@@ -133,9 +140,10 @@ struct StoreCheck: Sendable {
             }
             guard ContinuousClock.now < deadline else {
                 problems.append(
-                    "\(store.location) wrote \(status?.sequence ?? 0) facts and has "
-                        + "\(status?.outboxDepth ?? 0) to tell; the ledger took in "
-                        + "\(report?.agent.factCount ?? 0)"
+                    """
+                    \(store.location) recorded \(status?.sequence ?? 0) facts and has \(status?.outboxDepth ?? 0) in \
+                    its outbox; the ledger has \(report?.agent.factCount ?? 0)
+                    """
                 )
                 return report?.agent.factCount ?? 0
             }
@@ -155,20 +163,20 @@ struct StoreCheck: Sendable {
         }
         expect(
             Int(clamping: status.sinceStart.sales) == store.salesLog.count,
-            "the agent made \(status.sinceStart.sales) sales, its tills know of \(store.salesLog.count)"
+            "the agent made \(status.sinceStart.sales) sales, but its tills recorded \(store.salesLog.count)"
         )
-        expect(agent.state == .active, "the ledger has frozen it")
+        expect(agent.state == .active, "the ledger has frozen the store")
         expect(
             agent.conflictCount == 0 && report.openConflicts == 0,
             "\(agent.conflictCount) facts opened conflicts, \(report.openConflicts) are open"
         )
         expect(
             agent.quarantineCount == 0 && report.quarantined == 0,
-            "\(agent.quarantineCount) facts were put aside"
+            "\(agent.quarantineCount) facts were quarantined"
         )
         expect(
             status.sinceStart.overdrawnUnits == 0,
-            "\(status.sinceStart.overdrawnUnits) units were sold without rights"
+            "\(status.sinceStart.overdrawnUnits) units were sold beyond the allotment"
         )
         return problems
     }

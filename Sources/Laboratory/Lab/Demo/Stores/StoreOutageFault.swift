@@ -30,14 +30,16 @@ struct StoreOutageFault: Sendable {
         await store.relay.cut()
         let since = scoreboard.elapsed
         scoreboard.changeStore(index) { $0.cutOffSince = since }
-        scoreboard.announce("\(store.location) is cut off; its agent goes on selling what it may")
+        scoreboard.announce(
+            "\(store.location) is cut off from the cluster; its agent keeps selling from its allotment of stock"
+        )
         await scoreboard.pause(for: length)
         let score = scoreboard.current.stores[index]
         var outcome = Outcome(score: score, length: scoreboard.elapsed - since)
         if let status = await store.status() {
             outcome.outboxDepth = Int(clamping: status.outboxDepth)
             if outcome.outboxDepth < score.soldMeanwhile {
-                scoreboard.reportProblem("\(store.location) told facts while it was cut off")
+                scoreboard.reportProblem("\(store.location) synced facts although it was cut off")
             }
         } else {
             scoreboard.reportProblem("the agent of \(store.location) doesn't answer")
@@ -51,13 +53,15 @@ struct StoreOutageFault: Sendable {
         do {
             try await store.relay.open()
         } catch {
-            scoreboard.reportProblem("\(store.location) can't be connected again: \(error)")
+            scoreboard.reportProblem("cannot reconnect \(store.location): \(error)")
             return
         }
         scoreboard.changeStore(index) { $0.cutOffSince = nil }
         scoreboard.announce(
-            "\(store.location) is connected again: \(outcome.score.meanwhileText), "
-                + "\(DemoText.number(outcome.outboxDepth)) in the outbox"
+            """
+            \(store.location) is connected again: \(outcome.score.meanwhileText), \
+            \(DemoText.number(outcome.outboxDepth)) in the outbox
+            """
         )
         // The tills keep selling, so wait only for the facts that exist now, not for an empty outbox.
         guard let last = await store.status()?.sequence else { return }
@@ -66,7 +70,7 @@ struct StoreOutageFault: Sendable {
             if let status = await store.status(), status.acknowledged >= last {
                 outcome.syncTime = scoreboard.elapsed - connectedAt
                 scoreboard.announce(
-                    "\(store.location) has told everything after "
+                    "\(store.location) has synced its offline sales after "
                         + DemoText.seconds(scoreboard.elapsed - connectedAt)
                 )
                 return
@@ -74,7 +78,7 @@ struct StoreOutageFault: Sendable {
             await Uncancelled.sleep(for: .milliseconds(20))
         }
         scoreboard.reportProblem(
-            "\(store.location) hasn't told everything within \(DemoText.seconds(Self.limit))"
+            "\(store.location) did not sync its offline sales within \(DemoText.seconds(Self.limit))"
         )
     }
 }
@@ -91,7 +95,7 @@ struct DemoAgentMonitor: Sendable {
             for (index, store) in stores.enumerated() where !missing.contains(index) {
                 if !store.isRunning {
                     missing.insert(index)
-                    scoreboard.reportProblem("the agent of \(store.location) ended")
+                    scoreboard.reportProblem("the agent of \(store.location) exited unexpectedly")
                 } else if let status = await store.status() {
                     scoreboard.changeStore(index) {
                         $0.outboxDepth = Int(clamping: status.outboxDepth)

@@ -38,8 +38,10 @@ struct StoreScore: Equatable, Sendable {
     }
 
     var meanwhileText: String {
-        "\(DemoText.number(soldMeanwhile)) sold meanwhile, "
-            + "\(DemoText.number(refusedMeanwhile)) refused for lack of rights"
+        """
+        \(DemoText.number(soldMeanwhile)) sold offline, \(DemoText.number(refusedMeanwhile)) refused for exceeding \
+        the allotment
+        """
     }
 
     private var outboxText: String { "\(DemoText.number(outboxDepth)) in the outbox" }

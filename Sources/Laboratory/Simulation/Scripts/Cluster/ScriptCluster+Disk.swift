@@ -19,7 +19,7 @@ extension ScriptCluster {
         case .compact(let nodes, let index):
             for slot in try slots(nodes) { move(slot) { $0.compact(through: index, &$1) } }
         default:
-            throw ScriptFault("no command of the disk")
+            throw ScriptFault("not a disk command")
         }
     }
 

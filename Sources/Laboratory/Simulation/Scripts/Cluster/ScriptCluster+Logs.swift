@@ -36,7 +36,7 @@ extension ScriptCluster {
                 return ScriptVerdict(found == wanted, found.description)
             }
         default:
-            throw ScriptFault("no expectation of a log")
+            throw ScriptFault("not an expectation about a log")
         }
     }
 

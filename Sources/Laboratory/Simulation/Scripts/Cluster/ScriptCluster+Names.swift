@@ -18,7 +18,7 @@ extension ScriptCluster {
     /// Returns the index of a single node.
     func slot(of node: ScriptNodes) throws(ScriptFault) -> Int {
         switch node {
-        case .all: throw ScriptFault("all are more than one node")
+        case .all: throw ScriptFault("\"all\" cannot be used where one node is needed")
         case .leader: try leaderSlot()
         case .named(let name): try slot(named: name)
         }

@@ -40,7 +40,7 @@ extension ScriptCluster {
             }
             setCut(false, around: try slots(nodes))
         default:
-            throw ScriptFault("no command of the network")
+            throw ScriptFault("not a network command")
         }
     }
 

@@ -24,7 +24,7 @@ extension ScriptCluster {
             }
             return check(at: read, wanted)
         default:
-            throw ScriptFault("no expectation of an outcome")
+            throw ScriptFault("not an expectation about an outcome")
         }
     }
 

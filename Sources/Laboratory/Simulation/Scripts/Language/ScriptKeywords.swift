@@ -33,10 +33,12 @@ enum ScriptKeywords {
     /// keyword.
     static func name(_ text: String) throws(ScriptLineError) -> NodeID {
         guard let first = text.utf8.first, (0x61...0x7A).contains(first) else {
-            throw ScriptLineError("\"\(text)\" is no name: names start with a lower-case letter")
+            throw ScriptLineError(
+                "\"\(text)\" is not a valid name: names start with a lower-case letter"
+            )
         }
         guard !all.contains(text) else {
-            throw ScriptLineError("\"\(text)\" is a word of the language and cannot be a name")
+            throw ScriptLineError("\"\(text)\" is a keyword and cannot be a name")
         }
         guard let name = NodeID(text) else {
             throw ScriptLineError("a name of more than \(NodeID.byteCountMax) characters")

@@ -53,7 +53,7 @@ struct ScriptLexer {
                 content.append(byte)
             }
         }
-        throw ScriptLineError("a string without an end")
+        throw ScriptLineError("an unterminated string")
     }
 
     private mutating func number() throws(ScriptLineError) -> UInt64 {

@@ -44,7 +44,11 @@ extension ScriptParser {
                 value: .number(number.value)
             )
         case .last, .prev, .entries, .granted, .ok, .forced:
-            guard isEqual else { throw ScriptLineError("\(word) is no number") }
+            guard isEqual else {
+                throw ScriptLineError(
+                    "\(word) is not a number, so it can only be compared with \"=\""
+                )
+            }
             let value = try value(of: field, &reader)
             return ScriptFieldMatch(field: field, bound: .exactly, value: value)
         }

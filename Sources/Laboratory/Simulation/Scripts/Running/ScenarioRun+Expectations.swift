@@ -86,7 +86,7 @@ extension ScriptCluster {
                 return ScriptVerdict(false, $0.lifeKeyword)
             }
         default:
-            throw ScriptFault("no expectation of a role")
+            throw ScriptFault("not an expectation about a role")
         }
     }
 

@@ -26,8 +26,10 @@ extension Checks {
         guard position > earlier else {
             throw Violation(
                 .realTime,
-                "\(intent) took effect at \(position.rawValue), but \(earlier.rawValue) had been "
-                    + "acknowledged before it was asked"
+                """
+                \(intent) took effect at \(position.rawValue), but \(earlier.rawValue) had been acknowledged before \
+                it was sent
+                """
             )
         }
         acknowledged.acknowledge(position, at: now)
@@ -60,7 +62,7 @@ extension Checks {
         guard position >= owed else {
             throw Violation(
                 .realTime,
-                "a read at \(node.id) shows \(position.rawValue), owed was \(owed.rawValue)"
+                "a read at \(node.id) shows position \(position.rawValue), but had to include \(owed.rawValue)"
             )
         }
     }
@@ -71,7 +73,10 @@ extension Checks {
             throw Violation(.ledger, "on \(node.id): \(first)")
         }
         guard state.digest == state.rows.digest() else {
-            throw Violation(.equalDigests, "the digest kept by row is not that of the whole ledger")
+            throw Violation(
+                .equalDigests,
+                "the incremental digest differs from the digest of the whole ledger"
+            )
         }
     }
 }

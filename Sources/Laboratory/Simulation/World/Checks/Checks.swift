@@ -54,7 +54,7 @@ struct Checks {
         guard let digest = digests.digest(at: position) else {
             throw Violation(
                 .snapshots,
-                "a state of \(position.rawValue) is offered that nobody had"
+                "a snapshot at \(position.rawValue) is offered, but no node ever had that state"
             )
         }
         return digest
@@ -109,8 +109,10 @@ struct Checks {
             guard match <= node.record.durable.log.lastIndex else {
                 throw Violation(
                     .durableQuorum,
-                    "\(node.id) acknowledges \(match), durable is "
-                        + "\(node.record.durable.log.lastIndex)"
+                    """
+                    \(node.id) acknowledges \(match), but its log is durable only up to \
+                    \(node.record.durable.log.lastIndex)
+                    """
                 )
             }
         default: break
@@ -128,7 +130,7 @@ struct Checks {
         guard isDurable else {
             throw Violation(
                 .oneVote,
-                "\(node.id) tells of a vote in term \(term) before it is durable"
+                "\(node.id) sends a vote in term \(term) before it is durable"
             )
         }
         try node.record.voted(for: candidate, in: term)
@@ -146,13 +148,13 @@ struct Checks {
         guard status.last.index == node.record.issued.log.lastIndex,
             status.last.term == node.record.issued.log.lastTerm
         else {
-            throw Violation(.logsMatch, "\(node.id) keeps another log in memory than on disk")
+            throw Violation(.logsMatch, "\(node.id) has a different log in memory than on disk")
         }
         let active = node.record.issued.configurations.last?.index ?? 0
         guard status.configuration.index == active else {
             throw Violation(
                 .activeConfiguration,
-                "\(node.id) goes by the one at \(status.configuration.index), the last is at \(active)"
+                "\(node.id) uses the configuration at \(status.configuration.index), but the last one is at \(active)"
             )
         }
         let isNews = try committed.extend(
@@ -165,7 +167,7 @@ struct Checks {
         node.record.configuration = status.configuration.configuration
         for mark in marks {
             guard mark.position.rawValue <= committed.lastIndex.rawValue else {
-                throw Violation(.oneHistory, "\(node.id) applies what is not committed")
+                throw Violation(.oneHistory, "\(node.id) applies an entry that is not committed")
             }
             try digests.check(mark)
         }

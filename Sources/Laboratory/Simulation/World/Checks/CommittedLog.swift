@@ -58,7 +58,10 @@ struct CommittedLog: Sendable {
     private func checkPace(of entry: Entry) throws(Violation) {
         guard !pacesExpiry, (try? LedgerEntry.decode(entry.payload.span.bytes))?.pacesExpiry == true
         else { return }
-        throw Violation(.levels, "\(entry.index) is paced at level \(configuration.level)")
+        throw Violation(
+            .levels,
+            "\(entry.index) is paced at feature version \(configuration.level)"
+        )
     }
 
     /// Checks a configuration change, in which any majorities of the old and the new configuration must overlap.
@@ -78,7 +81,7 @@ struct CommittedLog: Sendable {
             throw Violation(.oneChange, "\(next) follows \(configuration) at \(entry.index)")
         }
         guard next.level >= configuration.level else {
-            throw Violation(.levels, "level \(next.level) follows \(configuration.level)")
+            throw Violation(.levels, "feature version \(next.level) follows \(configuration.level)")
         }
         guard entry.index == 1 || next.ledger == configuration.ledger else {
             throw Violation(

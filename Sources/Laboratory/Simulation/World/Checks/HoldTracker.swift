@@ -58,8 +58,7 @@ struct HoldTracker: Sendable {
         guard lasted + Self.slack + drift >= promise.lasts else {
             throw Violation(
                 .holds,
-                "\(key.id) was held for \(lasted / 1_000_000) ms, promised were "
-                    + "\(promise.lasts / 1_000_000)"
+                "\(key.id) was held for \(lasted / 1_000_000) ms, but \(promise.lasts / 1_000_000) ms were promised"
             )
         }
     }

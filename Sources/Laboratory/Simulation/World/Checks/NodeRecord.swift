@@ -107,7 +107,7 @@ struct NodeRecord: Sendable {
         _ committed: CommittedLog
     ) throws(Violation) -> (log: LogTrail, configurations: [LoggedConfiguration])? {
         guard committed.trail.term(at: install.last.index) == install.last.term else {
-            throw Violation(.snapshots, "the state of \(install.last) was never committed")
+            throw Violation(.snapshots, "the snapshot at \(install.last) was never committed")
         }
         guard !install.keepsSuffix else {
             let kept = issued.log.hash(at: install.last.index)
@@ -132,7 +132,7 @@ struct NodeRecord: Sendable {
         _ committed: CommittedLog
     ) throws(Violation) {
         guard committed.trail.term(at: last.index) == last.term else {
-            throw Violation(.snapshots, "the state of \(last) was never committed")
+            throw Violation(.snapshots, "the snapshot at \(last) was never committed")
         }
         if issued.log.term(at: last.index) != last.term { beginLog(after: last.index, committed) }
         // The install may have raised the term to the snapshot's, without a vote.

@@ -13,7 +13,7 @@ struct Chance: Sendable {
 
     /// Returns a random number in `0..<bound`, where `bound` must be positive.
     mutating func below(_ bound: Int) -> Int {
-        precondition(bound > 0, "nothing can be drawn from nothing")
+        precondition(bound > 0, "the bound must be positive")
         return Int(generator.next().multipliedFullWidth(by: UInt64(bound)).high)
     }
 

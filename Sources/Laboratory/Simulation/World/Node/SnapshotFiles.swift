@@ -76,7 +76,7 @@ extension StateFile {
             let file = try fileSystem.open(path, create: false)
             let bytes = try file.read(at: 0, count: try file.size())
             guard let found = StateFile(bytes) else {
-                throw DatabaseError(.corrupt, "\(path) is no simulated state")
+                throw DatabaseError(.corrupt, "\(path) is not a simulated database")
             }
             return found
         } catch let error as DatabaseError {

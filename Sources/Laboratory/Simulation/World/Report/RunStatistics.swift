@@ -96,19 +96,25 @@ package struct RunStatistics: Hashable, Sendable {
             "members    \(membershipChanges) changes, \(transfers) transfers, "
                 + "\(adminRefusals) refused, \(adminUnknown) without a result; "
                 + "\(hopelessClusters) clusters lost",
-            "states     \(compactions) compactions, \(snapshotsTaken) snapshots taken, "
-                + "\(snapshotsInstalled) installed, \(installsCompleted) completed on a start, "
-                + "\(fetchesResumed) fetches resumed, \(fetchesFailed) failed; \(statesDamaged) damaged, \(statesHealed) healed",
+            """
+            snapshots  \(compactions) compactions, \(snapshotsTaken) snapshots taken, \(snapshotsInstalled) \
+            installed, \(installsCompleted) completed at a restart, \(fetchesResumed) fetches resumed, \
+            \(fetchesFailed) failed; \(statesDamaged) databases damaged, \(statesHealed) repaired
+            """,
             "processes  \(starts) starts, \(stops) stopped, \(kills) killed, \(powerCuts) power cuts, "
                 + "\(pauses) paused, \(halts) halted; \(clockSteps) clocks set wrong",
-            "disks      \(tornWrites) torn writes cut off, \(lostWrites) writes lost, "
-                + "\(failedWrites) failed, \(fullDisks) times full, \(storageStalls) stalls, "
-                + "\(bitFlips) bits flipped, \(rotRefusals) logs refused, \(logReads) log reads, \(rewinds) gone back in time",
+            """
+            disks      \(tornWrites) torn writes cut off, \(lostWrites) writes lost, \(failedWrites) failed, \
+            \(fullDisks) times full, \(storageStalls) stalls, \(bitFlips) bits flipped, \(rotRefusals) logs refused, \
+            \(logReads) log reads, \(rewinds) rolled back
+            """,
             "network    \(messagesSent) messages, \(messagesLost) lost, "
                 + "\(messagesRepeated) repeated, \(partitions) partitions; \(answersLookedUp) answers looked up, \(bulkWrites) bulk writes",
-            "commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, "
-                + "\(commandsReplayed) replayed), \(commandsNotApplied) not applied, "
-                + "\(commandsUnknown) unknown; \(turnsDuringBursts) turns amid crowds of due holds",
+            """
+            commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, \(commandsReplayed) \
+            replayed), \(commandsNotApplied) not applied, \(commandsUnknown) unknown; \(turnsDuringBursts) turns with \
+            a backlog of due holds
+            """,
             "reads      \(staleReads) stale, \(boundedReads) bounded, \(sessionReads) session, "
                 + "\(linearizableReads) linearizable, \(readsFailed) failed; "
                 + "\(undecidedHistories) histories undecided",

@@ -25,12 +25,12 @@ enum TraceText {
         case .faultEnds(let kind): "FAULT ENDS \(kind)"
         case .stage(let stage): "STAGE \(stage)"
         case .exchanged(let install):
-            "STATE EXCHANGED for \(install.last)\(install.keepsSuffix ? ", keeps its log" : "")"
-        case .fetchFailed(let reason): "gives up a state: \(reason)"
-        case .change(let change): "OPERATOR asks \(change)"
-        case .administered(let result): "tells the operator \(result)"
-        case .called(let client, let intent): "client \(client) asks \(intent)"
-        case .told(let client, let reply): "client \(client) is told \(reply)"
+            "SNAPSHOT INSTALLED at \(install.last)\(install.keepsSuffix ? ", keeps its log" : "")"
+        case .fetchFailed(let reason): "abandons a snapshot fetch: \(reason)"
+        case .change(let change): "OPERATOR requests \(change)"
+        case .administered(let result): "replies to the operator: \(result)"
+        case .called(let client, let intent): "client \(client) sends \(intent)"
+        case .told(let client, let reply): "client \(client) receives \(reply)"
         }
     }
 
@@ -52,21 +52,21 @@ enum TraceText {
         case .append(let append):
             "append after \(append.previous) × \(append.entries.count), commit \(append.commit)"
         case .appendReply(.accepted(let match, let freeBytes, let applied)):
-            "has \(match), room \(freeBytes), applied \(applied)"
+            "has \(match), free bytes \(freeBytes), applied \(applied)"
         case .appendReply(.rejected(let previous, let hint)): "lacks \(previous), hint \(hint)"
         case .heartbeat(let beat): "heartbeat \(beat.sequence), commit \(beat.commit)"
-        case .heartbeatReply(let reply): "heartbeat heard \(reply.sequence)"
+        case .heartbeatReply(let reply): "heartbeat reply \(reply.sequence)"
         case .timeoutNow(let order): "campaign now, log ends \(order.last)"
-        case .snapshot(let offer): "offers state \(offer.last)"
+        case .snapshot(let offer): "offers snapshot \(offer.last)"
         case .snapshotReply(let reply):
-            "state \(reply.isInstalled ? "installed" : "not installed"), has \(reply.match)"
+            "snapshot \(reply.isInstalled ? "installed" : "not installed"), has \(reply.match)"
         }
     }
 
     private static func describe(for message: PeerMessage) -> String {
         switch message {
         case .clockQuery: "asks for the time"
-        case .snapshotWanted(let index): "wants a state that has \(index)"
+        case .snapshotWanted(let index): "wants a snapshot that includes \(index)"
         case .clockReply(_, let wall): "shows the time \(wall)"
         case .forward(let id, let entry): "forwards request \(id), \(entry.count) bytes"
         case .forwardReply(let id, let result): "request \(id): \(describe(for: result))"
