@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// Who may do what.
+/// Tests access grants, and which commands each role may send.
 @Suite struct AccessTests {
     private static let till = Ledger.Actor(unchecked: "till")
 
@@ -19,7 +19,7 @@ import Testing
         return nil
     }
 
-    @Test func `a grant is kept until it is taken back`() {
+    @Test func `an access grant is stored until it is revoked`() {
         var scene = Scene.stocked()
         let command = SetAccess(
             name: Self.till,
@@ -44,14 +44,16 @@ import Testing
         #expect(grant(scene)?.tokens == [token(1)])
         scene.run(.setAccess(SetAccess(name: Self.till, role: nil)))
         #expect(grant(scene) == nil)
-        // What was taken doesn't come back with a new role.
+        // Granting a new role after a revocation doesn't restore the old tokens.
         scene.run(.setAccess(SetAccess(name: Self.till, role: .reader)))
         #expect(grant(scene)?.tokens == [])
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
     @Test(arguments: [false, true])
-    func `the journal shows the role or the revocation, once all nodes write it`(isInForce: Bool) {
+    func `the journal records the granted role or the revocation once all nodes support that`(
+        isInForce: Bool
+    ) {
         var scene = Scene.stocked()
         scene.usesStoreLinks = isInForce
         let reasons = (AccessRole.allCases + [nil]).map { role in
@@ -66,7 +68,7 @@ import Testing
         #expect(reasons == words.map { isInForce ? $0 : nil })
     }
 
-    @Test func `a new token leaves the one before it valid, and no older one`() {
+    @Test func `adding a token keeps the previous token valid and drops older ones`() {
         var scene = Scene.stocked()
         for number in 1...3 as ClosedRange<UInt64> {
             scene.run(
@@ -76,7 +78,7 @@ import Testing
         #expect(grant(scene)?.tokens == [token(3), token(2)])
     }
 
-    @Test func `thousands of grants stay apart`() {
+    @Test func `thousands of grants are spread over many rows without affecting each other`() {
         var scene = Scene.stocked()
         let names = (0..<3_000).map { Ledger.Actor(unchecked: "till-\($0)") }
         for name in names { scene.run(.setAccess(SetAccess(name: name, role: .reader))) }
@@ -105,7 +107,10 @@ import Testing
             (SetAccess(name: .anonymous, role: .reader, token: .start), "role"),
         ]
     )
-    func `what makes no sense is refused with its field`(command: SetAccess, field: String) {
+    func `an invalid SetAccess command is refused and names the offending field`(
+        command: SetAccess,
+        field: String
+    ) {
         var scene = Scene.stocked()
         guard case .refused(.malformed(let violation)) = scene.send(.setAccess(command)).outcome
         else {
@@ -116,7 +121,7 @@ import Testing
         #expect(grant(scene) == nil)
     }
 
-    @Test func `a store must be one that there is`() {
+    @Test func `a store grant for an unknown location is refused`() {
         var scene = Scene.stocked()
         let nowhere = LocationID(unchecked: "nowhere")
         let command = SetAccess(name: Self.till, role: .store, locations: [nowhere])
@@ -125,7 +130,7 @@ import Testing
         )
     }
 
-    @Test func `a store reaches its own goods, and an admin everything`() {
+    @Test func `a store may send commands only for its own locations, and an admin may send any`() {
         func left(_ role: AccessRole, _ command: Command) -> Set<CommandReach>? {
             AccessGrant(name: Self.till, role: role, locations: [.north], tokens: [])
                 .reachToCheck(of: command)

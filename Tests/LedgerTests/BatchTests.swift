@@ -1,9 +1,9 @@
 import Ledger
 import Testing
 
-/// Several commands as one, and what would come of a command.
+/// Tests batches of commands and dry runs.
 @Suite struct BatchTests {
-    @Test func `each command sees what those before it did`() throws {
+    @Test func `each command of a batch sees the effects of the earlier ones`() throws {
         var scene = Scene()
         let answer = scene.send(
             .batch(
@@ -41,7 +41,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a batch sells out, archives and closes`() {
+    @Test func `one batch can sell the last units, archive the item and close the location`() {
         var scene = Scene.stocked()
         scene.run(
             .batch(
@@ -54,7 +54,11 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a batch places where it has made room, and nowhere else`() throws {
+    @Test
+    func
+        `placing an order in a batch uses the locations as earlier commands of the batch left them`()
+        throws
+    {
         var scene = Scene.stocked()
         let gone = scene.send(.batch(.site(.north, online: false), .place(.first, .of(1))))
         #expect(
@@ -74,12 +78,12 @@ import Testing
             )
         )
         #expect(try scene.reservation(.first).lines.map(\.location) == [.south])
-        // Both locations would do, were the edited one looked at twice or as it was.
+        // This split would differ if the edited location were tried twice or with its old priority.
         scene.run(.batch(.site(.south, priority: 200), .place(.second, .of(12), placement: .split)))
         #expect(try scene.reservation(.second).lines.map(\.requested) == [10, 2])
     }
 
-    @Test func `a batch counts the holds that it takes`() {
+    @Test func `holds taken earlier in a batch count against the owner's quota`() {
         var scene = Scene.stocked()
         for number in 1..<LedgerLimits.openHoldsPerOwnerMax {
             scene.state.setReservation(
@@ -106,7 +110,9 @@ import Testing
         )
     }
 
-    @Test func `the journal has a row for each part, and one for the whole`() throws {
+    @Test func `the journal has a row for each command of a batch and one for the batch itself`()
+        throws
+    {
         var scene = Scene.stocked()
         let before = scene.state.journal.count
         scene.send(.batch(.receive(.line(1)), .adjust(.line(-1)), .sell(.line(1))), id: "b")
@@ -131,7 +137,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a batch is answered once, as a whole`() {
+    @Test func `a repeated batch gets its original answer and is not applied again`() {
         var scene = Scene.stocked()
         let batch = Command.batch(.receive(.line(1)), .sell(.line(2)))
         let first = scene.send(batch, id: "b")
@@ -147,7 +153,7 @@ import Testing
         #expect(scene.state.rememberedAnswer(RequestID(unchecked: "b#1")) == nil)
     }
 
-    @Test func `a refused batch is remembered as such`() {
+    @Test func `a repeated batch that was refused gets the same refusal`() {
         var scene = Scene.stocked()
         let batch = Command.batch(.receive(.line(1)), .sell(.line(50)))
         let first = scene.send(batch, id: "b")
@@ -158,7 +164,10 @@ import Testing
         #expect(second.outcome.isRefusal)
     }
 
-    @Test func `a hold that a refused batch found due expires with the next entry`() throws {
+    @Test
+    func `an overdue hold that a refused batch touched stays open until the next entry expires it`()
+        throws
+    {
         var scene = Scene.stocked()
         for number in 0...LedgerLimits.expiriesPerEntryMax {
             let id = ReservationID(unchecked: "r-\(number)")
@@ -188,7 +197,7 @@ import Testing
     }
 
     @Test(arguments: 40...47 as ClosedRange<UInt64>)
-    func `a batch does what its commands do one by one`(seed: UInt64) {
+    func `a batch has the same effect as its commands sent one by one`(seed: UInt64) {
         var whole = Scene()
         for command in CommandGenerator.opening { whole.send(command) }
         var generator = CommandGenerator(seed: seed)
@@ -199,7 +208,7 @@ import Testing
             let request = generator.request()
             if case .batch = request.command { continue }
             var attempt = single
-            // Names of sales come from requests, which differ.
+            // Skip sales without an explicit id, because their default id depends on the request id.
             if case .sell(let sell) = request.command, sell.sale == nil { continue }
             guard !attempt.send(request.command).outcome.isRefusal else { continue }
             single = attempt
@@ -217,9 +226,9 @@ import Testing
         #expect(left.transfers == right.transfers)
     }
 
-    // MARK: what would come of it
+    // MARK: Dry runs
 
-    @Test func `a dry run tells the answer and does nothing`() throws {
+    @Test func `a dry run returns the real answer without changing the ledger`() throws {
         let scene = Scene.stocked()
         let commands: [Command] = [
             .sell(.line(4)), .sell(.line(11)), .reserve(.first, .line(1)),
@@ -248,7 +257,10 @@ import Testing
         }
     }
 
-    @Test func `a dry run of a known request tells its answer`() {
+    @Test
+    func
+        `a dry run with a used request id returns the stored answer, or refuses a different command`()
+    {
         var scene = Scene.stocked()
         let first = scene.send(.sell(.line(4)), id: "known")
         var request = Request(

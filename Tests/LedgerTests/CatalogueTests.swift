@@ -17,7 +17,7 @@ import Testing
         #expect(scene.state.journal.last?.document == Reference(unchecked: "apple"))
     }
 
-    @Test func `attributes are kept in the order of their bytes`() throws {
+    @Test func `an item's attributes are sorted by the bytes of their names`() throws {
         var scene = Scene()
         let names = ["size", "colour", "é", "e\u{301}", "Z"]
         scene.run(
@@ -49,7 +49,7 @@ import Testing
         #expect(scene.state.header.lastLocationKey == 2)
     }
 
-    @Test func `what is empty can be archived and closed, and opened again`() {
+    @Test func `an item or location without stock can be archived or closed, and reactivated`() {
         var scene = Scene.stocked()
         scene.run(.sell(.line(10)), .item(.apple, state: .archived))
         scene.run(.location(.north, state: .closed))
@@ -60,14 +60,14 @@ import Testing
         #expect(scene.level().onHand == 1)
     }
 
-    @Test func `the catalogue is bounded`() {
+    @Test func `a new item or location is refused when the catalogue is full`() {
         var scene = Scene.stocked()
         scene.state.header.lastItemKey = LedgerLimits.itemsMax
         scene.state.header.lastLocationKey = LedgerLimits.locationsMax
         guard case .malformed(let item)? = scene.send(.item(.unknown)).outcome.refusal,
             case .malformed(let place)? = scene.send(.location(.unknown)).outcome.refusal
         else {
-            Issue.record("there is no room")
+            Issue.record("a full catalogue must refuse new items and locations")
             return
         }
         #expect(item.field == "sku")

@@ -1,9 +1,10 @@
 import Ledger
 import Testing
 
-/// What users of such systems suffer from, and never here.
+/// Tests that problems which are common in inventory systems don't occur in this ledger.
 @Suite struct ComplaintTests {
-    @Test func `two buyers, one unit: one gets it, the other is told what is left`() {
+    @Test
+    func `when two buyers want the last unit, the second is refused with the available quantity`() {
         var scene = Scene()
         scene.run(.item(.apple), .location(.north), .receive(.line(1)))
         scene.run(.reserve(.first, .line(1), owner: .ann))
@@ -15,7 +16,8 @@ import Testing
         #expect(scene.level().reserved == 1)
     }
 
-    @Test func `the same SKU twice in one cart passes once`() throws {
+    @Test func `two lines for the same SKU in a cart are added up before stock is checked`() throws
+    {
         var scene = Scene.stocked()
         let answer = scene.send(.reserve(.first, .line(6), .line(6)))
         let short = Shortage(sku: .apple, location: .north, requested: 12, available: 10)
@@ -25,7 +27,9 @@ import Testing
         #expect(lines.map(\.requested) == [10])
     }
 
-    @Test func `paid, and the hold has expired: all is re-taken at once`() throws {
+    @Test func `confirming an expired hold reserves its units again if they are still available`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(10), ttl: 10))
         scene.pass(milliseconds: 20)
@@ -35,7 +39,7 @@ import Testing
         #expect(scene.level().available == 0)
     }
 
-    @Test func `paid, expired and sold to another: one distinct error, and nothing in part`() {
+    @Test func `confirming an expired hold whose stock was sold is refused and reserves nothing`() {
         var scene = Scene.stocked()
         scene.run(.receive(.line(10, .pear)))
         scene.run(.reserve(.first, .line(1, .pear), .line(1), ttl: 10))
@@ -45,7 +49,7 @@ import Testing
         #expect(scene.level(.pear).reserved == 0)
     }
 
-    @Test func `holds end by themselves, with any next entry`() {
+    @Test func `an overdue hold is expired by the next log entry of any kind`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(10), ttl: 10))
         scene.clock += 20_000
@@ -53,7 +57,7 @@ import Testing
         #expect(scene.level().available == 10)
     }
 
-    @Test func `a hold can't be renewed for ever`() throws {
+    @Test func `a hold can't be extended beyond its maximum lifetime`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(10)))
         let latest = try scene.reservation(.first).maxExpireTime
@@ -69,7 +73,7 @@ import Testing
         #expect(latest <= scene.state.header.logTime)
     }
 
-    @Test func `nobody is blocked by a hold of their own`() throws {
+    @Test func `a new hold can use the units of the hold that it replaces`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(8)))
         #expect(scene.send(.reserve(.second, .line(9))).outcome.isRefusal)
@@ -78,7 +82,7 @@ import Testing
         #expect(scene.level().reserved == 9)
     }
 
-    @Test func `a swap that is refused leaves the old hold alone`() throws {
+    @Test func `a hold stays unchanged if the request to replace it is refused`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(8)))
         #expect(scene.send(.reserve(.second, .line(11), replaces: .first)).outcome.isRefusal)
@@ -86,7 +90,7 @@ import Testing
         #expect(scene.level().reserved == 8)
     }
 
-    @Test func `counters don't drift: each change has its movement`() throws {
+    @Test func `every change of a stock level has a movement in the journal`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4)), .fulfill(.first, .line(3)), .release(.first))
         scene.run(.sell(.line(2)), .adjust(.line(1)))
@@ -97,21 +101,21 @@ import Testing
         #expect(movements.last?.after == scene.level())
     }
 
-    @Test func `the sale arrives twice and is booked once`() {
+    @Test func `a sale that is sent twice with the same request id is booked once`() {
         var scene = Scene.stocked()
         scene.send(.sell(.line(1)), id: "sale-1")
         scene.send(.sell(.line(1)), id: "sale-1")
         #expect(scene.level().onHand == 9)
     }
 
-    @Test func `a stock-take leaves alone what was sold meanwhile`() {
+    @Test func `a stock-take preserves the sales that were made while counting`() {
         var scene = Scene.stocked()
-        // Counting begins at ten; two are sold before the sheet with nine comes in.
+        // Counting begins with a book quantity of ten, and two are sold before the count of nine arrives.
         scene.run(.sell(.line(2)), .count(.counted(9, book: 10)))
         #expect(scene.level().onHand == 7)
     }
 
-    @Test func `restocked twice: each undo names the line it undoes`() {
+    @Test func `returning the same sold units twice is refused`() {
         var scene = Scene.stocked()
         scene.run(.sell(as: .sale, .line(2)), .back(.back(2)))
         let again = scene.send(.back(.back(2)))
@@ -122,7 +126,7 @@ import Testing
         #expect(scene.level().onHand == 10)
     }
 
-    @Test func `an import shows the difference first, and eats nothing`() {
+    @Test func `a dry run of an import shows its result without changing stock`() {
         var scene = Scene.stocked()
         let request = Request(
             id: RequestID(unchecked: "import-1"),
@@ -136,7 +140,7 @@ import Testing
         #expect(scene.level().onHand == 12)
     }
 
-    @Test func `counters change only with their row: settings too`() {
+    @Test func `the audit detects a safety stock that was changed without a journal row`() {
         var scene = Scene.stocked()
         scene.force { $0.safetyStock = 5 }
         #expect(LedgerAudit.check(scene.state).map(\.invariant) == [10])

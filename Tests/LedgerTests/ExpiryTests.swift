@@ -2,7 +2,10 @@ import Ledger
 import Testing
 
 @Suite struct ExpiryTests {
-    @Test func `log time is the leader's stamp, or the previous one plus one`() {
+    @Test
+    func
+        `log time is the leader's timestamp, but at least one microsecond after the previous entry`()
+    {
         var scene = Scene()
         let stamps: [UInt64] = [100, 100, 50, 0, 1_000, .max, 7]
         let times = stamps.map { stamp in
@@ -15,7 +18,7 @@ import Testing
         #expect(times == [100, 101, 102, 103, 1_000, latest, latest + 1])
     }
 
-    @Test func `a hold ends exactly at its expiry`() throws {
+    @Test func `a hold ends exactly at its expiry time`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4), ttl: 5))
         let end = try scene.reservation(.first).expireTime.microseconds
@@ -27,7 +30,7 @@ import Testing
         #expect(scene.level().available == 10)
     }
 
-    @Test func `what expires is free for the command of the same entry`() {
+    @Test func `the units of a hold that an entry expires are available to that entry's command`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(10), ttl: 5))
         scene.clock += 6_000
@@ -36,14 +39,14 @@ import Testing
         #expect(Set(scene.state.journal.suffix(2).map(\.position)).count == 1)
     }
 
-    /// The holds that the journal says expired, in its order.
+    /// Returns the ids of the expired holds, in the order of their journal rows.
     private func expired(_ scene: Scene) -> [ReservationID] {
         scene.state.journal.compactMap { row in
             if case .expiry(let reservation) = row.cause { reservation.id } else { nil }
         }
     }
 
-    @Test func `the oldest expire first`() {
+    @Test func `holds expire in the order of their expiry times`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1), ttl: 50), .reserve(.second, .line(1), ttl: 5))
         scene.run(.reserve(.third, .line(1), ttl: 60_000), .extend(.third, ttl: 5))
@@ -66,7 +69,11 @@ import Testing
         #expect(expired(scene) == [.first, .second])
     }
 
-    @Test func `an entry expires a bounded number, and the rest is as good as expired`() throws {
+    @Test
+    func
+        `an entry expires a limited number of holds, and commands treat the other overdue ones as expired`()
+        throws
+    {
         var scene = Scene.stocked()
         let count = LedgerLimits.expiriesPerEntryMax + 3
         scene.run(.receive(.line(1_000, .pear)))
@@ -84,7 +91,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a boundary asks for nothing but a transaction's end, after expiry`() {
+    @Test func `a boundary entry expires overdue holds and returns its token without an answer`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4), ttl: 5))
         let rows = scene.state.journal.count
@@ -95,7 +102,7 @@ import Testing
         #expect(scene.level().reserved == 0)
     }
 
-    @Test func `entries are applied once, in log order`() async {
+    @Test func `applying two entries at the same position fails a precondition`() async {
         await #expect(processExitsWith: .failure) {
             var state = InMemoryLedgerState()
             var changes = LedgerChanges()

@@ -18,7 +18,7 @@ import Testing
         #expect(scene.changes.isEmpty)
     }
 
-    @Test func `a refusal is remembered, though it would be granted now`() {
+    @Test func `a repeated request gets its original refusal even if it would now succeed`() {
         var scene = Scene.stocked()
         let first = scene.send(.sell(.line(11)), id: "again")
         scene.run(.receive(.line(100)))
@@ -28,7 +28,8 @@ import Testing
         #expect(second.replayed)
     }
 
-    @Test func `an id used for something else is refused, and goes on meaning what it meant`() {
+    @Test
+    func `reusing a request id for a different command is refused and keeps the original answer`() {
         var scene = Scene.stocked()
         scene.run(.receive(.line(1)))
         let first = scene.send(.sell(.line(4)), id: "again")
@@ -43,7 +44,7 @@ import Testing
         #expect(scene.send(.sell(.line(4)), id: "again").outcome == first.outcome)
     }
 
-    @Test func `another actor may repeat a request`() {
+    @Test func `a request that a different actor repeats gets the original answer`() {
         var scene = Scene.stocked()
         let id = RequestID(unchecked: "again")
         let command = Command.sell(.line(4))
@@ -74,18 +75,19 @@ import Testing
         }
     }
 
-    // MARK: forgetting
+    // MARK: Expiry of answers
 
     private let day = LedgerLimits.answerRetention.rawValue
 
-    @Test func `an answer is kept for a day of log time, and then unknown`() {
+    @Test func `an answer is remembered for a day of log time, after which the request runs again`()
+    {
         var scene = Scene.stocked()
-        // More than one entry drops, so that it is the rules that forget, not the rows.
+        // Add more answers than one entry drops, so that the rules must ignore an expired answer that is still stored.
         for _ in 0..<(2 * LedgerLimits.answersForgottenPerEntryMax + 10) {
             scene.run(.adjust(.line(1)), .adjust(.line(-1)))
         }
         let first = scene.send(.receive(.line(4)), id: "again")
-        // The next entry's time is that of the answer, and all but a microsecond of a day.
+        // The next entry comes one microsecond before the answer is a day old.
         scene.clock = first.logTime.microseconds + day * 1_000 - 1
         #expect(scene.send(.receive(.line(4)), id: "again").replayed)
         #expect(scene.level().onHand == 14)
@@ -97,7 +99,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `an old id may mean something else`() {
+    @Test func `a request id can be reused for a different command after its answer has expired`() {
         var scene = Scene.stocked()
         scene.send(.receive(.line(4)), id: "again")
         scene.pass(milliseconds: day + 1)
@@ -106,7 +108,8 @@ import Testing
         #expect(scene.send(.sell(.line(1)), id: "again").replayed)
     }
 
-    @Test func `a sale that comes again after its answer is forgotten is still the same sale`() {
+    @Test
+    func `a sale that is repeated after its answer has expired is refused as an existing sale`() {
         var scene = Scene.stocked()
         scene.send(.sell(.line(4)), id: "sale-9")
         scene.pass(milliseconds: day + 1)
@@ -115,7 +118,7 @@ import Testing
         #expect(scene.level().onHand == 6)
     }
 
-    @Test func `old answers are dropped a few at a time, whatever is kept meanwhile`() {
+    @Test func `expired answers are dropped in limited batches while newer answers are kept`() {
         var scene = Scene.stocked()
         let atOnce = LedgerLimits.answersForgottenPerEntryMax
         let opening = scene.state.rememberedAnswerCount
@@ -130,12 +133,12 @@ import Testing
         #expect(scene.send(.receive(.line(1)), id: "young").replayed)
     }
 
-    @Test func `an id that was used again outlives its first answer`() {
+    @Test func `dropping the expired answer of a reused request id keeps its newer answer`() {
         var scene = Scene.stocked()
         let atOnce = LedgerLimits.answersForgottenPerEntryMax
         for _ in 0..<atOnce { scene.run(.receive(.line(1))) }
         scene.send(.receive(.line(1)), id: "again")
-        // The first answer is too old, but its turn to be dropped comes only with the entry after.
+        // The first answer has expired, but the limit per entry delays dropping it until the following entry.
         scene.clock = scene.state.header.logTime.microseconds + day * 1_000 + 1
         #expect(!scene.send(.receive(.line(1)), id: "again").replayed)
         scene.pass(milliseconds: 1)

@@ -1,9 +1,9 @@
 import Ledger
 import Testing
 
-/// Units on hold, stock-takes and the settings of a level.
+/// Tests unavailable units, stock-takes and stock policies.
 @Suite struct LevelTests {
-    @Test func `units on hold are there, but nobody can have them`() {
+    @Test func `units marked as unavailable stay on hand but are not available`() {
         var scene = Scene.stocked()
         scene.run(.mark(.line(3), .line(1)))
         #expect(scene.level().onHand == 10)
@@ -16,7 +16,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `all that is available can be put on hold, and all of it taken off`() {
+    @Test func `all available units can be marked as unavailable and then made available again`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4)), .mark(.line(6)))
         #expect(scene.level().available == 0)
@@ -24,7 +24,7 @@ import Testing
         #expect(scene.level().unavailable == 0)
     }
 
-    @Test func `what is written off is gone, and nothing else with it`() {
+    @Test func `a write-off reduces on-hand and unavailable units, but not available ones`() {
         var scene = Scene.stocked()
         scene.run(.mark(.line(4)), .writeOff(.line(1), .line(2)))
         #expect(scene.level().onHand == 7)
@@ -33,7 +33,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `settings change one by one, with a version, a row and no movement of goods`() {
+    @Test
+    func
+        `changing a stock policy raises the level's version and is journaled without moving stock`()
+    {
         var scene = Scene.stocked()
         let answer = scene.send(.policy(safety: 4))
         #expect(answer.outcome.levels?.map(\.level) == [scene.level()])
@@ -49,7 +52,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a lower limit lets promises stand, and allows no new ones`() throws {
+    @Test func `lowering the backorder limit keeps existing holds but refuses new ones`() throws {
         var scene = Scene.stocked()
         scene.run(.policy(backorders: 5), .reserve(.first, .line(15)), .policy(backorders: 0))
         #expect(scene.level().available == -5)
@@ -58,7 +61,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a re-take uses the limit of its time`() {
+    @Test func `confirming an expired hold uses the current backorder limit`() {
         var scene = Scene.stocked()
         scene.run(.policy(backorders: 5), .reserve(.first, .line(15), ttl: 10))
         scene.pass(milliseconds: 10)
@@ -67,7 +70,7 @@ import Testing
         scene.run(.policy(backorders: 5), .confirm(.first))
     }
 
-    @Test func `a count is a difference to the book, either way`() {
+    @Test func `a count books the positive or negative difference from the book quantity`() {
         var scene = Scene.stocked()
         scene.run(.count(.counted(12, book: 10), .counted(0, book: 0, .pear)))
         #expect(scene.level().onHand == 12)
@@ -77,14 +80,15 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a count is a fact: it may take what is promised`() {
+    @Test func `a count is accepted even if it leaves fewer units than are reserved`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(8)), .count(.counted(5, book: 10)))
         #expect(scene.level().available == -3)
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `lines whose level has changed are named, and the others apply`() throws {
+    @Test func `a count reports the lines whose level has changed, and applies the others`() throws
+    {
         var scene = Scene.stocked()
         let version = scene.level().version
         scene.run(.receive(.line(3, .pear)), .sell(.line(1)))
@@ -105,7 +109,7 @@ import Testing
         #expect(scene.level().onHand == 9)
     }
 
-    @Test func `no count leaves the bounds of a bucket`() {
+    @Test func `a count that would overflow a stock level is refused`() {
         var scene = Scene.stocked()
         let most = LedgerLimits.bucketMax
         let answer = scene.send(.count(.counted(most, book: -most)))
@@ -118,7 +122,7 @@ import Testing
         )
     }
 
-    @Test func `on hold, too, nothing leaves its bounds`() {
+    @Test func `marking or writing off units is refused if it would overflow a stock level`() {
         var scene = Scene.stocked()
         scene.force { level in
             level.onHand = LedgerLimits.bucketMax

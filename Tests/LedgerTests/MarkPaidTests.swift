@@ -16,7 +16,7 @@ import Testing
         }
     }
 
-    @Test func `an order keeps the reference and time of its payment to the end`() throws {
+    @Test func `an order keeps its payment's reference and time after it is fulfilled`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(2)), confirm)
         var expected = try scene.reservation(.first)
@@ -39,7 +39,9 @@ import Testing
         try expectSoundJournal(scene)
     }
 
-    @Test func `a retry is replayed, and a second payment is refused with the first`() throws {
+    @Test func `retrying a payment returns the original answer, and a second payment is refused`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1)), confirm)
         let first = scene.send(pay, id: "pay")
@@ -53,7 +55,10 @@ import Testing
         try expectSoundJournal(scene)
     }
 
-    @Test func `only an order can be marked`() throws {
+    @Test
+    func `marking an unknown, unconfirmed, expired or released reservation as paid is refused`()
+        throws
+    {
         var scene = Scene.stocked()
         #expect(scene.send(pay).outcome == .refused(.reservationNotFound(.first)))
         scene.run(.reserve(.first, .line(1)))
@@ -65,7 +70,7 @@ import Testing
         try expectSoundJournal(scene)
     }
 
-    @Test func `one batch confirms an order and marks it, or does neither`() throws {
+    @Test func `a batch confirms an order and marks it as paid atomically`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1)))
         #expect(scene.send(.batch(Batch(commands: [confirm, pay, pay]))).outcome.isRefusal)
@@ -75,7 +80,7 @@ import Testing
         try expectSoundJournal(scene)
     }
 
-    @Test func `it needs the newest feature version, also in a batch`() {
+    @Test func `MarkPaid requires the storeLinks feature version, even inside a batch`() {
         for command in [pay, .batch(Batch(commands: [confirm, pay]))] {
             let id = RequestID(unchecked: "r")
             let request = Request(id: id, actor: Actor(unchecked: "a"), command: command)

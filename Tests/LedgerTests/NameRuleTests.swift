@@ -14,7 +14,7 @@ import Testing
         #expect((LocationID(text) != nil) == isPlain)
         #expect((Reference(text) != nil) == isPlain)
 
-        // What the ledger writes it reads again.
+        // A request with this SKU must survive encoding and decoding.
         let command = Command.receive(
             Receive(lines: [StockLine(sku: sku, location: .here, quantity: 1)])
         )
@@ -30,7 +30,7 @@ import Testing
         #expect(request.level == (isPlain ? .first : .articleNames))
     }
 
-    /// Blanks at the ends or in a row get lost on paper, and letters that can be written in two ways are two names.
+    /// Rejects SKUs that people could confuse, such as those with outer or double spaces or with decomposed accents.
     @Test(arguments: [
         "", " ", " a", "a ", "a  b", "a\tb", "a\u{A0}b", "a\u{AD}b", "cafe\u{301}", "\u{212B}",
         "\u{37E}",
@@ -41,7 +41,9 @@ import Testing
         #expect(Reference(stored: text) == nil)
     }
 
-    /// The neighbours are the least and the greatest plain byte, which a carry would tip over.
+    /// Checks every byte value at every position of a name.
+    ///
+    /// The other bytes are the lowest or highest valid one, so that any carry between bytes would change the result.
     @Test(arguments: [1, 7, 8, 9, 16, 17, 64], [0x21, 0x7E] as [UInt8])
     func everyByteCountsWhereverItStands(count: Int, neighbour: UInt8) {
         for place in 0..<count {

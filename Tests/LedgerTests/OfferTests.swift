@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// Offers, and edits of some fields only.
+/// Tests offers, and edits that use a field mask.
 @Suite struct OfferTests {
     private func offer(_ scene: Scene, at location: LocationKey = LocationKey(1)) -> Offer? {
         scene.state.offer(LevelKey(location: location, item: ItemKey(1)))
@@ -9,7 +9,7 @@ import Testing
 
     private let red = Attribute(name: "red", value: "yes")
 
-    @Test func `an offer says what is different at one location`() throws {
+    @Test func `an offer sets an item's price and attributes at one location only`() throws {
         var scene = Scene.stocked()
         let answer = scene.send(.offer(90, attributes: [red, Attribute(name: "a", value: "b")]))
         let offer = try #require(self.offer(scene))
@@ -23,7 +23,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `only the fields that are named change, and absent ones are cleared`() throws {
+    @Test
+    func `an offer edit changes only the fields in its mask, and clears those without a value`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(
             .offer(90, attributes: [red]),
@@ -100,7 +103,10 @@ import Testing
         }
     }
 
-    @Test func `the state that is not named does not count`() throws {
+    @Test
+    func `an edit ignores the state of an item or location unless its mask includes the state`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(
             .upsertItem(UpsertItem(sku: .apple, title: "A", state: .archived, fields: .title)),

@@ -4,7 +4,11 @@ import Testing
 @Suite struct OrderTests {
     private let ana = Recipient(name: "Ana", contact: "ana@example.com", address: "Praça 1")
 
-    @Test func `an order gets a number of its own, and keeps its recipient to the end`() throws {
+    @Test
+    func
+        `an order with a recipient gets a generated number and keeps the recipient after fulfilment`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1)), .reserve(.second, .line(1)))
         let both = [ReservationID.first, .second].map {
@@ -24,7 +28,7 @@ import Testing
         }
     }
 
-    @Test func `a number that is given stays`() throws {
+    @Test func `an order keeps the number that the client supplies`() throws {
         var scene = Scene.stocked()
         scene.run(
             .reserve(.first, .line(1)),
@@ -33,7 +37,7 @@ import Testing
         #expect(try scene.reservation(.first).orderReference == .order)
     }
 
-    @Test func `only a recipient needs members that read it`() {
+    @Test func `Confirm needs a newer feature version only if it has a recipient`() {
         let levels = [nil, ana].map { recipient in
             Request(
                 id: RequestID(unchecked: "r"),

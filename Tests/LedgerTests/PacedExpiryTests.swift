@@ -1,9 +1,9 @@
 import Ledger
 import Testing
 
-/// How many holds an entry ends when more are due than it should take.
+/// Tests how many holds one entry expires when many are overdue.
 @Suite struct PacedExpiryTests {
-    /// Holds of so many lines each, in the order in which they have run out by the scene's clock.
+    /// Returns a scene with overdue holds that have these numbers of lines, in the order of their expiry.
     private func crowd(_ lengths: [Int]) -> Scene {
         var scene = Scene.stocked()
         let goods = (0..<(lengths.max() ?? 0)).map { SKU(unchecked: "good-\($0)") }
@@ -21,7 +21,7 @@ import Testing
         return scene
     }
 
-    /// How many holds each of these entries ends: `t` is a tick, `r` a request.
+    /// Applies one entry per letter, `t` for a tick and `r` for a request, and returns how many holds each expires.
     private func ended(by entries: String, _ scene: inout Scene) -> [Int] {
         entries.map { kind in
             let stamp = LogTime(microseconds: scene.clock)
@@ -49,13 +49,18 @@ import Testing
         (holds: 7, lines: 65, entries: "rrrtt", counts: [1, 0, 0, 4, 2]),
         (holds: 3, lines: 300, entries: "trtt", counts: [1, 0, 1, 1]),
     ])
-    func `portions stay the same for ever`(holds: Int, lines: Int, entries: String, counts: [Int]) {
+    func `ticks and requests expire fixed numbers of overdue holds`(
+        holds: Int,
+        lines: Int,
+        entries: String,
+        counts: [Int]
+    ) {
         var scene = crowd(Array(repeating: lines, count: holds))
         #expect(ended(by: entries, &scene) == counts)
     }
 
     @Test(arguments: [1, 4, 5, 40, 64, 65])
-    func `requests end as many as are said to be certain`(lines: Int) {
+    func `a request expires as many holds as certainHolds predicts`(lines: Int) {
         var scene = crowd(Array(repeating: lines, count: 18))
         let certain = [false, true].map {
             ExpiryBatchSize(isPaced: true, isTick: false, isBehind: $0).certainHolds(
@@ -65,7 +70,10 @@ import Testing
         #expect(ended(by: "rr", &scene) == certain)
     }
 
-    @Test func `short holds wait behind a long one, which is as good as expired`() throws {
+    @Test
+    func `an overdue hold with many lines delays later expiries, but commands treat it as expired`()
+        throws
+    {
         var scene = crowd([65, 65, 1])
         #expect(ended(by: "rr", &scene) == [1, 0])
         let long = ReservationID(unchecked: "r-1")
@@ -82,13 +90,14 @@ import Testing
         #expect(ended(by: "r", &scene) == [1])
     }
 
-    @Test func `an entry that doesn't pace ends as many as the first release`() {
+    @Test func `an entry without paced expiry expires 256 holds, whatever their size`() {
         var scene = crowd([65, 65, 65, 65, 65, 65] + Array(repeating: 1, count: 251))
         scene.run(.receive(.line(1)))
         #expect(scene.state.journal.count { $0.kind == .expire } == 256)
     }
 
-    @Test func `an entry of consensus amid a crowd makes no hold overdue`() {
+    @Test
+    func `the audit accepts a backlog of overdue holds after a Raft entry that has no command`() {
         var scene = crowd(Array(repeating: 1, count: LedgerLimits.expiriesPerEntryMax + 1))
         scene.pass(milliseconds: 0)
         scene.state.header.position = Position(scene.state.header.position.rawValue + 1)

@@ -1,12 +1,13 @@
 import Ledger
 import Testing
 
-/// The ledger chooses where lines that name no location are taken from.
+/// Tests how the ledger chooses locations for order lines that name none.
 @Suite struct PlacementTests {
     static let east = LocationID(unchecked: "east")
 
-    /// Ten apples in the north and five in the south, three pears in the south and one in the east;
-    /// the south comes first, then the east.
+    /// Returns a scene with 10 apples in the north, 5 apples and 3 pears in the south, and 1 pear in the east.
+    ///
+    /// The south is tried first, and then the east.
     private func stocked() -> Scene {
         var scene = Scene.stocked()
         scene.run(
@@ -22,7 +23,7 @@ import Testing
         try scene.reservation(id).lines.map { "\($0.requested) \($0.sku) \($0.location)" }
     }
 
-    @Test func `the first location that has all of it`() throws {
+    @Test func `an order is placed at the first location that has all its lines`() throws {
         var scene = stocked()
         scene.run(.place(.first, .of(2), .of(1, .pear), .of(1)))
         #expect(try lines(.first, scene) == ["3 apple south", "1 pear south"])
@@ -32,13 +33,13 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `equal priorities go by name`() throws {
+    @Test func `locations with equal priority are tried in the order of their ids`() throws {
         var scene = stocked()
         scene.run(.receive(.line(9, at: Self.east)), .place(.first, .of(6)))
         #expect(try lines(.first, scene) == ["6 apple east"])
     }
 
-    @Test func `units across locations`() throws {
+    @Test func `split placement spreads a line across several locations`() throws {
         var scene = stocked()
         scene.run(.place(.first, .of(12), .of(4, .pear), placement: .split))
         let expected = ["5 apple south", "7 apple north", "3 pear south", "1 pear east"]
@@ -46,7 +47,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what is there goes before what may be owed, at whatever location`() throws {
+    @Test func `placement prefers physical stock at any location to a backorder`() throws {
         var scene = stocked()
         scene.run(.policy(at: .south, backorders: 100))
         scene.run(.place(.first, .of(6)))
@@ -58,7 +59,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `safety stock is kept back`() throws {
+    @Test func `placement never uses safety stock`() throws {
         var scene = stocked()
         scene.run(.policy(at: .south, safety: 2))
         scene.run(.place(.first, .of(4)))
@@ -68,7 +69,7 @@ import Testing
         scene.run(.reserve(.third, .line(2, at: .south)))
     }
 
-    @Test func `a named line keeps safety stock back only for the digital channel`() {
+    @Test func `a line that names its location excludes safety stock only for an online order`() {
         var scene = stocked()
         scene.run(.policy(at: .south, safety: 2, backorders: 1))
         let online = scene.send(.place(.first, named: [.line(5, at: .south)], online: true))
@@ -82,7 +83,7 @@ import Testing
         scene.run(.reserve(.third, .line(2, at: .south)))
     }
 
-    @Test func `a location that doesn't sell online has nothing for the digital channel alone`() {
+    @Test func `a location that doesn't sell online refuses online holds but accepts others`() {
         var scene = stocked()
         scene.run(.site(.south, priority: 1, online: false))
         let online = scene.send(.place(.first, named: [.line(1, at: .south)], online: true))
@@ -97,7 +98,11 @@ import Testing
         #expect(scene.level(at: .south).reserved == 2)
     }
 
-    @Test func `placed units join the named line of the same level`() throws {
+    @Test
+    func
+        `units that the ledger places are merged with an explicit line for the same item and location`()
+        throws
+    {
         var scene = stocked()
         scene.run(
             .place(
@@ -114,14 +119,14 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `nobody is blocked by a hold of their own, wherever it was placed`() throws {
+    @Test func `placement can use the units of the hold that is being replaced`() throws {
         var scene = stocked()
         scene.run(.place(.first, .of(5)), .place(.second, .of(5), replaces: .first))
         #expect(try lines(.second, scene) == ["5 apple south"])
         #expect(try scene.reservation(.first).state == .released)
     }
 
-    @Test func `only active locations that sell online`() throws {
+    @Test func `placement uses only active locations that sell online`() throws {
         var scene = stocked()
         scene.run(.site(.south, priority: 1, online: false), .place(.first, .of(1)))
         #expect(try lines(.first, scene) == ["1 apple north"])
@@ -129,7 +134,10 @@ import Testing
         #expect(try lines(.second, scene) == ["1 apple north"])
     }
 
-    @Test func `only so many locations are looked at, fewer for many lines`() throws {
+    @Test
+    func `placement tries a limited number of locations, and fewer for an order with many lines`()
+        throws
+    {
         var scene = Scene()
         let count = LedgerLimits.placementLocationsMax + 1
         let sites = (0..<count).map { LocationID(unchecked: "site-\(10_000 + $0)") }

@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct QuotaTests {
-    /// As many open holds as one owner may have, put there without commands.
+    /// Returns a scene in which one owner has the maximum number of open reservations, inserted directly.
     private func full() -> Scene {
         var scene = Scene.stocked()
         for number in 0..<LedgerLimits.openHoldsPerOwnerMax {
@@ -23,7 +23,7 @@ import Testing
         return scene
     }
 
-    @Test func `an owner has a limited number of open holds, and a swap needs no more room`() {
+    @Test func `an owner at the quota of open holds can replace a hold but not add one`() {
         var scene = full()
         let limit = LedgerLimits.openHoldsPerOwnerMax
         #expect(
@@ -40,7 +40,8 @@ import Testing
         #expect(scene.state.openHolds(of: .ann) == limit)
     }
 
-    @Test func `a hold that expired counts no more, and is re-taken only within the quota`() {
+    @Test func `an expired hold counts against its owner's quota again only after it is confirmed`()
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1), ttl: 1))
         #expect(scene.state.openHolds(of: .ann) == 1)

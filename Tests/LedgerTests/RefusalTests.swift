@@ -37,7 +37,7 @@ import Testing
             .release(.first, .line(1)),
         ] as [Command]
     )
-    func `what has expired can neither be extended nor settled`(_ command: Command) {
+    func `an expired hold can't be extended, fulfilled or released`(_ command: Command) {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4), ttl: 10))
         scene.pass(milliseconds: 10)
@@ -63,7 +63,7 @@ import Testing
             .receive(.line(2)), .adjust(.line(2)), .reserve(.first, .line(2)), .sell(.line(2)),
         ] as [Command]
     )
-    func `no bucket leaves its bounds`(_ command: Command) {
+    func `a command that would overflow a stock level is refused`(_ command: Command) {
         var scene = Scene.stocked()
         scene.force { level in
             switch command {
@@ -83,7 +83,7 @@ import Testing
         #expect(scene.level() == before)
     }
 
-    @Test func `goods that leave a level at its lowest are refused, not wrapped`() {
+    @Test func `fulfilling a reservation is refused if on-hand stock would underflow`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4)))
         scene.force { $0.onHand = -LedgerLimits.bucketMax + 3 }

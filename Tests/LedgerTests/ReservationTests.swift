@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct ReservationTests {
-    @Test func `a hold takes all its lines and says when it ends`() throws {
+    @Test func `a hold reserves all its lines and reports its expiry time`() throws {
         var scene = Scene.stocked()
         scene.run(.receive(.line(5, .pear)))
         let answer = scene.send(.reserve(.first, .line(4), .line(2, .pear), ttl: 1_000))
@@ -19,7 +19,7 @@ import Testing
         #expect(try scene.reservation(.first) == reservation)
     }
 
-    @Test func `a store's own rights are allotted, not reserved`() {
+    @Test func `a reservation that a store owns counts as allotted instead of reserved`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4), owner: .agent), .confirm(.first))
         #expect(scene.level().allotted == 4)
@@ -32,7 +32,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `extending moves the expiry to the time to live from now`() throws {
+    @Test func `extending a hold makes it expire one time to live after the current time`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1), ttl: 1_000))
         scene.pass(milliseconds: 999)
@@ -43,7 +43,7 @@ import Testing
         #expect(try scene.reservation(.first).state == .expired)
     }
 
-    @Test func `a shorter extension brings the end nearer`() throws {
+    @Test func `extending a hold with a shorter time to live makes it expire earlier`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1), ttl: 60_000), .reserve(.second, .line(1), ttl: 500))
         scene.run(.extend(.first, ttl: 100))
@@ -53,7 +53,7 @@ import Testing
         #expect(try scene.reservation(.second).state == .held)
     }
 
-    @Test func `a confirmed promise names its order and never expires`() throws {
+    @Test func `a confirmed reservation records its order and never expires`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(4), ttl: 10), .confirm(.first))
         scene.pass(milliseconds: 10_000_000)
@@ -66,7 +66,8 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `goods are handed over in parts, from a hold or a promise`(confirmed: Bool) throws {
+    func `a held or confirmed reservation can be fulfilled in several parts`(confirmed: Bool) throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(6)))
         if confirmed { scene.run(.confirm(.first)) }
@@ -83,7 +84,7 @@ import Testing
         #expect(scene.level().reserved == 0)
     }
 
-    @Test func `all that is given back is available again`() throws {
+    @Test func `released units become available again`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(6)), .release(.first, .line(2)))
         #expect(scene.level().available == 6)
@@ -93,13 +94,14 @@ import Testing
         #expect(scene.level().available == 10)
     }
 
-    @Test func `a part that was handed over makes the end of the rest fulfilled`() throws {
+    @Test func `a partly fulfilled reservation ends as fulfilled when the rest is released`() throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(6)), .fulfill(.first, .line(1)), .release(.first))
         #expect(try scene.reservation(.first).state == .fulfilled)
     }
 
-    @Test func `an expired hold is taken again with what is open of it`() throws {
+    @Test func `confirming an expired hold reserves only its open units again`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(6), ttl: 10), .fulfill(.first, .line(2)))
         scene.pass(milliseconds: 10)
@@ -130,7 +132,7 @@ import Testing
     }
 
     @Test(arguments: [Command.item(.apple, state: .archived), .location(.north, state: .closed)])
-    func `an expired hold on what is gone from the catalogue can't be confirmed`(
+    func `an expired hold can't be confirmed if its item is archived or its location is closed`(
         _ edit: Command
     ) {
         var scene = Scene.stocked()
@@ -141,7 +143,9 @@ import Testing
         #expect(scene.send(.confirm(.first)).outcome == .refused(.reservationExpired(.first)))
     }
 
-    @Test func `replacing a hold that has expired is reserving anew`() throws {
+    @Test func `replacing an expired hold creates a new hold and leaves the old one expired`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(6), ttl: 10))
         scene.pass(milliseconds: 10)

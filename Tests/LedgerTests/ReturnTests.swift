@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct ReturnTests {
-    @Test func `what comes back is there to be sold again`() throws {
+    @Test func `returned goods are added to on-hand stock and recorded in their sale`() throws {
         var scene = Scene.stocked()
         scene.run(.receive(.line(5, .pear)))
         scene.run(.sell(as: .sale, .line(4), .line(2, .pear), .line(1)))
@@ -20,7 +20,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what comes back damaged is there, but not available`() {
+    @Test func `goods that are returned damaged are on hand but not available`() {
         var scene = Scene.stocked()
         scene.run(.sell(as: .sale, .line(4)), .back(.back(3), as: .damaged))
         #expect(scene.level().onHand == 9)
@@ -29,7 +29,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `goods come back where they are brought, and count where they were sold`() {
+    @Test
+    func
+        `goods returned at another location are stocked there and count against the original sale`()
+    {
         var scene = Scene.stocked()
         scene.run(.sell(as: .sale, .line(4)))
         scene.run(.location(.south, state: .draining), .back(.back(1), .back(2, to: .south)))
@@ -39,7 +42,7 @@ import Testing
         #expect(scene.send(.back(.back(2, to: .south))).outcome.isRefusal)
     }
 
-    @Test func `a sale without a name goes by its request's`() {
+    @Test func `a sale without an explicit id is identified by its request id`() {
         var scene = Scene.stocked()
         scene.send(.sell(.line(2)), id: "receipt-7")
         scene.run(.back(of: .sale(SaleID(unchecked: "receipt-7")), .back(2)))
@@ -47,7 +50,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a refused sale has sold nothing, and its name is free`() {
+    @Test func `the id of a refused sale can be used again`() {
         var scene = Scene.stocked()
         #expect(scene.send(.sell(as: .sale, .line(11))).outcome.isRefusal)
         #expect(scene.state.sale(.sale) == nil)
@@ -55,7 +58,9 @@ import Testing
         #expect(scene.state.journal.last?.madeSale == scene.state.sale(.sale))
     }
 
-    @Test func `what a reservation handed over comes back, whatever became of the rest`() throws {
+    @Test func `a reservation's fulfilled units can be returned whether it is open or closed`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(5)), .fulfill(.first, .line(3)))
         scene.run(.back(of: .reservation(.first), .back(1)))
@@ -72,7 +77,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a return finds a due hold expired, and the goods come back all the same`() throws {
+    @Test func `fulfilled units can be returned after their hold has expired`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(5), ttl: 10), .fulfill(.first, .line(3)))
         scene.pass(milliseconds: 20)
@@ -83,7 +88,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `no return leaves the bounds of a bucket`() {
+    @Test func `a return that would overflow a stock level is refused`() {
         var scene = Scene.stocked()
         scene.run(.sell(as: .sale, .line(4)))
         scene.force { $0.onHand = LedgerLimits.bucketMax - 2 }

@@ -47,7 +47,10 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `needs that level only where it is used, and comes back from its bytes`(isNew: Bool) throws
+    func
+        `a command needs the shops feature version only if it uses those fields, and survives encoding`(
+            isNew: Bool
+        ) throws
     {
         for command in Self.commands(isNew: isNew) {
             let request = Request(
@@ -64,7 +67,7 @@ import Testing
         }
     }
 
-    @Test func `lets a store add codes, and change nothing else of an item`() {
+    @Test func `a store may add barcodes to an item, but may change nothing else of it`() {
         var edit = UpsertItem(sku: SKU(unchecked: "tea"), title: "", fields: .barcodes)
         #expect(edit.command.reach == nil)
         edit.addsCodes = true

@@ -3,15 +3,15 @@ import Testing
 
 @testable import Ledger
 
-/// The table by which long commands find the levels that they have touched.
+/// Tests the hash index with which long commands look up the levels that they have changed.
 struct SlotTableTests {
-    /// All have their home at the table's end.
+    /// A key whose hash always selects the table's last bucket, so that all keys collide and probing wraps around.
     private struct Colliding: SlotKey {
         let number: Int
         var slotHash: Int { -1 }
     }
 
-    /// Asks about drawn keys, adds some at a time, and holds each answer against a dictionary's.
+    /// Alternates random lookups and insertions, and checks each lookup against a dictionary.
     private func compare<Key: SlotKey>(keys: Int, _ key: (Int) -> Key) throws {
         var random = SplitMix(seed: 1)
         var table = SlotTable<Key>()
@@ -29,13 +29,13 @@ struct SlotTableTests {
         }
     }
 
-    @Test func `levels are found where they are, however the table grows`() throws {
+    @Test func `a slot table finds every level key while it grows`() throws {
         try compare(keys: 5_000) {
             LevelKey(location: LocationKey(UInt32($0 % 50)), item: ItemKey(UInt32($0 / 50)))
         }
     }
 
-    @Test func `keys that have one home are told apart`() throws {
+    @Test func `a slot table distinguishes keys with the same hash`() throws {
         try compare(keys: 400) { Colliding(number: $0) }
     }
 }

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// Stores are told of the rows that concern them by this, so it must never leave a location out.
+/// Tests `JournalRow.soleLocation`, which routes journal rows to stores and so must never miss a location.
 @Suite struct SoleLocationTests {
     private func soleLocation(_ row: JournalRow, _ scene: Scene) throws -> LocationID? {
         var bytes: [UInt8] = []
@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `sales and first holds at one location have it, and no other row has any`(
+    func `only sales and new holds at a single location have a sole location`(
         seed: UInt64
     )
         throws
@@ -37,7 +37,7 @@ import Testing
         #expect(kinds == [.sell, .reserve])
     }
 
-    @Test func `a sale that a store tells of is the store's`() throws {
+    @Test func `the sole location of a sale that a store reports is that store`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(chain.submit(.sale(1, as: "a")))

@@ -14,7 +14,7 @@ import Testing
         #expect(scene.changes.levels.count == 2)
     }
 
-    @Test func `an adjustment goes either way, even below zero`() {
+    @Test func `an adjustment can raise or lower on-hand stock, even below zero`() {
         var scene = Scene.stocked()
         scene.run(.adjust(.line(-12)))
         #expect(scene.level().onHand == -2)
@@ -23,7 +23,7 @@ import Testing
         #expect(scene.state.journal.last?.reason == .damaged)
     }
 
-    @Test func `corrections that cancel out move nothing`() throws {
+    @Test func `adjustment lines that cancel out produce no movement`() throws {
         var scene = Scene.stocked()
         let before = scene.level()
         let answer = scene.send(.adjust(.line(4), .line(1, .pear), .line(-4)))
@@ -33,14 +33,14 @@ import Testing
         #expect(scene.changes.levels.count == 1)
     }
 
-    @Test func `a sale takes what is available, to the last unit`() {
+    @Test func `sales succeed down to the last available unit and are then refused`() {
         var scene = Scene.stocked()
         scene.run(.sell(.line(9)), .sell(.line(1)))
         #expect(scene.level().onHand == 0)
         #expect(scene.send(.sell(.line(1))).outcome.isRefusal)
     }
 
-    @Test func `a backorder limit lets what is available fall to it, and no further`() {
+    @Test func `available stock can go negative down to the backorder limit, but no further`() {
         var scene = Scene.stocked()
         scene.run(.policy(backorders: 3))
         scene.run(.reserve(.first, .line(12)), .sell(.line(1)))
@@ -49,7 +49,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `safety stock is kept from the digital channel, not from promises`() {
+    @Test func `safety stock reduces online availability but can still be promised in the store`() {
         var level = StockLevel()
         level.onHand = 10
         level.safetyStock = 4
@@ -57,7 +57,7 @@ import Testing
         #expect(level.canPromise(10))
     }
 
-    @Test func `a place that is cleared out sells what it has left and keeps its promises`() {
+    @Test func `a draining location still sells its stock and fulfils existing reservations`() {
         var scene = Scene.stocked()
         scene.run(
             .reserve(.first, .line(2)),
@@ -70,7 +70,7 @@ import Testing
         #expect(scene.level().onHand == 5)
     }
 
-    @Test func `a place that is cleared out makes no new promises`() {
+    @Test func `a draining location refuses new holds and the confirmation of expired ones`() {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(2), ttl: 10))
         scene.pass(milliseconds: 10)
@@ -80,7 +80,7 @@ import Testing
         #expect(scene.send(.confirm(.first)).outcome == .refused(.reservationExpired(.first)))
     }
 
-    @Test func `many lines are merged as few are`() throws {
+    @Test func `duplicate lines are merged correctly in a command with hundreds of lines`() throws {
         var scene = Scene.stocked()
         let skus = (0..<100).map { SKU(unchecked: "item-\($0)") }
         for sku in skus { scene.run(.item(sku)) }

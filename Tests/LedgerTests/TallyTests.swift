@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct TallyTests {
-    /// Runs `body` and counts what all its entries came to.
+    /// Runs `body` on a stocked scene, and returns the tally that it collected.
     private func tally(_ body: (inout Scene, inout LedgerTally) -> Void) -> LedgerTally {
         var scene = Scene.stocked()
         var tally = LedgerTally()
@@ -10,7 +10,7 @@ import Testing
         return tally
     }
 
-    @Test func `holds are counted by what becomes of them`() {
+    @Test func `the tally counts holds that are taken, confirmed, released, expired and refused`() {
         let tally = tally { scene, tally in
             for command: Command in [
                 .reserve(.first, .line(4), ttl: 50),
@@ -44,7 +44,7 @@ import Testing
         #expect(tally[.sell] == 1)
     }
 
-    @Test func `of a batch that is refused only that counts`() {
+    @Test func `a refused batch counts as one refusal, and its commands are not counted`() {
         let tally = tally { scene, tally in
             scene.send(.batch(.sell(.line(1)), .sell(.line(100))))
             tally.add(scene.changes.tally)
@@ -57,7 +57,7 @@ import Testing
         #expect(tally.refused.reduce(0, +) == 1)
     }
 
-    @Test func `facts that are sent again are counted, and those that are new are not`() {
+    @Test func `the tally counts resent facts as repeated, but not new ones`() {
         var scene = Scene.withStore()
         var chain = Chain()
         let submission = chain.submit(.sale(1, as: "a"), .sale(1, as: "b"))
@@ -73,7 +73,7 @@ import Testing
         #expect(tally.repeatedFacts == 0)
     }
 
-    @Test func `what is cleared counts from zero`() {
+    @Test func `clearing a tally resets all its counters`() {
         var scene = Scene.stocked()
         scene.send(.sell(.line(1)))
         var tally = scene.changes.tally
@@ -82,7 +82,7 @@ import Testing
         #expect(tally == LedgerTally())
     }
 
-    @Test func `labels are words of their own`() {
+    @Test func `metric labels are in snake case, and each refusal reason has its own`() {
         let reasons = Refusal.Reason.allCases.map(\.label)
         #expect(Set(reasons).count == reasons.count)
         #expect(reasons.contains("insufficient_stock") && reasons.contains("max_ttl_reached"))

@@ -13,7 +13,7 @@ import Testing
         try #require(scene.state.transfer(.haul))
     }
 
-    @Test func `a plan moves nothing`() throws {
+    @Test func `creating a transfer moves no stock`() throws {
         let scene = created()
         let transfer = try transfer(scene)
         #expect(transfer.lines.map(\.requested) == [6, 5])
@@ -24,7 +24,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what is shipped is neither here nor there, but incoming`() throws {
+    @Test func `shipped units leave the source and count as incoming at the destination`() throws {
         var scene = created()
         scene.run(.ship(.haul, .of(1), .of(2), .of(5, .pear)))
         #expect(scene.level().onHand == 7)
@@ -39,7 +39,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what arrives is sound, damaged or lost, and the end of it closes`() throws {
+    @Test
+    func `arrivals are booked as intact, damaged or lost, and the last one closes the transfer`()
+        throws
+    {
         var scene = created()
         scene.run(.ship())
         scene.run(.arrive(.haul, .of(2, rejected: 1), .of(3, .pear), .of(0, lost: 1)))
@@ -61,7 +64,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `the rest can be shipped after the first part has arrived`() throws {
+    @Test func `the rest of a transfer can be shipped after the first part has arrived`() throws {
         var scene = created()
         scene.run(.ship(.haul, .of(2)), .arrive())
         #expect(try transfer(scene).state == .inTransit)
@@ -70,7 +73,7 @@ import Testing
         #expect(scene.level(at: .south).onHand == 6)
     }
 
-    @Test func `a plan that is cancelled leaves no trace in stock`() throws {
+    @Test func `cancelling a draft transfer moves no stock`() throws {
         var scene = created()
         scene.run(.cancel())
         #expect(try transfer(scene).state == .cancelled)
@@ -79,7 +82,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what is in transit goes back when all is cancelled`() throws {
+    @Test func `cancelling a transfer returns its units in transit to the source`() throws {
         var scene = created()
         scene.run(.ship(.haul, .of(3)), .location(.north, state: .draining), .cancel())
         #expect(scene.level().onHand == 10)
@@ -91,7 +94,7 @@ import Testing
     }
 
     @Test(arguments: [ArrivalLine.of(1), .of(0, rejected: 1), .of(0, lost: 1)])
-    func `a transfer of which something came through is closed when cancelled`(
+    func `cancelling a transfer closes it if any units have arrived or been lost`(
         _ line: ArrivalLine
     ) throws {
         var scene = created()
@@ -103,25 +106,28 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a place that is cleared out ships what it has`() {
+    @Test func `a draining location can still ship its stock`() {
         var scene = created()
         scene.run(.location(.north, state: .draining), .ship(), .arrive())
         #expect(scene.level(at: .south).onHand == 6)
     }
 
-    @Test func `goods on their way arrive at a place that is cleared out since`() {
+    @Test
+    func `goods in transit can arrive at a location that started draining after the shipment`() {
         var scene = created()
         scene.run(.ship(), .location(.south, state: .draining), .arrive())
         #expect(scene.level(at: .south).onHand == 6)
     }
 
-    @Test func `all that is available can be shipped`() {
+    @Test func `a transfer can ship all available units`() {
         var scene = created()
         scene.run(.create(as: .other, .of(8)), .reserve(.first, .line(2)), .ship(.other))
         #expect(scene.level().available == 0)
     }
 
-    @Test func `nothing in transit leaves its bounds`() {
+    @Test
+    func `shipping, receiving or cancelling a transfer is refused if a stock level would overflow`()
+    {
         var scene = created()
         scene.force(at: .south) { $0.incoming = LedgerLimits.bucketMax - 1 }
         #expect(scene.send(.ship()).outcome == .refused(.quantityOverflow(.apple, .south)))

@@ -136,7 +136,7 @@ import Testing
         Case(.place(.first), "lines"),
         Case(.place(.first, .of(1), .of(0)), "unplaced[1].quantity"),
         Case(placing(101), "unplaced"),
-        // Too many of the one kind are no fault of the other, of which there are none.
+        // Too many `lines` must not also be reported as a violation of the empty `unplaced`.
         Case(
             .reserve(
                 Reserve(
@@ -193,7 +193,8 @@ import Testing
         .batch(placing(60), placing(40)),
     ]
 
-    @Test func `a sale in a batch is named after the request if that fits`() {
+    @Test
+    func `a sale in a batch needs an explicit id if the request id is too long to derive one`() {
         func fields(_ idBytes: Int, _ sale: SaleID?) -> [String] {
             let sell = Command.sell(Sell(lines: [.line(1)], sale: sale))
             let request = Request(
@@ -218,17 +219,19 @@ import Testing
     }
 
     @Test(arguments: malformed)
-    func `every field that breaks a rule is named`(_ malformed: Case) {
+    func `validation names every invalid field of a request`(_ malformed: Case) {
         #expect(request(malformed.command).validate().map(\.field) == malformed.fields)
     }
 
     @Test(arguments: wellFormed)
-    func `what keeps the limits passes`(_ command: Command) {
+    func `requests within the limits pass validation`(_ command: Command) {
         #expect(request(command).validate() == [])
     }
 
     @Test(arguments: malformed)
-    func `what came round the edge is refused by apply`(_ malformed: Case) throws {
+    func `the rules refuse an invalid request that bypassed the API's validation`(
+        _ malformed: Case
+    ) throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.third, .line(1)))
         let before = scene.level()
@@ -238,19 +241,21 @@ import Testing
         #expect(scene.level() == before)
     }
 
-    @Test func `the list of violations is bounded`() {
+    @Test func `validation reports a limited number of violations`() {
         let lines = [StockLine](repeating: .line(0), count: LedgerLimits.linesMax)
         let violations = request(.sell(Sell(lines: lines))).validate()
         #expect(violations.count == LedgerLimits.violationsMax)
     }
 
     @Test(arguments: ["", " ", "a b", "é", "a\n", String(repeating: "x", count: 65), "\u{7F}"])
-    func `an identifier is short, printable and without spaces`(_ text: String) {
+    func `a request id that is empty, too long, or not printable ASCII without spaces is rejected`(
+        _ text: String
+    ) {
         #expect(RequestID(text) == nil)
     }
 
     @Test(arguments: ["a", "~!", String(repeating: "x", count: 64)])
-    func `a proper identifier keeps its text`(_ text: String) {
+    func `a valid identifier keeps its text`(_ text: String) {
         #expect(LocationID(text)?.description == text)
     }
 }

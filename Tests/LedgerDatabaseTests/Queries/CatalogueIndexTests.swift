@@ -6,11 +6,11 @@ import Testing
 @testable import LedgerDatabase
 @testable import LedgerQueries
 
-/// Filters, orders and facets come from a reader's memory, which follows the database.
+/// Tests each reader's in-memory index for filters, sorting and facets, and that it follows the database.
 struct CatalogueIndexTests {
     private typealias Shop = SearchTests.Shop
 
-    /// With what each is sorted as.
+    /// Words for titles, each mapped to its sort key.
     private static let words = [
         "Água": "agua", "agulha": "agulha", "Pão": "pao", "PERA": "pera", "Zinco": "zinco",
         "Øl": "Øl",
@@ -96,13 +96,12 @@ struct CatalogueIndexTests {
     }
 
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `a reader that stays finds what a look at every committed item finds`(seed: UInt64) throws
-    {
+    func `a long-lived reader's searches match a scan of all committed items`(seed: UInt64) throws {
         var random = SplitMix(seed: seed)
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         let reader = try shop.file.openReader()
-        // Few, so that they come again.
+        // Use few distinct queries, so that they repeat and hit the cache.
         let queries = (0..<25).map { _ in question(&random) }
         var (goods, committed) = ([Good](), [Good]())
         for _ in 0..<40 {
@@ -138,7 +137,10 @@ struct CatalogueIndexTests {
         return query
     }
 
-    @Test func `an edit that is committed during a read is found by the next one`() throws {
+    @Test
+    func `an edit that is committed during a read transaction appears only in the next search`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         let reader = try shop.file.openReader()
@@ -156,7 +158,7 @@ struct CatalogueIndexTests {
         #expect(try shop.find(cheapest, by: reader) == ["pan", "cup", "pot"])
     }
 
-    @Test func `the database's work for a search behind an edit does not grow with the catalogue`()
+    @Test func `a search after one edit does not reload the whole catalogue`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -177,7 +179,9 @@ struct CatalogueIndexTests {
         #expect(work.steps - ofAll < ofAll / 20)
     }
 
-    @Test func `values that no item has any more do not pile up`() throws {
+    @Test func `attribute values that no item has any more do not accumulate in the search index`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         let reader = try shop.file.openReader()
@@ -193,7 +197,7 @@ struct CatalogueIndexTests {
         #expect(try #require(reader.searchIndex as? CatalogueIndex).numbers.count <= 3)
     }
 
-    @Test func `facets have values of up to 60 characters, and attributes with up to 100 of them`()
+    @Test func `facets allow values of up to 60 characters and attributes with up to 100 values`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -209,7 +213,9 @@ struct CatalogueIndexTests {
     }
 
     @Test(arguments: ItemSearch.Sort.allCases)
-    func `a token that names an item which is not there is answered`(sort: ItemSearch.Sort) throws {
+    func `a page token that names an unknown item does not make a search fail`(
+        sort: ItemSearch.Sort
+    ) throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         try shop.put("cup", "Cup")
@@ -222,7 +228,7 @@ struct CatalogueIndexTests {
         }
     }
 
-    @Test func `rows of items that are lost take no others along`() throws {
+    @Test func `a search still finds intact items when other items' rows are missing`() throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         for sku in ["cup", "pot", "pan"] { try shop.put(sku, "Thing") }
@@ -233,7 +239,7 @@ struct CatalogueIndexTests {
         #expect(try shop.find(query) == ["pot"])
     }
 
-    @Test func `findings are kept within a bound`() {
+    @Test func `the search result cache stays within its size limit`() {
         var kept = SearchResultCache()
         let finding = SearchResult(keys: Array(0..<1_000), facets: [])
         let queries = (0..<2_000).map { ItemSearch().cacheKey(after: $0) }

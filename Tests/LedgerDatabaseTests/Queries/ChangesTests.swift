@@ -4,9 +4,11 @@ import LedgerQueries
 import TestSupport
 import Testing
 
-/// The feed as the database tells it.
+/// Tests how the change feed is read from the database.
 struct ChangesTests {
-    @Test func `long rows come a few at a time, but an entry's together`() throws {
+    @Test func `a page of changes is shorter when rows are large, but never splits a log entry`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database())
         let shop = LocationID(unchecked: "shop")

@@ -5,9 +5,9 @@ import Testing
 @testable import LedgerDatabase
 @testable import LedgerQueries
 
-/// Pages of history say the same as a look through the whole journal, however the index is cut up.
+/// Tests that history queries match a scan of the whole journal, however the index is segmented.
 struct HistoryTests {
-    /// Segments and leaves so small that every question crosses several.
+    /// Limits with segments and leaves so small that every query spans several.
     static var small: DatabaseLimits {
         var limits = EqualityTests.tiny
         limits.indexSegmentRows = 50
@@ -56,7 +56,7 @@ struct HistoryTests {
     }
 
     @Test(arguments: [small, unsettled, DatabaseLimits()])
-    func `every question has the answer of a look through the journal`(
+    func `every history query returns the same rows as a scan of the journal`(
         limits: DatabaseLimits
     ) throws {
         let directory = try TemporaryDirectory()
@@ -86,7 +86,7 @@ struct HistoryTests {
         #expect(found > 4_000)
     }
 
-    /// All pages of a question, one behind the other.
+    /// Reads all pages of a query, and returns their entries in order.
     private func read(_ query: HistoryQuery, _ reader: DatabaseReader) throws -> [HistoryEntry] {
         var query = query
         var entries: [HistoryEntry] = []
@@ -99,7 +99,7 @@ struct HistoryTests {
         return entries
     }
 
-    @Test func `movements have the names of what moved`() throws {
+    @Test func `history entries name the SKU and location of each movement`() throws {
         let directory = try TemporaryDirectory()
         let (twin, _) = try filled(directory, DatabaseLimits())
         let reader = try twin.file.openReader()
@@ -112,7 +112,9 @@ struct HistoryTests {
         }
     }
 
-    @Test func `pages join while rows are appended`() throws {
+    @Test func `paging through history neither skips nor repeats rows while new rows are appended`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var (twin, history) = try filled(directory, Self.small)
         let reader = try twin.file.openReader()
@@ -130,7 +132,7 @@ struct HistoryTests {
         #expect(entries == expected)
     }
 
-    @Test func `levels are as they were after any position and time`() throws {
+    @Test func `past stock levels are correct when queried by position or by time`() throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database(limits: Self.small))
         var history = RandomHistory(seed: 8)
@@ -180,7 +182,7 @@ struct HistoryTests {
         )
     }
 
-    @Test func `what is wrong with a question is said`() throws {
+    @Test func `an invalid history query fails with an error that names the problem`() throws {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, DatabaseLimits())
         let reader = try twin.file.openReader()
@@ -223,7 +225,7 @@ struct HistoryTests {
         }
     }
 
-    @Test func `any flipped bit of a token is noticed`() throws {
+    @Test func `a page token with any flipped bit is rejected`() throws {
         let token = PageToken(fingerprint: 0x1234_5678_9ABC_DEF0, number: 42)
         #expect(try PageToken(token.text, fingerprint: token.fingerprint) == token)
         let bytes = try #require(Base64URL.decode(token.text))
@@ -241,7 +243,7 @@ struct HistoryTests {
 }
 
 extension JournalRow {
-    /// Whether the row is about something, by the names alone.
+    /// Whether the row concerns `subject`, decided without the journal index.
     fileprivate func isAbout(_ subject: HistoryQuery.Subject, _ state: InMemoryLedgerState) -> Bool
     {
         let isDone = refusal == nil

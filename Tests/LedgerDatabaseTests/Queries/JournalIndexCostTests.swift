@@ -7,7 +7,7 @@ import Testing
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// What it costs to look into the journal's index, in pages that SQLite is asked for.
+/// Tests the journal index and the cost of its lookups, measured in SQLite page reads.
 struct JournalIndexCostTests {
     private struct Shop {
         var twin: Twin
@@ -62,7 +62,9 @@ struct JournalIndexCostTests {
     }
 
     @Test(arguments: [100, 8_000])
-    func `later questions read little of what waits`(batchRows: Int) throws {
+    func `after a reader's first query, later ones read few pages of pending index entries`(
+        batchRows: Int
+    ) throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         try shop.receive(2, times: 8_000, together: batchRows)
@@ -77,9 +79,11 @@ struct JournalIndexCostTests {
     }
 
     @Test(arguments: [false, true])
-    func `each row of a long write batch is found, also in the one block of earlier programs`(
-        isOneBlock: Bool
-    ) throws {
+    func
+        `the index finds every row of a large write batch, even in an older release's single block`(
+            isOneBlock: Bool
+        ) throws
+    {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         try shop.twin.settle()
@@ -108,7 +112,9 @@ struct JournalIndexCostTests {
         }
     }
 
-    @Test func `a reader that stays finds each row, while stretches grow and become segments`()
+    @Test
+    func
+        `a long-lived reader finds every row while pending index entries grow and become segments`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -137,7 +143,8 @@ struct JournalIndexCostTests {
         }
     }
 
-    @Test func `index entries that wait are bounded by their own number, over restarts too`() throws
+    @Test func `the number of pending index entries stays within its limit, even across restarts`()
+        throws
     {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
@@ -155,7 +162,9 @@ struct JournalIndexCostTests {
         #expect(try reader.verify().violations.isEmpty)
     }
 
-    @Test func `a level is searched for promises once, and again after a new one`() throws {
+    @Test func `the search for a level's reservations is cached until a new hold is taken there`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         let holds = try (0..<3).map { _ in try shop.hold(2) }
@@ -171,7 +180,10 @@ struct JournalIndexCostTests {
         #expect(try shop.promises(2, in: .held) == [newest, holds[2]])
     }
 
-    @Test func `of many holds the newest are read, and those that ended are passed once`() throws {
+    @Test
+    func `a search among many holds reads only the newest, and skips ended ones in later searches`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         try shop.receive(2, times: 600)
@@ -190,7 +202,9 @@ struct JournalIndexCostTests {
     }
 
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
-    func `what is kept of searches gives what a whole search does`(seed: UInt64) throws {
+    func `cached searches for reservations return the same results as full searches`(
+        seed: UInt64
+    ) throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         var random = SplitMix(seed: seed)
@@ -199,7 +213,7 @@ struct JournalIndexCostTests {
         let key = try shop.key(2)
         for _ in 0..<60 {
             for _ in 0..<Int.random(in: 0...30, using: &random) {
-                // Mostly the newest, so that what a short search has found runs out.
+                // Mostly pick recent holds, so that the results of a short cached search get used up.
                 let reach = min(holds.count, Int.random(in: 0..<4, using: &random) == 0 ? .max : 20)
                 guard let hold = holds.suffix(reach).randomElement(using: &random) else { break }
                 if Int.random(in: 0..<3, using: &random) == 0 {
@@ -218,7 +232,10 @@ struct JournalIndexCostTests {
         }
     }
 
-    @Test func `an expired hold that is confirmed after a search is found by the next`() throws {
+    @Test
+    func `an expired hold that is confirmed after a cached search is found by the next search`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         let hold = try shop.hold(2)
@@ -229,7 +246,10 @@ struct JournalIndexCostTests {
         #expect(try shop.promises(2, in: .confirmed) == [hold])
     }
 
-    @Test func `a search doesn't go through the segments before the last promise`() throws {
+    @Test
+    func `a search for reservations stops at the oldest one without reading older index segments`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.indexSegmentRows = 1

@@ -4,7 +4,7 @@ import LedgerQueries
 import TestSupport
 import Testing
 
-/// Pages end early where their rows are long, and lose none.
+/// Tests that pages end early when their rows are large, without losing any row.
 struct LongRowTests {
     private let shop = LocationID(unchecked: "shop")
     private let depot = LocationID(unchecked: "depot")
@@ -12,7 +12,7 @@ struct LongRowTests {
     private let directory: TemporaryDirectory
     private var twin: Twin
 
-    /// Five items, offers, holds and transfers of 12 to 17 kB each; a page ends after 20.
+    /// Creates five items, offers, holds and transfers of 12 to 17 kB each, with a page limit of 20 kB.
     init() throws {
         directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
@@ -63,7 +63,9 @@ struct LongRowTests {
         return lengths
     }
 
-    @Test func `of tables, of a location, and of what is searched for`() throws {
+    @Test func `pages of tables, store lists and searches end early when their rows are large`()
+        throws
+    {
         let reader = try twin.file.openReader()
         for table in [LedgerTable.offers, .reservations, .transfers] {
             let found = try lengths {
@@ -97,7 +99,10 @@ struct LongRowTests {
         }
     }
 
-    @Test mutating func `of history, also where nothing has moved`() throws {
+    @Test
+    mutating func `pages of history end early when rows have many lines, even without movements`()
+        throws
+    {
         let id = ReservationID(unchecked: "hold-0")
         let extend = Command.extend(Extend(reservation: id, ttl: Milliseconds(600_000)))
         for _ in 0..<15 { try twin.run(extend) }

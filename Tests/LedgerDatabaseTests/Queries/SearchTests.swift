@@ -5,7 +5,7 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// Items are found by words of their titles and by their SKUs.
+/// Tests searching for items by the words of their titles and by SKU.
 struct SearchTests {
     struct Shop {
         var state: SQLiteLedgerState
@@ -60,7 +60,7 @@ struct SearchTests {
             state.committed(through: batch.number)
         }
 
-        /// The SKUs of all pages.
+        /// Runs a search through all its pages, and returns the SKUs found.
         func find(_ query: ItemSearch, by reader: DatabaseReader? = nil) throws -> [String] {
             let reader = try reader ?? file.openReader()
             var query = query
@@ -96,7 +96,7 @@ struct SearchTests {
         ("-", ["tea-2", "tea-1", "cup", "uml", "~"]),
         ("nothing", []), ("100 g", ["tea-2"]),
     ])
-    func `words are found in titles, the last one by its beginning`(
+    func `a search matches whole words in titles, and the last word as a prefix`(
         text: String,
         expected: [String]
     ) throws {
@@ -107,7 +107,7 @@ struct SearchTests {
         }
     }
 
-    @Test func `items that are written many at a time are found by their newest titles`() throws {
+    @Test func `items that are written in bulk are found by their newest titles`() throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
         let skus = (0..<150).map { "thing-\($0)" }
@@ -143,7 +143,7 @@ struct SearchTests {
         ("ketle", ["p4"]), ("kettlle", ["p4"]), ("coppre kattle", ["p4"]), ("bread", ["KN-21"]),
         ("braad", ["KN-21", "p3"]), ("katle", []), ("1600", []), ("p5", []), ("\" OR (", []),
     ])
-    func `a forgiving search finds what was meant and no more`(
+    func `a forgiving search matches plurals, SKU prefixes and one-letter typos, but nothing else`(
         text: String,
         expected: [String]
     ) throws {
@@ -158,7 +158,10 @@ struct SearchTests {
         (.title, ["p2", "KN-21", "p3", "p4", "p1"]), (.price, ["p4", "p1", "p2", "KN-21", "p3"]),
         (.priceDescending, ["KN-21", "p1", "p2", "p4", "p3"]),
     ])
-    func `orders and filters hold over pages`(sort: ItemSearch.Sort, expected: [String]) throws {
+    func `a search keeps its sort order and filters across pages`(
+        sort: ItemSearch.Sort,
+        expected: [String]
+    ) throws {
         let directory = try TemporaryDirectory()
         let shop = try market(directory)
         var query = ItemSearch(pageSize: 1)
@@ -172,7 +175,7 @@ struct SearchTests {
         #expect(try shop.find(query) == [])
     }
 
-    @Test func `facets are of all that is found, without attributes of too many values`() throws {
+    @Test func `facets cover all results, and omit attributes with too many values`() throws {
         let directory = try TemporaryDirectory()
         var shop = try market(directory)
         for number in 0..<100 { try shop.put("n\(number)", "Nail \(number)") }
@@ -191,7 +194,7 @@ struct SearchTests {
         )
     }
 
-    @Test func `SKUs are found by their beginning, in their order`() throws {
+    @Test func `a search by SKU prefix returns the matching items in SKU order`() throws {
         let directory = try TemporaryDirectory()
         let shop = try shop(directory)
         for pageSize in [1, 2, 100] {
@@ -219,7 +222,7 @@ struct SearchTests {
         }
     }
 
-    @Test func `what is found follows what is committed`() throws {
+    @Test func `a search reflects an item's edit only after it is committed`() throws {
         let directory = try TemporaryDirectory()
         var shop = try shop(directory)
         try shop.put("tea-1", "Black coffee")
@@ -242,7 +245,7 @@ struct SearchTests {
         ItemSearch(skuPrefix: "犬"), ItemSearch(text: "a", pageToken: "x"),
         ItemSearch(skuPrefix: "a", pageToken: "AAAA"),
     ])
-    func `a question that can't be answered is refused`(query: ItemSearch) throws {
+    func `an invalid search is rejected as malformed`(query: ItemSearch) throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try file.prepare()

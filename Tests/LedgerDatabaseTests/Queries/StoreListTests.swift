@@ -5,7 +5,7 @@ import Testing
 @testable import LedgerDatabase
 @testable import LedgerQueries
 
-/// Lists of what is known of stores say what the ledger has, however many pages they are cut into.
+/// Tests that the lists about stores match the ledger, whatever the page size.
 struct StoreListTests {
     private func filled(
         _ directory: TemporaryDirectory,
@@ -38,7 +38,7 @@ struct StoreListTests {
     }
 
     @Test(arguments: [1, 3, 5_000])
-    func `pages of agents, conflicts, facts put aside and rights are all there are`(
+    func `paging lists every agent, conflict, quarantined fact and allotment`(
         size: Int
     ) throws {
         let directory = try TemporaryDirectory()
@@ -73,7 +73,9 @@ struct StoreListTests {
     }
 
     @Test(arguments: [1, 4, 5_000])
-    func `pages of a location have its levels, offers and what is open there`(size: Int) throws {
+    func `paging lists a location's levels, offers, open reservations and open transfers`(
+        size: Int
+    ) throws {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, seed: 8)
         let reader = try twin.file.openReader()
@@ -110,7 +112,11 @@ struct StoreListTests {
         #expect(found.reservations > 0 && found.transfers > 0 && found.offers > 0)
     }
 
-    @Test func `a token is for its question alone, and a location must be there`() throws {
+    @Test
+    func
+        `a store list rejects another query's token, an unknown location and an invalid page size`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, seed: 9)
         let reader = try twin.file.openReader()
@@ -130,7 +136,7 @@ struct StoreListTests {
                 pageToken: nil
             )
         }
-        // What the token says of another kind than it lists ends the list; it reads nothing else.
+        // A forged token with a key of a later kind just ends the list, and reveals no other records.
         let table = StoreTable.stores(nil)
         let key = StoreRecordKey(kind: .quarantined, place: .max, sequence: .max, line: .max)
         let forged = PageToken(fingerprint: table.fingerprint, key: key).text
@@ -138,7 +144,8 @@ struct StoreListTests {
         #expect(rows.rows == .stores([]) && rows.nextPageToken == nil)
     }
 
-    @Test func `the sum of stores is that of their agents, with ages by the ledger's time`() throws
+    @Test func `the store summary adds up the agents' records and measures staleness in log time`()
+        throws
     {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, seed: 10)
@@ -167,7 +174,7 @@ struct StoreListTests {
         for open in summary.openConflicts {
             #expect(open.count == twin.memory.storeRecords(open.kind).count)
         }
-        // The list of locations says when their agents were heard of.
+        // The list of locations also reports when each agent was last seen.
         let list = try TableLister(reader).list(.locations, pageSize: 9, pageToken: nil).list
         #expect(list.logTime == now)
         let seen = Dictionary(uniqueKeysWithValues: agents.map { ($0.location, $0.lastSeen) })

@@ -20,13 +20,15 @@ struct BulkAppendTests {
     }
 
     @Test(arguments: [0, 1, 2, 32, 33, 34, 100])
-    func `rows get their keys, in an empty table and behind a gap`(count: Int) throws {
+    func `bulk-appended rows get the requested keys, in an empty table and after a gap`(
+        count: Int
+    ) throws {
         try run(count, from: 7)
         try run(count, from: 1_000)
         #expect(try connection.integer("SELECT count(*) FROM t WHERE key = meant") == 2 * count)
     }
 
-    @Test func `a row beyond the end is damage, and not a reason for other keys`() throws {
+    @Test func `a bulk append reports corruption if the table already has a higher key`() throws {
         try run(1, from: 500)
         let error = #expect(throws: DatabaseError.self) { try run(2, from: 7) }
         #expect(error?.code == .corrupt)

@@ -8,12 +8,12 @@ import Threads
 @testable import LedgerDatabase
 @testable import SQLiteSupport
 
-/// The database on a full btrfs, where overwriting a file or changing a mapped page needs space.
+/// Tests the database on a full btrfs, where even overwriting a file or a mapped page needs free space.
 @Suite(.enabled(if: CopyOnWriteDisk.isAvailable, "mounting btrfs takes root and btrfs-progs"))
 struct CopyOnWriteTests {
-    /// After a checkpoint SQLite changes its mapped index in order to write, and before one in order to read.
+    /// Covers both uses of the mapped index: SQLite changes it to write after a checkpoint, and to read before one.
     @Test(arguments: [false, true])
-    func `reads go on, and writes report a full disk until there is space`(
+    func `on a full btrfs reads still work, and writes report a full disk until space is freed`(
         isCheckpointed: Bool
     ) throws {
         let disk = try CopyOnWriteDisk()
@@ -52,7 +52,9 @@ struct CopyOnWriteTests {
         #expect(file.damage == nil)
     }
 
-    @Test func `a write to a mapped file waits for space instead of ending the process`() throws {
+    @Test func `a write to a mapped file waits for disk space instead of crashing the process`()
+        throws
+    {
         let disk = try CopyOnWriteDisk()
         let path = disk.path + "/mapped"
         try Data(count: 64 << 10).write(to: URL(filePath: path))

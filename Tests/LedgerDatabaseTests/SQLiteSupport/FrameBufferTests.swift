@@ -6,9 +6,9 @@ import Testing
 @testable import LedgerDatabase
 @testable import SQLiteSupport
 
-/// Writes that wait for each other: frames of the write-ahead log, and sums of pages.
+/// Tests the buffering of write-ahead log frames and of page checksums.
 struct FrameBufferTests {
-    /// A guarded database with one table, whose rows fill a page each.
+    /// A checksummed database with one table, in which each row fills a page.
     private struct Table {
         let file: DatabaseFile
         let connection: Connection
@@ -41,7 +41,7 @@ struct FrameBufferTests {
             try connection.bufferingFrames(connection.prepare("COMMIT").run)
         }
 
-        /// What plain SQLite makes of the files as they are now, as after a kill.
+        /// Returns the sum of the table's values as plain SQLite recovers it from the current files, as after a crash.
         func recoveredSum() throws -> Int64 {
             let directory = try TemporaryDirectory()
             defer { extendLifetime(directory) }
@@ -67,7 +67,10 @@ struct FrameBufferTests {
     }
 
     @Test(.enabled(if: FileManager.default.fileExists(atPath: counters)))
-    func `a write batch takes few system calls, and its checkpoint one a page`() throws {
+    func
+        `committing a write batch takes few system calls, and checkpointing it takes one per page`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = try Table(at: directory.database().path).file
         var twin = try Twin(file)
@@ -82,9 +85,9 @@ struct FrameBufferTests {
         #expect(try writeCalls { _ = try checkpoint.copy(holding: .writer) } < pages + 10)
     }
 
-    /// With a small cache SQLite writes pages before the commit, again in their places, and then their headers anew.
+    /// With a small cache, SQLite spills pages before the commit, overwrites them, and then rewrites the frame headers.
     @Test(arguments: [512, 4_096, 65_536], [10, 2_000])
-    func `a transaction is whole in the file when its commit returns`(
+    func `a transaction with buffered frames is completely in the file when its commit returns`(
         pageBytes: Int,
         cachedPages: Int
     ) throws {
@@ -103,9 +106,11 @@ struct FrameBufferTests {
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable), arguments: [0, 1, 14, 15, 16, 31, 39])
-    func `a commit that finds no room fails, and none of it is written over another's`(
-        freePages: Int
-    ) throws {
+    func
+        `a commit on a full disk fails, and its buffered frames never overwrite a later transaction`(
+            freePages: Int
+        ) throws
+    {
         let disk = try SmallDisk(bytes: 2 << 20)
         let table = try Table(at: disk.path + "/ledger.db")
         try disk.fill(leaving: freePages * 4_096)
@@ -119,7 +124,7 @@ struct FrameBufferTests {
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable))
-    func `a checkpoint that runs out of room again and again leaves the right checksums`() throws {
+    func `a checkpoint that repeatedly runs out of space leaves correct page checksums`() throws {
         let disk = try SmallDisk(bytes: 4 << 20)
         let table = try Table(at: disk.path + "/ledger.db", pageBytes: 512)
         try table.commit(table.insertion(1_200))
@@ -137,7 +142,7 @@ struct FrameBufferTests {
         #expect(try table.file.openForWriting().integer("SELECT total(value) FROM test") == 1_200)
     }
 
-    @Test func `no commit passes frames that could not be written`() {
+    @Test func `a commit frame is refused while earlier buffered frames can't be written`() {
         var frames = FrameBuffer(pageBytes: 512)
         var written: [Range<Int>] = []
         func take(_ count: Int, of byte: UInt8, at offset: Int, disk code: Int32) -> Int32 {
@@ -156,7 +161,11 @@ struct FrameBufferTests {
         #expect(written == [32..<568, 568..<592, 592..<1_104])
     }
 
-    @Test func `a sum is read as soon as it is noted, and stored before one that is set`() throws {
+    @Test
+    func
+        `a buffered checksum is readable at once, and is flushed when another is written directly`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let path = directory.database().path
         let (sums, stored) = (try ChecksumFile(path), try ChecksumFile(path))

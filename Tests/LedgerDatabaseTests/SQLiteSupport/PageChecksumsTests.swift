@@ -11,7 +11,7 @@ import Threads
 @Suite struct `Rule 28: a page that is not what was written is never read` {
     private let directory: TemporaryDirectory
     private let file: DatabaseFile
-    /// The same file, as a program without sums opens it.
+    /// The same database, opened as a release without page checksums would open it.
     private let unguarded: DatabaseFile
 
     init() throws {
@@ -21,7 +21,7 @@ import Threads
         try file.reopenChecksums()
     }
 
-    /// Leaves what it has written in the write-ahead log.
+    /// Writes a random history, which stays in the write-ahead log, and returns its digest.
     @discardableResult
     private func fill(_ file: DatabaseFile) throws -> LedgerDigest {
         var twin = try Twin(file)
@@ -45,7 +45,7 @@ import Threads
         try write(Data([try bytes(path)[offset] ^ 4]), to: path, at: offset)
     }
 
-    /// What one round finds.
+    /// Runs one pass of the scrubber, and returns the damage that it found, if any.
     private func scrubber() throws -> DatabaseError? {
         let found = Monitor<[DatabaseError?]>([])
         let scrubber = PageScrubber(file) { damage in found.update { $0.append(damage) } }
@@ -54,7 +54,9 @@ import Threads
         return try #require(reports)[0]
     }
 
-    @Test func `rule 28: a flipped bit is found in each page, and changes no answer`() throws {
+    @Test func `rule 28: a flipped bit in any page is detected, and never changes an answer`()
+        throws
+    {
         let digest = try fill(file)
         try file.settle()
         for page in 1...(try bytes(file.path).count / 4_096) {
@@ -72,7 +74,7 @@ import Threads
 
     /// SQLite 3.45 and later read only the used part of a row's last overflow page.
     @Test(arguments: [5_000, 12_000])
-    func `a flipped bit at the end of a long row is never read`(length: Int) throws {
+    func `reading a long row fails if a bit at its end is flipped`(length: Int) throws {
         try file.prepare()
         try file.openForWriting().execute(
             """
@@ -114,7 +116,8 @@ import Threads
         #expect(file.damage?.message.hasPrefix("page 5 of") == true)
     }
 
-    @Test func `pages are verified where SQLite is set to map the database`() throws {
+    @Test func `pages are verified even if SQLite is configured to memory-map the database`() throws
+    {
         try fill(file)
         try file.settle()
         let connection = try file.openForReading(cacheBytes: 1 << 20)
@@ -126,7 +129,7 @@ import Threads
         }
     }
 
-    @Test func `checksums that were deleted are reported, and those of a new database are not`()
+    @Test func `a deleted checksum file is reported as missing, but a new database is not`()
         throws
     {
         #expect(try file.reopenChecksums() == [])
@@ -136,7 +139,7 @@ import Threads
         #expect(try file.reopenChecksums() == [.missing])
     }
 
-    @Test func `writes that the disk has dropped are found after a start`() throws {
+    @Test func `the scrubber detects page writes that the disk lost, after a restart`() throws {
         try file.prepare()
         let before = try bytes(file.path)
         try fill(file)
@@ -146,7 +149,7 @@ import Threads
         #expect(try scrubber()?.isDamage == true)
     }
 
-    @Test func `a damaged page of the write-ahead log isn't copied`() throws {
+    @Test func `a checkpoint refuses to copy a damaged page from the write-ahead log`() throws {
         try file.prepare()
         let checkpoint = try Checkpoint(file)
         try fill(file)
@@ -156,7 +159,10 @@ import Threads
         #expect(file.damage?.message.contains("-wal") == true)
     }
 
-    @Test func `what a program without checksums has written is summed anew`() throws {
+    @Test
+    func `checksums are recomputed after a release without checksums has written to the database`()
+        throws
+    {
         try file.prepare()
         try fill(unguarded)
         try unguarded.settle()
@@ -168,12 +174,12 @@ import Threads
     }
 
     @Test(arguments: [false, true])
-    func `a checkpoint that was cut off is no damage`(isFinishedByAnother: Bool) throws {
+    func `an interrupted checkpoint is not reported as damage`(isFinishedByAnother: Bool) throws {
         let digest = try fill(file)
-        // The sum of the items' page has come to the disk, and the page hasn't.
+        // Simulate a page whose new checksum reached the disk although the page itself did not.
         try [UInt8](repeating: 7, count: 4_096).withUnsafeBytes {
             try file.checksumVFS?.checksums?.writing($0, at: 8_192) { true }
-            // One that is no neighbour sends it there.
+            // Writing a page that is not adjacent flushes the buffered checksum.
             try file.checksumVFS?.checksums?.writing($0, at: 20_480) { true }
         }
         if isFinishedByAnother { try unguarded.settle() }
@@ -183,14 +189,16 @@ import Threads
     }
 
     @Test(arguments: [false, true])
-    func `pages that were copied before their checksums were written are no damage`(
-        isFinishedByAnother: Bool
-    ) throws {
+    func
+        `pages that were checkpointed before their checksums were written are not reported as damage`(
+            isFinishedByAnother: Bool
+        ) throws
+    {
         try file.prepare()
         try file.settle()
         let digest = try fill(file)
         do {
-            // A reader behind the last commit keeps the checkpoint from its end.
+            // A reader that is behind the last commit keeps the checkpoint from completing.
             let reader = try file.openReader()
             _ = try reader.pin()
             try file.openForWriting().execute("CREATE TABLE later (value)")
@@ -208,7 +216,9 @@ import Threads
         #expect(try scrubber()?.isDamage == true)
     }
 
-    @Test func `a damaged sum accuses no page`() throws {
+    @Test func `a damaged checksum file does not cause intact pages to be reported as damaged`()
+        throws
+    {
         try fill(file)
         try file.settle()
         for offset in stride(from: 0, to: 64, by: 5) {

@@ -4,16 +4,17 @@ import SQLiteSupport
 import TestSupport
 import Testing
 
-/// Tests that `Tests/SQLite/run` repeats with other versions of SQLite.
+/// Tests that depend on SQLite's version; `Tests/SQLite/run` repeats them with other versions.
 struct SQLiteVersionTests {
     private static let expected = ProcessInfo.processInfo.environment["EXPECTED_SQLITE"]
 
     @Test(.enabled(if: expected != nil, "only Tests/SQLite/run chooses a version"))
-    func `the chosen SQLite is the one that is loaded`() {
+    func `the SQLite version that the test run selected is the one that is loaded`() {
         #expect(Connection.libraryVersion == Self.expected)
     }
 
-    /// SQLite 3.44.0 to 3.45.0 can't check the search index of a read-only file, and list that first.
+    /// SQLite 3.44.0 to 3.45.0 can't check the search index of a read-only file, and report that as their first
+    /// finding.
     @Test func `a read-only snapshot is refused only if it is damaged`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()

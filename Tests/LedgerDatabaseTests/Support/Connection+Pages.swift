@@ -4,7 +4,7 @@ import CSQLite
 @testable import SQLiteSupport
 
 extension Connection {
-    /// Pages that SQLite was asked for since the last time.
+    /// Returns the number of pages that SQLite has accessed since the last call.
     func takePageCount() -> Int {
         [SQLITE_DBSTATUS_CACHE_HIT, SQLITE_DBSTATUS_CACHE_MISS].reduce(0) { sum, counter in
             var (count, most): (Int32, Int32) = (0, 0)

@@ -1,15 +1,17 @@
 import Ledger
 import TestSupport
 
-/// Random entries over few names, so that they meet each other: repeated requests, reservations that
-/// exist, expire, are replaced and taken again, unknown items, closed locations.
+/// Generates random entries over few identifiers, so that they interact.
+///
+/// They include repeated requests, unknown items, closed locations, and holds that expire, are replaced or are
+/// confirmed late.
 struct RandomHistory {
     var generator: SplitMix
     private(set) var requestIDs: [RequestID] = []
     private(set) var reservationIDs: [ReservationID] = []
     private(set) var saleIDs: [SaleID] = []
     private(set) var transferIDs: [TransferID] = []
-    /// What was last sold under a name, and last put on hold.
+    /// A line of the last sale with an explicit id; `onHold` is the last line that was marked unavailable.
     private var sold: (sale: SaleID, line: StockLine)?
     private var onHold: StockLine?
     private var past: [Request] = []
@@ -28,7 +30,7 @@ struct RandomHistory {
         generator = SplitMix(seed: seed)
     }
 
-    /// The first entries: all names but the last of each kind, with some stock.
+    /// Returns the first entries, which create and stock all items and locations except the last of each.
     mutating func opening() -> [LedgerEntry] {
         var entries: [LedgerEntry] = []
         for sku in skus.dropLast() {
@@ -64,7 +66,7 @@ struct RandomHistory {
         return entries
     }
 
-    /// Lets time go by.
+    /// Advances the clock that stamps later entries.
     mutating func pass(hours: UInt64) { time += hours * 3_600_000_000 }
 
     mutating func next() -> LedgerEntry {
@@ -176,7 +178,7 @@ struct RandomHistory {
             sell.sale = sale
             sold = sell.lines.first.map { (sale, $0) }
         } else if let request = requestIDs.last {
-            // Not always its name: the next request's id isn't known here.
+            // This is only a guess at the sale's id, because the id of its own request isn't known yet.
             saleIDs.append(SaleID(unchecked: request.text))
         }
         return sell
@@ -295,7 +297,7 @@ struct RandomHistory {
     }
 
     private mutating func known() -> ReservationID {
-        // Recent ones, mostly, since those are still open.
+        // Prefer recent reservations, because they are more likely to be open.
         let recent = reservationIDs.suffix(Bool.random(using: &generator) ? 12 : .max)
         return recent.randomElement(using: &generator) ?? ReservationID(unchecked: uuid())
     }

@@ -1,19 +1,20 @@
 import Ledger
 import TestSupport
 
-/// Random entries about stores among those of a `RandomHistory`: agents that come, are taken over, tell
-/// facts, some of them twice, late, or on another chain, and people who decide what is left.
+/// Mixes random entries about stores into a `RandomHistory`.
+///
+/// They include registrations, takeovers, facts that are duplicated, late or forked, and resolutions of conflicts.
 struct StoreHistory {
     var base: RandomHistory
-    /// What agents have told, by the store: the current chain, and those of earlier epochs.
+    /// The chains of facts that each store's agents have submitted, in the current epoch and earlier ones.
     private var chains: [LocationID: [Chain]] = [:]
     private var instances = 0
     private var steps = 0
 
-    /// The chain of one epoch, as the agent keeps it.
+    /// An agent's chain of facts in one epoch.
     struct Chain {
         var epoch: UInt32
-        /// By sequence less one; the first ones may be of the epoch before.
+        /// The facts, with sequence number n at index n − 1; the first ones may be from the previous epoch.
         var facts: [SubmittedFact] = []
 
         var next: UInt64 { UInt64(facts.count) + 1 }
@@ -23,7 +24,7 @@ struct StoreHistory {
         }
     }
 
-    /// No longer sold, and still there.
+    /// An archived item, which facts may still mention.
     private static let archived = SKU(unchecked: "sku-archived")
 
     init(seed: UInt64) { base = RandomHistory(seed: seed) }
@@ -76,7 +77,7 @@ struct StoreHistory {
         }
     }
 
-    /// Out of no chance, so that the rest of a history is the same with it and without.
+    /// Returns an administrative command without using the generator, so that the rest of the history is unaffected.
     private func access() -> Command {
         if steps == 97 * 7 { return .setRetention(SetRetention(days: 9)) }
         let role = AccessRole(rawValue: UInt8(steps / 97 % 6))
@@ -180,10 +181,10 @@ struct StoreHistory {
     }
 }
 
-// MARK: - What agents tell
+// MARK: - Facts from agents
 
 extension StoreHistory {
-    /// What the store's agent would send now: mostly what comes next, sometimes what it shouldn't.
+    /// Returns an agent's submission, which usually continues its chain but may repeat facts, skip some or fork.
     private mutating func submit(_ id: LocationID, _ ledger: InMemoryLedgerState) -> Command {
         var chain = chain(id, ledger)
         var first = chain.next
@@ -198,7 +199,7 @@ extension StoreHistory {
         return command(id, chain, from: first)
     }
 
-    /// The chain of the store's present epoch, which may go on from the one before.
+    /// Returns the chain of the store's current epoch, which may continue that of the previous epoch.
     private func chain(_ id: LocationID, _ ledger: InMemoryLedgerState) -> Chain {
         guard let agent = agent(id, ledger) else { return Chain(epoch: 1) }
         let own = chains[id]?.last { chain in
@@ -282,7 +283,7 @@ extension StoreHistory {
             sold.prices = lines.map { _ in Money(amount: 100, currency: "EUR") }
             return sold
         case 9..<11:
-            // As much as is sold, or there would be nothing to promise.
+            // Receive about as much as is sold, or there would be no stock left to reserve.
             var received = lines
             for index in received.indices { received[index].quantity += 60 }
             return fact(.receive(Receive(lines: received)), gained)
@@ -299,7 +300,7 @@ extension StoreHistory {
         }
     }
 
-    /// What happened to a document that may not be as the agent thinks.
+    /// Returns a fact about a reservation, transfer or sale, which may not match the ledger's version of it.
     private mutating func documented(
         at id: LocationID,
         _ lines: [StockLine],
@@ -329,7 +330,7 @@ extension StoreHistory {
         return Fact(command: command, rightsEpoch: epoch)
     }
 
-    /// One to three items, each once; now and then one that isn't in the catalogue.
+    /// Returns lines for one to three distinct items, which may be archived or not in the catalogue.
     private mutating func items(_ quantities: ClosedRange<Quantity>) -> [ItemLine] {
         var skus = base.skus + [Self.archived]
         skus.shuffle(using: &base.generator)
@@ -357,6 +358,6 @@ extension StoreHistory {
 }
 
 extension StoreHistory {
-    /// The kinds of records that it makes; its entries don't use store links, so no count is recorded.
+    /// The kinds of record that this history creates; `lastCount` is excluded because it needs store links.
     static let recordKinds = StoreRecordKey.Kind.allCases.filter { $0 != .lastCount }
 }

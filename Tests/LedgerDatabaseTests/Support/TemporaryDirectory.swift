@@ -2,7 +2,7 @@ import LedgerDatabase
 import TestSupport
 
 extension TemporaryDirectory {
-    /// A store's file inside.
+    /// Returns a database file in this directory.
     func database(
         cluster: String = "test",
         limits: DatabaseLimits = DatabaseLimits()

@@ -4,7 +4,7 @@ import Testing
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// What a node does beside applying: it adds copies to returns, and keeps volumes.
+/// Imitates a node's retention work: attaching document snapshots to returns, and archiving rows into volumes.
 extension Twin {
     mutating func withCopies(_ entry: LedgerEntry, _ reader: DatabaseReader) throws -> LedgerEntry {
         guard case .request(var request, _) = entry.content else { return entry }
@@ -17,13 +17,13 @@ extension Twin {
                 request.copies += [copy].compactMap { $0 }
             }
         }
-        // As the log has it.
+        // Encode and decode the entry, as the log would.
         var bytes: [UInt8] = []
         LedgerEntry.encode(request, stamp: entry.stamp, into: &bytes)
         return try LedgerEntry.decode(bytes.span.bytes)
     }
 
-    /// One step of a keeper's; false when there is nothing to do.
+    /// Runs one step of ``VolumeManager``'s archiving, and returns false if there was nothing to do.
     @discardableResult
     func keep(_ reader: DatabaseReader) throws -> Bool {
         if try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
@@ -60,7 +60,7 @@ extension DatabaseReader {
         return found
     }
 
-    /// A sale that has retired.
+    /// Looks up a retired sale in the history.
     func sold(_ id: String) throws -> Sale? {
         let copy = try retired(.sale(SaleID(unchecked: id)), by: rows.retention().horizon)
         guard case .sale(let sale)? = copy?.document else { return nil }

@@ -2,18 +2,18 @@ import Ledger
 import LedgerDatabase
 import Testing
 
-/// A ledger in SQLite beside one in memory, fed with the same entries; every answer is compared.
+/// Applies the same entries to a ledger in SQLite and to one in memory, and compares every answer.
 ///
-/// Write batches are sealed, written and reported when the test says so, and a crash drops whatever
-/// was not written: the log is then replayed from the position that the file holds.
+/// The test decides when write batches are sealed, written and reported. A crash drops everything that was not written,
+/// and replays the log from the database's position.
 struct Twin {
     let file: DatabaseFile
     var memory = InMemoryLedgerState()
     var state: SQLiteLedgerState
     var writer: TransactionWriter
-    /// Sealed and not written.
+    /// The write batches that are sealed but not written yet.
     var sealed: [WriteBatch] = []
-    /// Written and not reported.
+    /// The number of the last written batch, which `report` passes to the state.
     var written: UInt64 = 0
     private(set) var log: [(entry: LedgerEntry, applied: Applied)] = []
 
@@ -32,7 +32,7 @@ struct Twin {
             to: &memory,
             changes: &expectedChanges
         )
-        // As a replica applies what is committed.
+        // Use a read transaction and prefetching, as a replica does.
         try state.beginReads()
         defer { state.endReads() }
         if case .request(let request, digest: _) = entry.content {
@@ -61,7 +61,7 @@ struct Twin {
         sealed.append(state.seal(term: 3, membership: [1, 2, UInt8(log.count & 0xFF)]))
     }
 
-    /// Writes so many of the sealed write batches in one transaction.
+    /// Writes the next `count` sealed batches in one transaction.
     mutating func writeNext(_ count: Int = 1) throws {
         let batches = Array(sealed.prefix(count))
         sealed.removeFirst(batches.count)
@@ -79,7 +79,7 @@ struct Twin {
         report()
     }
 
-    /// Loses what was not written, and replays the log behind what was.
+    /// Simulates a crash: drops the unwritten batches, reopens the database and replays the log from its position.
     mutating func crash() throws {
         let last = writer.header
         sealed = []
@@ -101,7 +101,7 @@ struct Twin {
         }
     }
 
-    /// Asks both for everything there is to ask.
+    /// Compares both ledgers on every item, location, document and answer in the history.
     mutating func compareAll(_ history: RandomHistory) throws {
         try #require(state.header == memory.header)
         try #require(state.earliestExpiry == memory.earliestExpiry)
@@ -144,7 +144,7 @@ struct Twin {
         try state.rememberedAnswer(id).flatMap(ifNew)
     }
 
-    /// Old answers may be remembered by one and forgotten by the other.
+    /// Filters out expired answers, which the two ledgers may drop at different times.
     private func ifNew(_ remembered: RememberedAnswer) -> RememberedAnswer? {
         let horizon = memory.header.logTime.earlier(by: LedgerLimits.answerRetention)
         return remembered.answer.logTime > horizon ? remembered : nil

@@ -3,7 +3,9 @@ import Testing
 import Threads
 
 struct IOWorkerTests {
-    @Test func `a call that hangs is given up, none is made behind it, and the order is kept`()
+    @Test
+    func
+        `an I/O worker times out a hung call, refuses calls behind it, and keeps deferred work in order`()
         async throws
     {
         let courier = IOWorker(name: "test", timeout: .milliseconds(20))
@@ -23,7 +25,8 @@ struct IOWorkerTests {
         #expect(made.current == ["hung", "later"])
     }
 
-    @Test func `what was left for later is done when the worker is gone`() async throws {
+    @Test func `an I/O worker finishes its deferred work after it has been released`() async throws
+    {
         let (isLetGo, isDone) = (Monitor(false), Monitor(false))
         do {
             let courier = IOWorker(name: "test", timeout: .zero)

@@ -18,7 +18,7 @@ struct PrivateFilesTests {
         chmod(path, mode)
     }
 
-    @Test func `a new database and its companions are closed to other users`() throws {
+    @Test func `a new database and its auxiliary files are inaccessible to other users`() throws {
         let directory = try TemporaryDirectory()
         let file = DatabaseFile(
             path: directory.database().path,
@@ -38,11 +38,13 @@ struct PrivateFilesTests {
             (0o755, "postgresql/", 0o755),
         ] as [(mode_t, String, mode_t)]
     )
-    func `only the program's own files change, and a shared directory stays open`(
-        before: mode_t,
-        foreign: String,
-        after: mode_t
-    ) throws {
+    func
+        `restricting a data directory changes only Estoque's files, and leaves a shared directory open`(
+            before: mode_t,
+            foreign: String,
+            after: mode_t
+        ) throws
+    {
         let directory = try TemporaryDirectory()
         let data = directory.path("data") + "/"
         make(data, before)

@@ -6,9 +6,9 @@ import Testing
 @testable import LedgerDatabase
 @testable import LedgerVerify
 
-/// Damage to what is kept for store agents is named with its place.
+/// Tests that verification detects and locates damage to store records.
 struct StoreVerifyTests {
-    /// A store of rows in which there is something of every kind.
+    /// Returns a twin whose database has every kind of store record.
     private func filled(_ directory: TemporaryDirectory) throws -> Twin {
         var twin = try Twin(directory.database(limits: HistoryTests.small))
         var history = StoreHistory(seed: 61)
@@ -28,7 +28,7 @@ struct StoreVerifyTests {
             && ledger.speaking != nil && ledger.openAllotment != nil
     }
 
-    @Test func `a store with facts and conflicts is found sound`() throws {
+    @Test func `an intact database with facts and conflicts passes verification`() throws {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory)
         let report = try twin.file.openReader().verify()
@@ -36,7 +36,7 @@ struct StoreVerifyTests {
         #expect(report.digest == twin.memory.digest())
     }
 
-    /// What damages a store, and what a violation must say.
+    /// A way to damage the database, with the invariant and the words that the resulting violation must have.
     struct Damage: CustomTestStringConvertible, Sendable {
         var testDescription: String
         var invariant: Int
@@ -65,18 +65,26 @@ struct StoreVerifyTests {
     private static let conflictDamages: [Damage] = [
         .sql("DELETE FROM store_record WHERE kind = 5", 4, "too many are promised, no conflict"),
         .sql("DELETE FROM store_record WHERE kind = 6", 4, "on hand are -", "no conflict says so"),
-        Damage("another shortfall", 4, ["sku-", "too many are promised, its conflict says"]) {
+        Damage(
+            "a wrong oversold quantity",
+            4,
+            ["sku-", "too many are promised, its conflict says"]
+        ) {
             try $0.changeConflict(.oversold, $1) { $0.quantity += 1 }
         },
-        Damage("another number missing", 4, ["sku-", "its conflict says that"]) {
+        Damage("a wrong negative quantity", 4, ["sku-", "its conflict says that"]) {
             try $0.changeConflict(.negativeOnHand, $1) { $0.quantity += 1 }
         },
-        Damage("a conflict that is none", 4, ["0 units too many", "its conflict says"]) {
+        Damage(
+            "a conflict about a level that is not oversold",
+            4,
+            ["0 units too many", "its conflict says"]
+        ) {
             let known = try #require($1.storeRecords(.oversold).first)
             let sound = try #require($1.soundLevel)
             try $0.put(known.record, .oversold(sound))
         },
-        Damage("a fork of a store that goes on", 8, ["its chain has forked, and it is not"]) {
+        Damage("a fork conflict for an active store", 8, ["its chain has forked, and it is not"]) {
             let fork = try #require($1.storeRecords(.fork).first)
             let speaking = try #require($1.speaking)
             try $0.put(fork.record, .fork(speaking.key.location))
@@ -84,7 +92,11 @@ struct StoreVerifyTests {
     ]
 
     private static let agentDamages: [Damage] = [
-        Damage("another sum of rights", 1, ["store-", "units are allotted, its rights say"]) {
+        Damage(
+            "a wrong total of allotted units",
+            1,
+            ["store-", "units are allotted, its rights say"]
+        ) {
             try $0.changeAgent($1) { $0.allottedUnits += 1 }
         },
         Damage("an agent at an earlier fact", 8, ["its agent is at fact", "the journal at"]) {
@@ -93,7 +105,7 @@ struct StoreVerifyTests {
         Damage("an agent on another chain", 8, ["its agent is at fact", "the journal at"]) {
             try $0.changeAgent($1) { $0.lastHash = .start }
         },
-        Damage("no fate of the last fact", 8, ["what became of fact", "is missing"]) {
+        Damage("no record of the last fact", 8, ["what became of fact", "is missing"]) {
             let agent = try #require($1.speaking)
             let fact = StoreRecordKey.fact(
                 agent.key.location,
@@ -102,7 +114,7 @@ struct StoreVerifyTests {
             )
             try $0.put(nil, fact)
         },
-        Damage("another link of the last fact", 8, ["has another link"]) {
+        Damage("a wrong hash of the last fact", 8, ["has another link"]) {
             let agent = try #require($1.speaking)
             let fact = StoreRecordKey.fact(
                 agent.key.location,
@@ -111,7 +123,7 @@ struct StoreVerifyTests {
             )
             try $0.put(.fact(hash: .start, fate: []), fact)
         },
-        Damage("a fact less in the journal", 8, ["tells of fact", "after fact"]) {
+        Damage("a fact missing from the journal", 8, ["tells of fact", "after fact"]) {
             let row = try #require($1.repeatedFact)
             try $0.execute("DELETE FROM journal WHERE sequence = \(row)")
         },
@@ -119,13 +131,13 @@ struct StoreVerifyTests {
     ]
 
     private static let rightDamages: [Damage] = [
-        Damage("more rights", 1, ["sku-", "allotted are", "open are"]) {
+        Damage("an allotment that is too large", 1, ["sku-", "allotted are", "open are"]) {
             try $0.changeAllotment($1) { $0.granted += 1 }
         },
-        Damage("rights below zero", 1, ["sku-", "rights of -"]) {
+        Damage("a negative allotment", 1, ["sku-", "rights of -"]) {
             try $0.changeAllotment($1) { $0.used = $0.granted + 1 }
         },
-        Damage("rights to come", 8, ["sku-", "which is to come"]) {
+        Damage("an allotment of a future epoch", 8, ["sku-", "which is to come"]) {
             try $0.changeAllotment($1) { $0.epoch += 1_000 }
         },
     ]
@@ -157,7 +169,9 @@ struct StoreVerifyTests {
     ]
 
     @Test(arguments: damages)
-    func `damage is named`(damage: Damage) throws {
+    func `verification reports each kind of damage to store records with its invariant`(
+        damage: Damage
+    ) throws {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory)
         try damage.apply(try twin.file.openForWriting(), twin.memory)
@@ -171,7 +185,7 @@ struct StoreVerifyTests {
         )
     }
 
-    @Test func `facts of more epochs than can be followed are not judged, which is known`() {
+    @Test func `the check of store records flags that it skipped epochs beyond its limit`() {
         var check = StoreRecordCheck()
         for number in 1...StoreRecordCheck.epochsMax + 1 {
             #expect(!check.isOverfull)
@@ -204,7 +218,7 @@ extension JournalRow {
 }
 
 extension InMemoryLedgerState {
-    /// An agent that goes on, with two facts or more in its epoch.
+    /// An active agent that has at least two facts in its current epoch.
     fileprivate var speaking: (key: StoreRecordKey, agent: StoreAgent)? {
         for (key, record) in storeRecords(.agent) {
             guard case .agent(let agent) = record, agent.state == .active, agent.lastSequence > 1,
@@ -216,7 +230,7 @@ extension InMemoryLedgerState {
         return nil
     }
 
-    /// Rights of a level that are open.
+    /// An allotment that has open units.
     fileprivate var openAllotment: (key: StoreRecordKey, allotment: Allotment)? {
         for (key, record) in storeRecords(.allotment) {
             if case .allotment(let allotment) = record, allotment.open > 0 {
@@ -226,7 +240,7 @@ extension InMemoryLedgerState {
         return nil
     }
 
-    /// A level without a shortfall.
+    /// A level that has been written and is not oversold.
     fileprivate var soundLevel: LevelKey? {
         for location in 1...header.lastLocationKey {
             for item in 1...header.lastItemKey {
@@ -237,7 +251,7 @@ extension InMemoryLedgerState {
         return nil
     }
 
-    /// The row of a fact that is neither the first nor the last of its epoch.
+    /// The journal row of a fact that is neither the first nor the last of its epoch, and was never replayed.
     fileprivate var repeatedFact: UInt64? {
         var sequences: [String: [(fact: UInt64, row: UInt64)]] = [:]
         for row in journal {

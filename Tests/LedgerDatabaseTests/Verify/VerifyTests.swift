@@ -6,7 +6,7 @@ import Testing
 @testable import LedgerDatabase
 @testable import LedgerVerify
 
-/// A sound store is found sound, and each damage is named with its place.
+/// Tests that verification accepts an intact database, and detects and locates each kind of damage.
 struct VerifyTests {
     private func filled(
         _ directory: TemporaryDirectory,
@@ -33,7 +33,7 @@ struct VerifyTests {
         arguments: [HistoryTests.small, HistoryTests.unsettled, DatabaseLimits()],
         [51, 52, 53] as [UInt64]
     )
-    func `a sound database is found sound`(limits: DatabaseLimits, seed: UInt64) throws {
+    func `an intact database passes verification`(limits: DatabaseLimits, seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory, limits, seed: seed)
         let report = try twin.file.openReader().verify()
@@ -50,7 +50,7 @@ struct VerifyTests {
         #expect(LedgerAudit.check(twin.memory) == [])
     }
 
-    @Test func `what was not looked at is said`() throws {
+    @Test func `a verification report says that the full-text index was not checked`() throws {
         let directory = try TemporaryDirectory()
         let report = try filled(directory, DatabaseLimits(), seed: 51, steps: 50).file.openReader()
             .verify()
@@ -58,7 +58,8 @@ struct VerifyTests {
         #expect(report.unchecked.first?.contains("full-text index") == true)
     }
 
-    @Test func `settings of more levels than can be followed are not judged, which is known`() {
+    @Test
+    func `stock policies are not checked, and that is flagged, when too many levels have one`() {
         var settings = LevelSettings()
         var level = StockLevel()
         level.safetyStock = 1
@@ -72,7 +73,7 @@ struct VerifyTests {
         #expect(settings.differences().isEmpty)
     }
 
-    /// SQL that damages a store, and what a violation must say.
+    /// SQL that damages the database, with the invariant and the words that the resulting violation must have.
     struct Damage: CustomTestStringConvertible {
         var sql: String
         var invariant: Int
@@ -253,10 +254,12 @@ struct VerifyTests {
     ]
 
     @Test(arguments: damages)
-    func `damage is named`(damage: Damage) throws {
+    func `verification reports each kind of damage with its invariant and location`(
+        damage: Damage
+    ) throws {
         let directory = try TemporaryDirectory()
         var limits = HistoryTests.small
-        // Each level's own row is up to date.
+        // Write every change straight to the `level` table, so that damage there is not hidden by pending changes.
         limits.levelSweepChanges = 1...1
         try expect(damage, named: filled(directory, limits, seed: 54))
     }
@@ -291,7 +294,7 @@ struct VerifyTests {
     ]
 
     @Test(arguments: pendingDamages)
-    func `damage to changes that wait is named`(damage: Damage) throws {
+    func `verification reports damage to pending level changes`(damage: Damage) throws {
         let directory = try TemporaryDirectory()
         try expect(damage, named: filled(directory, DatabaseLimits(), seed: 54))
     }
@@ -310,7 +313,7 @@ struct VerifyTests {
         #expect(report.violationCount >= report.violations.count)
     }
 
-    @Test func `it tells how far it is, and ends when it is asked to`() throws {
+    @Test func `verification reports its progress, and stops when it is cancelled`() throws {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory, DatabaseLimits(), seed: 55, steps: 50)
         var told: [VerifyProgress] = []

@@ -18,7 +18,7 @@ import Testing
         command: .sell(.line(4))
     )
 
-    @Test func `entries keep their bytes for ever`() {
+    @Test func `the encoding of log entries matches fixed bytes`() {
         let stamp = LogTime(microseconds: 0x0102_0304_0506_0708)
         let head: [UInt8] = [0, 0, 8, 7, 6, 5, 4, 3, 2, 1]
         #expect(bytes(LedgerEntry(stamp: stamp, content: .tick)) == [1, 2] + head)
@@ -36,7 +36,7 @@ import Testing
         #expect(bytes(.request(sale, stamp: stamp)) == expected)
     }
 
-    @Test func `moving kept lines changes an entry's kind, and nothing else`() throws {
+    @Test func `movesUnchangedLines changes only the kind byte of an encoded entry`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1)))
         let stamp = LogTime(microseconds: 1)
@@ -54,7 +54,7 @@ import Testing
     }
 
     @Test(arguments: 0..<40 as Range<UInt64>)
-    func `pacing expiry sets one bit of an entry's kind`(seed: UInt64) throws {
+    func `pacesExpiry sets one bit in the kind byte of an encoded entry`(seed: UInt64) throws {
         var samples = Samples(seed: seed)
         var entry = samples.entry()
         var stamped = bytes(entry)
@@ -66,7 +66,10 @@ import Testing
         #expect(try decode(expected) == entry)
     }
 
-    @Test func `store links and skipping a recall each set one bit of an entry's kind`() throws {
+    @Test
+    func `usesStoreLinks and skipsRecall each set one bit in the kind byte of an encoded entry`()
+        throws
+    {
         var request = sale
         var stamped = bytes(.request(request, stamp: LogTime(microseconds: 1)))
         request.skipsRecall = true
@@ -79,13 +82,13 @@ import Testing
         #expect(try decode(stamped) == entry)
     }
 
-    @Test func `digests of payloads stay the same for ever`() {
+    @Test func `the digests of commands match fixed values`() {
         #expect(sale.command.payloadDigest() == 13_728_976_621_288_306_756)
         #expect(Command.confirm(.first).payloadDigest() == 15_898_024_979_108_599_953)
     }
 
     @Test(arguments: 0..<400 as Range<UInt64>)
-    func `an entry comes back as it was`(seed: UInt64) throws {
+    func `a log entry is unchanged after encoding and decoding`(seed: UInt64) throws {
         var samples = Samples(seed: seed)
         let entry = samples.entry()
         let encoded = bytes(entry)
@@ -95,7 +98,7 @@ import Testing
         #expect(Array(again.dropFirst()) == encoded)
     }
 
-    @Test func `the leader stamps bytes that were encoded elsewhere`() throws {
+    @Test func `the leader can write its timestamp into an entry that is already encoded`() throws {
         var encoded: [UInt8] = [0xFF, 0xFF]
         LedgerEntry.encode(sale, into: &encoded)
         let stamp = LogTime(microseconds: 1_700_000_000_123_456)
@@ -104,7 +107,7 @@ import Testing
         #expect(entry == .request(sale, stamp: stamp))
     }
 
-    @Test func `the digest is of the command alone`() throws {
+    @Test func `a request's digest depends only on its command, not on its id or actor`() throws {
         func digest(_ id: String, _ actor: String, _ command: Command) throws -> UInt64 {
             let request = Request(
                 id: RequestID(unchecked: id),
@@ -126,7 +129,7 @@ import Testing
         #expect(first == Command.sell(.line(4)).payloadDigest())
     }
 
-    @Test func `what a newer version wrote is told from what is damaged`() {
+    @Test func `decoding reports an unknown version, kind or group with its own error`() {
         var encoded = bytes(.request(sale, stamp: LogTime(microseconds: 1)))
         encoded[0] = 2
         #expect(throws: LedgerCodecError.unknownVersion(2)) { try decode(encoded) }
@@ -145,12 +148,12 @@ import Testing
         }
     }
 
-    @Test func `bytes behind an entry are refused`() {
+    @Test func `an entry with trailing bytes does not decode`() {
         let encoded = bytes(LedgerEntry(stamp: LogTime(microseconds: 1), content: .tick))
         #expect(throws: LedgerCodecError.trailingBytes(2)) { try decode(encoded + [0, 0]) }
     }
 
-    @Test func `a count is checked before room is made for it`() {
+    @Test func `a huge element count is rejected before memory is allocated for it`() {
         var encoded = bytes(.request(sale, stamp: LogTime(microseconds: 1)))
         let count = 12 + 17 + 5 + 1
         #expect(encoded[count] == 1)
@@ -166,7 +169,10 @@ import Testing
             ([], .truncated),
         ] as [([UInt8], LedgerCodecError)]
     )
-    func `a number has one form`(token: [UInt8], error: LedgerCodecError) {
+    func `a varint that is overlong, too large or truncated does not decode`(
+        token: [UInt8],
+        error: LedgerCodecError
+    ) {
         let head: [UInt8] = [1, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
         #expect(throws: error) { try decode(head + token) }
     }
@@ -178,7 +184,10 @@ import Testing
             ([36] + Array("3f2504e0-4f89-41d3-9a0c-0305e82c3301".utf8), .notCanonical),
         ] as [([UInt8], LedgerCodecError)]
     )
-    func `an identifier has one form`(id: [UInt8], error: LedgerCodecError) {
+    func `an identifier that is invalid or not in its canonical encoding does not decode`(
+        id: [UInt8],
+        error: LedgerCodecError
+    ) {
         let head: [UInt8] = [1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
         #expect(throws: error) { try decode(head + id) }
     }
@@ -187,7 +196,9 @@ import Testing
         "3f2504e0-4f89-41d3-9a0c-0305e82c3301", "00000000-0000-0000-0000-000000000000",
         "ffffffff-ffff-ffff-ffff-ffffffffffff", "01234567-89ab-cdef-0123-456789abcdef",
     ])
-    func `a canonical UUID is packed, anything near it is text`(_ uuid: String) throws {
+    func `a canonical UUID is encoded in 16 bytes, and any similar id as text`(
+        _ uuid: String
+    ) throws {
         func size(_ id: String) throws -> Int {
             var request = sale
             request.id = RequestID(unchecked: id)
@@ -208,7 +219,7 @@ import Testing
         }
     }
 
-    @Test func `options are written only when there are some`() throws {
+    @Test func `a command's optional fields are encoded only when it uses them`() throws {
         var encoded = bytes(.request(sale, stamp: LogTime(microseconds: 1)))
         let tag = 12 + 17 + 5
         #expect(encoded[tag] == 5)
@@ -225,7 +236,9 @@ import Testing
         #expect(throws: LedgerCodecError.unknownKind(0x87)) { try decode(plain) }
     }
 
-    @Test func `options that say nothing are no other form of none`() throws {
+    @Test func `a command that flags optional fields but has only default values does not decode`()
+        throws
+    {
         var hold = sale
         hold.command = .reserve(.first, .line(1))
         var encoded = bytes(.request(hold, stamp: LogTime(microseconds: 1)))

@@ -2,13 +2,13 @@ import Ledger
 import TestSupport
 import Testing
 
-/// Damaged bytes give an error or another value, never a trap; and what decodes has these bytes.
+/// Tests that damaged bytes never crash a decoder, and that whatever decodes encodes back to the same bytes.
 @Suite struct FuzzTests {
     private static func check<Record: LedgerRecord>(_ type: Record.Type, _ bytes: [UInt8]) {
         guard let value = try? Record.decode(bytes.span.bytes) else { return }
         var again: [UInt8] = []
         value.encode(into: &again)
-        // No #expect: its bookkeeping would cost more than the trial, some hundred thousand times.
+        // Avoid #expect, whose overhead would dominate these hundreds of thousands of trials.
         if again != bytes { Issue.record("\(value) has other bytes than \(bytes)") }
     }
 
@@ -19,7 +19,7 @@ import Testing
         if again != bytes { Issue.record("\(entry) has other bytes than \(bytes)") }
     }
 
-    /// Every prefix, every flipped bit, and some random splices.
+    /// Calls `check` with every truncation of `bytes`, every single-bit flip, and some random splices.
     private static func damaged(
         _ bytes: [UInt8],
         _ random: inout SplitMix,
@@ -61,7 +61,9 @@ import Testing
     }
 
     @Test(arguments: 0..<4 as Range<UInt64>)
-    func `rows of a store`(seed: UInt64) throws {
+    func `a damaged database record either fails to decode or encodes back to the same bytes`(
+        seed: UInt64
+    ) throws {
         try Self.trial({ $0.item() }, seed: seed)
         try Self.trial({ $0.location() }, seed: seed)
         try Self.trial({ $0.level() }, seed: seed)
@@ -75,7 +77,9 @@ import Testing
     }
 
     @Test(arguments: 0..<4 as Range<UInt64>)
-    func `entries of the log`(seed: UInt64) {
+    func `a damaged log entry either fails to decode or encodes back to the same bytes`(
+        seed: UInt64
+    ) {
         var samples = Samples(seed: seed)
         for _ in 0..<20 {
             var bytes: [UInt8] = []
@@ -87,7 +91,9 @@ import Testing
     }
 
     @Test(arguments: 0..<4 as Range<UInt64>)
-    func `whatever decodes can be applied`(seed: UInt64) {
+    func `any damaged entry that still decodes can be applied without breaking an invariant`(
+        seed: UInt64
+    ) {
         var samples = Samples(seed: seed)
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(2)), .reserve(.second, .line(1)), .confirm(.second))

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// Identifiers of requests and reservations, which are kept as 128 bits when they are UUIDs.
+/// Tests request and reservation ids, which are stored as 128 bits when they are UUIDs.
 @Suite struct MintedIdentifierTests {
     private static let texts = [
         "00000000-0000-4000-8000-00000000000f", "00000000-0000-4000-8000-00000000000F",
@@ -13,7 +13,7 @@ import Testing
         "a0000000-0000-4000-8000-000000000000", "9a000000-0000-4000-8000-000000000000",
     ]
 
-    @Test func `they are their texts`() {
+    @Test func `request and reservation ids preserve their text, whether or not they are UUIDs`() {
         for text in Self.texts {
             #expect(RequestID(text)?.text == text)
             #expect(ReservationID(text)?.description == text)
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test func `only the canonical text of a UUID is one`() {
+    @Test func `an id is packed as a UUID only if its text is in canonical form`() {
         let canonical = Self.texts.filter { RequestID(unchecked: $0).uuid != nil }
         #expect(
             canonical == [0, 2, 3, 4, 14, 15].map { Self.texts[$0] }
@@ -31,7 +31,7 @@ import Testing
         #expect(canonical == canonical.filter { SKU(unchecked: $0).uuid != nil })
     }
 
-    @Test func `they are equal, ordered and hashed as their texts are`() {
+    @Test func `request ids compare and hash in the same way as their texts`() {
         for left in Self.texts {
             for right in Self.texts {
                 let (first, second) = (RequestID(unchecked: left), RequestID(unchecked: right))

@@ -8,7 +8,7 @@ import Testing
         return bytes
     }
 
-    @Test func `the journal row of a simple reservation is small`() throws {
+    @Test func `the journal row of a one-line reservation takes at most 150 bytes`() throws {
         var samples = Samples(seed: 1)
         var scene = Scene.stocked()
         scene.clock = 1_800_000_000_000_000
@@ -27,7 +27,10 @@ import Testing
         #expect(bytes(row).count <= 150)
     }
 
-    @Test func `the levels that a row's movements left are not written twice`() throws {
+    @Test
+    func `a journal row does not repeat in its outcome the levels that its movements contain`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.receive(.line(5_000_000), .line(6_000_000, .pear)))
         let row = try #require(scene.state.journal.last)
@@ -42,7 +45,7 @@ import Testing
         #expect(bytes(row).count < bytes(without).count + alone)
     }
 
-    @Test func `a record of a later format is told from a damaged one`() {
+    @Test func `a record in a newer format is reported as an unknown version`() {
         var encoded = bytes(StockLevel())
         #expect(encoded == [1, 0])
         encoded[0] = 2
@@ -51,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func `a bucket beyond its bounds does not decode`() {
+    @Test func `a stock level with a quantity out of range does not decode`() {
         var level = StockLevel()
         level.onHand = LedgerLimits.bucketMax + 1
         let encoded = bytes(level)
@@ -60,7 +63,10 @@ import Testing
         }
     }
 
-    @Test func `a reservation with more settled than requested does not decode`() throws {
+    @Test
+    func `a reservation with more units fulfilled and released than requested does not decode`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(2)))
         var reservation = try scene.reservation(.first)
@@ -72,7 +78,7 @@ import Testing
         }
     }
 
-    @Test func `there is room for the longest of every field`() {
+    @Test func `a journal row with the longest value in every field can be encoded`() {
         let longest = String(repeating: "~", count: 64)
         var level = StockLevel()
         level.onHand = .min
@@ -124,17 +130,19 @@ import Testing
             reason: Reference(unchecked: longest),
             document: Reference(unchecked: longest)
         )
-        // Every identifier of 64 bytes has one more for its form, every number ten.
+        // Each 64-byte identifier takes one extra prefix byte, and each number takes ten bytes.
         let numbers = 3 + 2 * (1 + 5 + 8) + 2 * 3 + 1 + 2
         let identifiers = 2 + 2 + 2 + 2 * 2 + 1
         let others = 2 + 8 + 2 * 2 + 8 + 1 + 1 + 1
-        // The numbers of movements, of lines and between the two equal times are short.
+        // Three numbers are short: the count of movements, the count of lines, and the offset between equal times.
         let short = 3 * 9
         #expect(bytes(row).count <= 10 * numbers + 65 * identifiers + others)
         #expect(bytes(row).count >= 10 * numbers + 65 * identifiers + others - short)
     }
 
-    @Test func `every row of a lively ledger comes back as it was`() throws {
+    @Test func `every journal row of a random history is unchanged after encoding and decoding`()
+        throws
+    {
         let history = RandomHistory(seed: 99, steps: 300)
         for row in history.scene.state.journal {
             let encoded = bytes(row)
@@ -142,7 +150,11 @@ import Testing
         }
     }
 
-    @Test func `what came back costs nothing until something does`() throws {
+    @Test
+    func
+        `a reservation encodes returned units only if it has some, and never more than were fulfilled`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(3)), .fulfill(.first, .line(2)))
         var reservation = try scene.reservation(.first)
@@ -158,7 +170,7 @@ import Testing
         }
     }
 
-    @Test func `the row of a sale with a name of its own has that name besides`() throws {
+    @Test func `a sale's journal row stores the sale id only if the client chose one`() throws {
         var scene = Scene.stocked()
         scene.run(.sell(.line(1)))
         let row = try #require(scene.state.journal.last)
@@ -169,7 +181,7 @@ import Testing
         #expect(row.saleID?.text == "request-6")
     }
 
-    @Test func `sold, returned and lost units that don't add up do not decode`() throws {
+    @Test func `a sale or transfer with inconsistent quantities does not decode`() throws {
         var scene = Scene.stocked()
         scene.run(.sell(as: .sale, .line(2)), .create(.of(2)), .ship())
         var sale = try #require(scene.state.sale(.sale))

@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct StoreRecordCodecTests {
-    @Test func `every row that is kept for agents comes back as it was`() throws {
+    @Test func `every kind of store record is unchanged after encoding and decoding`() throws {
         var samples = Samples(seed: 31)
         for _ in 0..<2_000 {
             let record = samples.storeRecord()
@@ -12,7 +12,7 @@ import Testing
         }
     }
 
-    @Test func `a cut row of an agent does not decode`() {
+    @Test func `a truncated store record does not decode`() {
         var samples = Samples(seed: 32)
         for _ in 0..<200 {
             var bytes: [UInt8] = []
@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    @Test func `a conflict's name names it alone`() {
+    @Test func `a conflict's id parses back to its key, and malformed ids are rejected`() {
         var samples = Samples(seed: 33)
         for _ in 0..<1_000 {
             let key = samples.recordKey()
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test func `a link is its 32 bytes`() throws {
+    @Test func `a fact's hash converts to and from exactly 32 bytes`() throws {
         var samples = Samples(seed: 34)
         let hash = samples.hash()
         #expect(FactHash(bytes: hash.bytes) == hash)

@@ -2,7 +2,8 @@ import Ledger
 import Testing
 
 @Suite struct DigestTests {
-    @Test func `equal histories have equal digests, another one a different digest`() {
+    @Test
+    func `equal histories have equal digests, and a different history has a different digest`() {
         let first = RandomHistory(seed: 5, steps: 200).scene.state.digest()
         let second = RandomHistory(seed: 5, steps: 200).scene.state.digest()
         let third = RandomHistory(seed: 6, steps: 200).scene.state.digest()
@@ -12,7 +13,7 @@ import Testing
         #expect(first.description.count == 16)
     }
 
-    @Test func `the order in which rows are shown doesn't matter`() {
+    @Test func `a digest does not depend on the order in which journal rows are added`() {
         let journal = RandomHistory(seed: 5, steps: 100).scene.state.journal
         var forward = LedgerDigester()
         var backward = LedgerDigester()
@@ -25,7 +26,7 @@ import Testing
         #expect(forward.finalize() == backward.finalize())
     }
 
-    @Test func `a level that is all zeros counts as one that was never written`() {
+    @Test func `the digest treats a level that is all zeros as never written`() {
         var scene = Scene.stocked()
         let before = scene.state.digest()
         scene.force(.pear, at: .south) { $0 = StockLevel() }
@@ -34,7 +35,7 @@ import Testing
         #expect(scene.state.digest().levels != before.levels)
     }
 
-    @Test func `each part tells its own difference`() throws {
+    @Test func `changing one kind of row changes the matching part of the digest`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1)))
         let before = scene.state.digest()
@@ -64,7 +65,7 @@ import Testing
         #expect(other.state.digest().description != before.description)
     }
 
-    @Test func `sales, transfers and offers have parts of their own`() throws {
+    @Test func `sales, transfers and offers each have their own part of the digest`() throws {
         var scene = Scene.stocked()
         scene.run(.sell(as: .sale, .line(2)), .back(.back(1)), .create(.of(1)), .offer())
         let before = scene.state.digest()
@@ -101,7 +102,7 @@ import Testing
         #expect(was.description != before.description)
     }
 
-    @Test func `the same row under another key is another row`() {
+    @Test func `the same stock level under a different key gives a different digest`() {
         var level = StockLevel()
         level.onHand = 1
         var first = LedgerDigester()

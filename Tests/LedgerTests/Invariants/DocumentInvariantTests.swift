@@ -1,11 +1,11 @@
 import Ledger
 import Testing
 
-/// The invariants about sales, transfers, offers and batches: that the audit would notice.
+/// Tests that the audit detects broken invariants about sales, transfers, offers and batches.
 @Suite struct DocumentInvariantTests {
     private typealias Books = InvariantTests.Books
 
-    /// Books of a ledger in which sales came back, goods are on their way, and more.
+    /// Returns the rows of a valid ledger that has returns, goods in transit, an offer and a batch.
     private func books() throws -> Books {
         var scene = Scene.stocked()
         scene.run(
@@ -40,7 +40,7 @@ import Testing
         try #require(books.journal.firstIndex { $0.kind == kind })
     }
 
-    /// The books with another outcome in the first row of a kind.
+    /// Returns the ledger's rows after `change` has altered the outcome of the first journal row of `kind`.
     private func changed(
         _ kind: JournalRow.Kind,
         _ change: (inout Outcome) -> Void
@@ -58,7 +58,11 @@ import Testing
         return books
     }
 
-    @Test func `invariant 5: what was shipped arrived, was lost, or is on its way`() throws {
+    @Test
+    func
+        `invariant 5: the audit detects shipped units that are neither arrived, lost nor in transit`()
+        throws
+    {
         var books = try books()
         let index = try #require(books.transfers.firstIndex { $0.id == .haul })
         books.transfers[index].lines[0].received += 1
@@ -75,7 +79,9 @@ import Testing
         #expect(books.violated().contains(5))
     }
 
-    @Test func `invariant 5: a transfer's rows moved what it says`() throws {
+    @Test func `invariant 5: the audit detects a transfer that does not match its movements`()
+        throws
+    {
         for kind in [.shipTransfer, .receiveTransfer] as [JournalRow.Kind] {
             let books = try changed(kind) { outcome in
                 guard var transfer = outcome.transfer else { return }
@@ -93,7 +99,11 @@ import Testing
         #expect(books.violated().contains(5))
     }
 
-    @Test func `invariant 6: everywhere together, goods come and go by their own rows`() throws {
+    @Test
+    func
+        `invariant 6: the audit detects a return, transfer or count row with movements of the wrong kind`()
+        throws
+    {
         let kinds: [(JournalRow.Kind, JournalRow.Kind)] = [
             (.returnGoods, .sell), (.shipTransfer, .receiveTransfer), (.writeOff, .adjust),
             (.receiveTransfer, .shipTransfer), (.markUnavailable, .writeOff), (.count, .setOffer),
@@ -110,7 +120,10 @@ import Testing
         #expect(books.violated().contains(6))
     }
 
-    @Test func `invariant 6: a reservation's rows hand over what it says`() throws {
+    @Test
+    func `invariant 6: the audit detects a fulfilled quantity that does not match the movements`()
+        throws
+    {
         let books = try changed(.fulfill) { outcome in
             guard var reservation = outcome.reservation else { return }
             reservation.lines[0].fulfilled -= 1
@@ -119,7 +132,7 @@ import Testing
         #expect(books.violated().contains(6))
     }
 
-    @Test func `invariant 7: no more comes back than was sold`() throws {
+    @Test func `invariant 7: the audit detects more units returned than sold`() throws {
         var books = try books()
         books.sales[0].lines[0].returned = 3
         #expect(books.violated().contains(7))
@@ -138,7 +151,10 @@ import Testing
         #expect(books.violated().contains(7))
     }
 
-    @Test func `invariant 4: neither holds nor shipments take what is not there`() throws {
+    @Test
+    func `invariant 4: the audit detects a sale, shipment or marking that takes unavailable stock`()
+        throws
+    {
         for (was, claimed) in [
             (JournalRow.Kind.adjust, JournalRow.Kind.shipTransfer), (.adjust, .sell),
         ] {
@@ -159,7 +175,7 @@ import Testing
         #expect(books.violated().contains(4))
     }
 
-    @Test func `invariant 8: an id is free again when its answer is forgotten, not before`() throws
+    @Test func `invariant 8: a request id may be reused only after its answer has expired`() throws
     {
         var scene = Scene.stocked()
         scene.send(.receive(.line(1)), id: "again")
@@ -175,7 +191,11 @@ import Testing
         #expect(books.violated() == [8])
     }
 
-    @Test func `invariant 10: sales, transfers and offers are as their rows left them`() throws {
+    @Test
+    func
+        `invariant 10: the audit detects a sale, transfer, offer or level that differs from the journal`()
+        throws
+    {
         var books = try books()
         books.sales[0].version += 1
         #expect(books.violated() == [10])
@@ -203,7 +223,7 @@ import Testing
         #expect(books.violated() == [10])
     }
 
-    @Test func `invariant 10: losses and corrections have their reasons`() throws {
+    @Test func `invariant 10: the audit detects a loss or correction without a reason`() throws {
         for kind in [.markUnavailable, .writeOff, .receiveTransfer] as [JournalRow.Kind] {
             var books = try books()
             books.journal[try row(books, kind)].reason = nil
@@ -211,7 +231,10 @@ import Testing
         }
     }
 
-    @Test func `invariant 10: a batch and its parts agree`() throws {
+    @Test
+    func `invariant 10: the audit detects a batch that does not match the rows of its commands`()
+        throws
+    {
         var books = try books()
         let whole = try row(books, .batch)
         books.journal.remove(at: whole)
@@ -239,7 +262,8 @@ import Testing
     }
 
     @Test(arguments: 60...63 as ClosedRange<UInt64>)
-    func `invariant 11: equal entries at equal positions leave equal digests`(seed: UInt64) {
+    func `invariant 11: two ledgers that apply the same entries have the same digest`(seed: UInt64)
+    {
         var first = Scene()
         var second = Scene()
         var generator = CommandGenerator(seed: seed)
@@ -252,7 +276,7 @@ import Testing
             let request = generator.request()
             first.clock = clock
             second.clock = clock
-            // What is only asked leaves no trace.
+            // A dry run must not affect the digest.
             _ = LedgerRules.validate(request, on: &second.state)
             #expect(first.send(request) == second.send(request))
             if step % 20 == 0 { #expect(first.state.digest() == second.state.digest()) }

@@ -1,9 +1,9 @@
 import Ledger
 import Testing
 
-/// The invariants of docs/rules.md: that lively ledgers keep them, and that the audit would notice.
+/// Tests that random histories keep the invariants of docs/rules.md, and that the audit detects violations.
 @Suite struct InvariantTests {
-    /// Rows that the audit is shown; a test damages them first.
+    /// A copy of a ledger's rows, which a test can damage before auditing them.
     struct Books {
         var items: [(Item, ItemKey)] = []
         var locations: [(Location, LocationKey)] = []
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    /// Books of a ledger in which everything happened at least once.
+    /// Returns the rows of a valid ledger with holds, an order, a sale, an adjustment, an expiry and a refusal.
     private func books() throws -> Books {
         var scene = Scene.stocked()
         scene.run(
@@ -53,12 +53,12 @@ import Testing
         return books
     }
 
-    /// The same seeds every time, and new ones, which a failure names.
+    /// Fixed seeds plus two random ones; a failure reports its seed.
     static let seeds: [UInt64] =
         Array(20...25) + (0..<2).map { _ in UInt64.random(in: 1_000...1_000_000_000) }
 
     @Test(arguments: seeds)
-    func `a lively ledger keeps all invariants, after every step`(seed: UInt64) {
+    func `a random history keeps all invariants after every step`(seed: UInt64) {
         var scene = Scene()
         for command in CommandGenerator.opening { scene.send(command) }
         var generator = CommandGenerator(seed: seed)
@@ -69,7 +69,11 @@ import Testing
         }
     }
 
-    @Test func `invariant 1: what is promised is the sum of what is open`() throws {
+    @Test
+    func
+        `invariant 1: the audit detects reserved or allotted units that differ from the open reservations`()
+        throws
+    {
         var books = try books()
         books.levels[0].0.reserved += 1
         #expect(books.violated().contains(1))
@@ -81,7 +85,10 @@ import Testing
         #expect(books.violated() == [1])
     }
 
-    @Test func `invariant 2: every bucket is the sum of its movements`() throws {
+    @Test
+    func `invariant 2: the audit detects a stock quantity that is not the sum of its movements`()
+        throws
+    {
         var books = try books()
         books.levels[0].0.onHand += 1
         #expect(books.violated() == [2, 6])
@@ -94,7 +101,9 @@ import Testing
         #expect(books.violated() == [2])
     }
 
-    @Test func `invariant 3: requested is open, fulfilled and released, each at least zero`()
+    @Test
+    func
+        `invariant 3: the audit detects a reservation line with a negative open or released quantity`()
         throws
     {
         var books = try books()
@@ -106,20 +115,24 @@ import Testing
         #expect(books.violated().contains(3))
     }
 
-    @Test func `invariant 4: promises never take more than there is, facts may`() throws {
+    @Test func `invariant 4: an adjustment may make available stock negative, but a sale may not`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(10)), .adjust(.line(-3)), .receive(.line(1)))
         #expect(scene.level().available == -2)
         #expect(LedgerAudit.check(scene.state) == [])
         var books = Books()
         scene.state.visit(&books)
-        // The same books, had the correction been a sale.
+        // Relabel the adjustment as a sale.
         let row = try #require(books.journal.firstIndex { $0.kind == .adjust })
         books.journal[row].kind = .sell
         #expect(books.violated() == [4])
     }
 
-    @Test func `invariant 6: goods come and go by their own kinds of rows only`() throws {
+    @Test func `invariant 6: the audit detects a journal row whose movements do not suit its kind`()
+        throws
+    {
         let kinds: [(JournalRow.Kind, JournalRow.Kind)] = [
             (.receive, .sell), (.receive, .release), (.sell, .receive), (.fulfill, .sell),
             (.reserve, .fulfill), (.reserve, .extend), (.adjust, .confirm),
@@ -132,20 +145,22 @@ import Testing
         }
     }
 
-    @Test func `invariant 8: one request id, one answer`() throws {
+    @Test func `invariant 8: the audit detects a request id that was answered twice`() throws {
         var books = try books()
         let last = try #require(books.journal.indices.last)
         books.journal[last].cause = books.journal[0].cause
         #expect(books.violated().contains(8))
     }
 
-    @Test func `invariant 9: no hold outlives its expiry`() throws {
+    @Test func `invariant 9: the audit detects a hold that is still open after its expiry time`()
+        throws
+    {
         var books = try books()
         books.header.logTime = LogTime(microseconds: 10_000_000_000)
         #expect(books.violated() == [9])
     }
 
-    @Test func `invariant 9: nothing expires before its time`() throws {
+    @Test func `invariant 9: the audit detects a hold that expired too early`() throws {
         var books = try books()
         let row = try #require(books.journal.firstIndex { $0.kind == .expire })
         guard case .expiry(var reservation) = books.journal[row].cause else { return }
@@ -154,7 +169,8 @@ import Testing
         #expect(books.violated().contains(9))
     }
 
-    @Test func `invariant 9: log time rises with every entry`() throws {
+    @Test func `invariant 9: the audit detects log times or positions that do not increase`() throws
+    {
         var books = try books()
         books.journal[3].logTime = books.journal[2].logTime
         #expect(books.violated() == [9])
@@ -166,7 +182,7 @@ import Testing
         #expect(books.violated().contains(9))
     }
 
-    @Test func `invariant 10: each change has its row`() throws {
+    @Test func `invariant 10: the audit detects a change that has no journal row`() throws {
         var books = try books()
         let index = try #require(books.reservations.firstIndex { $0.id == .third })
         books.reservations[index].expireTime = LogTime(microseconds: 99_000_000_000)
@@ -188,7 +204,11 @@ import Testing
         #expect(books.violated() == [10])
     }
 
-    @Test func `invariant 10: a correction has a reason, and a refusal moves nothing`() throws {
+    @Test
+    func
+        `invariant 10: the audit detects an adjustment without a reason, and a refusal that moves stock`()
+        throws
+    {
         var books = try books()
         let adjusted = try #require(books.journal.firstIndex { $0.kind == .adjust })
         books.journal[adjusted].reason = nil
@@ -200,7 +220,9 @@ import Testing
         #expect(books.violated().contains(10))
     }
 
-    @Test func `a swap leaves both reservations explained`() throws {
+    @Test func `replacing a hold writes one journal row that accounts for both reservations`()
+        throws
+    {
         var scene = Scene.stocked()
         scene.run(
             .reserve(.first, .line(4)),

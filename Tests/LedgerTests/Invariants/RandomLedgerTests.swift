@@ -1,14 +1,16 @@
 import Ledger
 import Testing
 
-/// Random commands, hostile ones among them, against a model that is too simple to be wrong.
+/// Compares the rules with a simple reference model on random commands, including invalid ones.
 @Suite struct RandomLedgerTests {
-    /// The same seeds every time, and new ones, which a failure names.
+    /// Fixed seeds plus two random ones; a failure reports its seed.
     static let seeds: [UInt64] =
         Array(1...6) + (0..<2).map { _ in UInt64.random(in: 1_000...1_000_000_000) }
 
     @Test(arguments: seeds)
-    func `the rules agree with the naive ledger, answer by answer`(seed: UInt64) throws {
+    func `the rules give the same answers as the reference model for random commands`(
+        seed: UInt64
+    ) throws {
         var scene = Scene()
         var naive = NaiveLedger()
         var generator = CommandGenerator(seed: seed)
@@ -34,11 +36,11 @@ import Testing
             }
             if step % 50 == 49 { #expect(LedgerAudit.check(scene.state) == []) }
         }
-        // A history in which nothing is granted, or nothing refused, would prove little.
+        // Require a variety of outcomes, because a history with only successes or only refusals would prove little.
         #expect(kinds.count >= 28, "\(kinds)")
     }
 
-    /// Asks what would be answered at the state's own time: nothing expires first.
+    /// Checks that a dry run agrees with the model and changes nothing; no hold expires before it.
     private func expectDryRun(of request: Request, _ scene: Scene, _ naive: NaiveLedger) {
         var state = scene.state
         var copy = naive
@@ -58,7 +60,7 @@ import Testing
         }
     }
 
-    /// Whether the rows are what the model has; levels every time, as they change most.
+    /// Whether the stock levels match the model's; with `everything`, all other rows are checked too.
     private func agree(_ scene: Scene, _ naive: NaiveLedger, everything: Bool) -> Bool {
         for (pair, expected) in naive.levels() {
             let level = scene.level(
@@ -103,7 +105,7 @@ import Testing
         }
     }
 
-    /// As a node does it: encoded, stamped, decoded, applied.
+    /// Applies a request as a node does: encodes it, stamps it, decodes it and runs the rules.
     private func viaBytes(_ request: Request, _ scene: inout Scene) throws -> Answer {
         var bytes: [UInt8] = []
         LedgerEntry.encode(request, into: &bytes)
@@ -112,7 +114,7 @@ import Testing
         return try #require(scene.apply(entry).answer)
     }
 
-    /// Equal, but for the words in which a malformed field is described.
+    /// Whether two answers are equal, ignoring the details of a `malformed` refusal.
     private func agree(_ answer: Answer, _ expected: Answer) -> Bool {
         guard case .malformed? = answer.outcome.refusal,
             case .malformed? = expected.outcome.refusal

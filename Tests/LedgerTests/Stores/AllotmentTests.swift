@@ -1,9 +1,11 @@
 import Ledger
 import Testing
 
-/// Who speaks for a store, and what it may sell without asking.
+/// Tests the registration of store agents and their allotments.
 @Suite struct AllotmentTests {
-    @Test func `invariant 1: what is allotted is what agents hold`() throws {
+    @Test func `invariant 1: a level's allotted units equal the allotments granted to its agent`()
+        throws
+    {
         var scene = Scene.withStore()
         scene.run(.grant(4), .grant(3))
         #expect(scene.level().allotted == 7 && scene.level().available == 3)
@@ -12,7 +14,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `as much is granted as is there, and nothing at all is refused`() throws {
+    @Test func `a grant is limited to the available stock, and is refused if none is available`()
+        throws
+    {
         var scene = Scene.withStore()
         scene.run(.reserve(.first, .line(4)))
         let answer = scene.send(.grant(50))
@@ -27,7 +31,7 @@ import Testing
         )
     }
 
-    @Test func `the digital channel's share of a shelf is not allotted`() throws {
+    @Test func `the digital channel's share of a store's stock is not allotted`() throws {
         var scene = Scene.withStore(settings: StoreSettings(onlineShare: 30))
         scene.run(.grant(99))
         #expect(scene.level().allotted == 7)
@@ -36,7 +40,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `another agent needs an operator's word`() throws {
+    @Test func `a different agent can register for a store only with a takeover`() throws {
         var scene = Scene.withStore()
         scene.run(.register(.till))
         #expect(try scene.storeAgent().epoch == 1)
@@ -49,7 +53,7 @@ import Testing
         #expect(try scene.storeAgent().instance == .otherTill)
     }
 
-    @Test func `rights of an epoch that is over are nobody's until they are freed`() throws {
+    @Test func `the allotments of an ended epoch stay frozen until they are revoked`() throws {
         var scene = Scene.withStore()
         scene.run(.grant(6), .register(.otherTill, takeover: true))
         #expect(scene.level().available == 4)
@@ -61,7 +65,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a frozen store is handed to another agent, and to no other`() throws {
+    @Test func `a frozen store refuses its old agent until a new agent takes over`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         var clone = chain
@@ -76,7 +80,8 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a price that was changed on both sides keeps the ledger's and both are known`()
+    @Test
+    func `conflicting price edits keep the ledger's price and record the store's in a conflict`()
         throws
     {
         var scene = Scene.withStore()
@@ -100,14 +105,14 @@ import Testing
         scene.run(.decide(key, .apply))
         #expect(scene.state.offer(try scene.key())?.price?.amount == 170)
         #expect(scene.conflict(key) == nil)
-        // Both wanted the same.
+        // No conflict opens if both sides set the same price.
         scene.run(edit(from: .nothing, to: 170))
         #expect(scene.conflict(key) == nil)
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
     @Test(arguments: AllotmentTests.refusals)
-    func `a refusal about stores names its reason and changes nothing`(
+    func `a refused command about a store names its reason and changes nothing`(
         _ refused: RefusalCase
     ) throws {
         var scene = Scene.withStore()
@@ -120,45 +125,53 @@ import Testing
     }
 
     static let refusals: [RefusalCase] = [
-        RefusalCase("an agent nowhere", .register(at: .unknown), .locationNotFound(.unknown)),
         RefusalCase(
-            "an agent at a closed place",
+            "registering at an unknown location",
+            .register(at: .unknown),
+            .locationNotFound(.unknown)
+        ),
+        RefusalCase(
+            "registering at a closed location",
             after: [.location(.south, state: .closed)],
             .register(at: .south),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "rights for nobody",
+            "a grant to a store without an agent",
             .grant(1, at: .south),
             .storeNotRegistered(.south)
         ),
-        RefusalCase("rights nowhere", .grant(1, at: .unknown), .locationNotFound(.unknown)),
         RefusalCase(
-            "rights to the unknown",
+            "a grant at an unknown location",
+            .grant(1, at: .unknown),
+            .locationNotFound(.unknown)
+        ),
+        RefusalCase(
+            "a grant of an unknown item",
             .grant(1, .unknown),
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "rights in another epoch",
+            "a grant in the wrong epoch",
             .grant(1, epoch: 2),
             .staleEpoch(.north, current: 1)
         ),
         RefusalCase(
-            "revoking what is to come",
+            "revoking a future epoch",
             .revoke(.apple, epoch: 2),
             .staleEpoch(.north, current: 1)
         ),
         RefusalCase("revoking without a reason", .revoke(.apple, reason: nil), .reasonRequired),
-        RefusalCase("revoking the unknown", .revoke(.unknown), .itemNotFound(.unknown)),
+        RefusalCase("revoking an unknown item", .revoke(.unknown), .itemNotFound(.unknown)),
         RefusalCase(
-            "recalling from nobody",
+            "a recall from a store without an agent",
             .recallAllotment(
                 RecallAllotment(location: .south, lines: [ItemLine(sku: .apple, quantity: 1)])
             ),
             .storeNotRegistered(.south)
         ),
         RefusalCase(
-            "facts of nobody",
+            "facts from a store without an agent",
             .submitFacts(
                 SubmitFacts(
                     location: .south,
@@ -171,17 +184,17 @@ import Testing
             .storeNotRegistered(.south)
         ),
         RefusalCase(
-            "deciding what isn't open",
+            "resolving a conflict that isn't open",
             .decide(.fork(LocationKey(1)), .dismiss),
             .conflictNotFound(.fork(LocationKey(1)))
         ),
         RefusalCase(
-            "deciding without a reason",
+            "resolving without a reason",
             .decide(.fork(LocationKey(1)), .dismiss, reason: nil),
             .reasonRequired
         ),
         RefusalCase(
-            "talking a shortage away",
+            "dismissing negative stock",
             after: [.adjust(.line(-11))],
             .decide(
                 .negativeOnHand(LevelKey(location: LocationKey(1), item: ItemKey(1))),
@@ -193,7 +206,7 @@ import Testing
         ),
     ]
 
-    @Test func `commands about stores stand alone`() {
+    @Test func `commands about store agents are invalid inside a batch`() {
         for command in [Command.register(), .grant(1), .revoke(.apple), Chain().heard] {
             let batch = Request(
                 id: RequestID(unchecked: "r"),

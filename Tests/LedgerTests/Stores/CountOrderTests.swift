@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// Head office counts at a store whose sales arrive late.
+/// Tests counts that head office books for a store whose sales arrive late.
 @Suite struct CountOrderTests {
     private static let sale = Fact.sale(2, rights: 2, as: "offline")
 
@@ -13,7 +13,7 @@ import Testing
         arguments: [(ResolveConflict.Decision.apply, 8), (.dismiss, 6)]
             as [(ResolveConflict.Decision, Quantity)]
     )
-    func `a sale that may be older than a count opens a conflict`(
+    func `a late sale that may have happened before a count opens a conflict`(
         decision: ResolveConflict.Decision,
         onHand: Quantity
     ) throws {
@@ -28,14 +28,18 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `so does a sale that arrived between reading the books and the count`() throws {
+    @Test
+    func
+        `a sale that arrives between reading the book quantity and booking a count opens a conflict`()
+        throws
+    {
         var (scene, chain) = Scene.withConnectedStore()
         scene.report(&chain, Self.sale)
         scene.run(.count(.counted(8, book: 10)))
         #expect(try conflict(scene)?.quantity == 2)
     }
 
-    @Test func `a sale after the agent has reported past the count is in order`() throws {
+    @Test func `a sale opens no conflict if the agent was up to date after the count`() throws {
         var (scene, chain) = Scene.withConnectedStore()
         scene.run(.count(.counted(9, book: 10)))
         scene.report(&chain)
@@ -44,7 +48,9 @@ import Testing
         #expect(try conflict(scene) == nil)
     }
 
-    @Test func `a count without a difference, or of another item, opens none`() throws {
+    @Test func `a late sale opens no conflict if the count found no difference for its item`()
+        throws
+    {
         var (scene, chain) = Scene.withConnectedStore()
         scene.run(.count(.counted(10, book: 10), .counted(4, book: 0, .pear)))
         scene.report(&chain, Self.sale)
@@ -53,7 +59,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `counting again closes the conflict`(atStore: Bool) throws {
+    func `counting the item again closes a conflict about an earlier count`(atStore: Bool) throws {
         var (scene, chain) = Scene.withConnectedStore()
         scene.run(.count(.counted(8, book: 10)))
         scene.report(&chain, Self.sale)
@@ -63,7 +69,9 @@ import Testing
         #expect(try conflict(scene) == nil)
     }
 
-    @Test func `the store's own late count of the same loss is noticed too`() throws {
+    @Test func `a store's late count of a loss that head office already counted opens a conflict`()
+        throws
+    {
         var (scene, chain) = Scene.withConnectedStore()
         scene.run(.count(.counted(9, book: 10)))
         scene.report(&chain, .told(.count(.counted(9, book: 10)), rights: [1]))

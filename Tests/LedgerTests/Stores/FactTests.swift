@@ -1,9 +1,9 @@
 import Ledger
 import Testing
 
-/// Facts are taken in once each, in order, and are never refused.
+/// Tests that each store's facts are accepted exactly once and in order.
 @Suite struct FactTests {
-    @Test func `invariant 8: the same facts sent again are the same facts`() throws {
+    @Test func `invariant 8: facts that are submitted twice are booked once`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         let submission = chain.submit(.sale(2, as: "a"), .sale(3, as: "b"))
@@ -17,7 +17,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `facts that overlap with what is known are taken in from where it ends`() throws {
+    @Test func `a submission that overlaps accepted facts books only the new ones`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         let start = chain
@@ -28,7 +28,9 @@ import Testing
         #expect(try scene.storeAgent().lastSequence == 3)
     }
 
-    @Test func `a gap is refused with the sequence that is expected`() throws {
+    @Test func `a submission that skips a fact is refused with the expected sequence number`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(chain.submit(.sale(1, as: "a")))
@@ -38,7 +40,9 @@ import Testing
         #expect(scene.level().onHand == 9)
     }
 
-    @Test func `another fact under a known sequence freezes the store`() throws {
+    @Test func `a different fact with an already accepted sequence number freezes the store`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         var clone = chain
@@ -55,7 +59,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a chain that doesn't join the known one freezes the store`() throws {
+    @Test
+    func `a submission whose previous hash does not match the accepted chain is refused as a fork`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(chain.submit(.sale(1, as: "a")))
@@ -64,7 +71,7 @@ import Testing
         #expect(answer.outcome == .refused(.forked(.north, sequence: 2)))
     }
 
-    @Test func `an old copy that only says how things stand is noticed, too`() throws {
+    @Test func `an outdated copy of an agent is detected even if it submits no facts`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         var copy = chain
@@ -75,7 +82,7 @@ import Testing
         #expect(answer.outcome == .refused(.forked(.north, sequence: 2)))
     }
 
-    @Test func `a fact that is too old to be compared is of an old copy`() throws {
+    @Test func `a resent fact whose hash is too old to be stored is refused as a fork`() throws {
         var scene = Scene.withStore()
         scene.run(.receive(.line(20_000)))
         var chain = Chain()
@@ -90,7 +97,7 @@ import Testing
         #expect(scene.state.storeRecords(.fact).count == Int(LedgerLimits.factsKept))
     }
 
-    @Test func `an agent of an earlier epoch is fenced`() throws {
+    @Test func `the facts of an agent from an earlier epoch are refused`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(chain.submit(.sale(1, as: "a")), .register(.otherTill, takeover: true))
@@ -102,20 +109,25 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `after its rights were revoked an agent goes on in the next epoch`() throws {
+    @Test func `an agent continues its chain in the next epoch after its allotments are revoked`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(.grant(6), chain.submit(.sale(1, rights: 1, as: "a")), .revoke(.apple))
         #expect(scene.level().allotted == 0)
         chain.epoch = 2
-        // Sold with rights of the epoch that is over: booked all the same, out of what is everybody's.
+        // The sale used an allotment of the ended epoch, so it is booked against the available stock instead.
         let answer = scene.send(chain.submit(.sale(2, rights: 2, epoch: 1, as: "b")))
         #expect(answer.outcome.receipt?.fates == [[.overdrawn]])
         #expect(scene.level().onHand == 7 && scene.level().allotted == 0)
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what is not known is put aside and doesn't block what follows`() throws {
+    @Test
+    func `an unreadable fact is quarantined without blocking later facts, and can be replayed`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         let unread = UnreadFact(kind: 900, version: 3, payload: [1, 2, 3])
@@ -146,7 +158,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `an old disk's facts are salvaged into quarantine, each once`() throws {
+    @Test func `facts salvaged from an old disk are quarantined exactly once`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(chain.submit(.sale(1, as: "a")), .register(.otherTill, takeover: true))
@@ -163,7 +175,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what is known of a store is known up to the answer that it had before it looked`()
+    @Test
+    func
+        `a store's facts are complete up to the time that its agent reports, but never in the future`()
         throws
     {
         var scene = Scene.withStore()
@@ -172,13 +186,13 @@ import Testing
         scene.clock += 1_000_000
         scene.run(chain.submit(.sale(1, as: "a"), complete: seen))
         #expect(try scene.storeAgent().knownThrough == seen)
-        // A time to come proves nothing.
+        // A future time is capped at the current log time.
         scene.run(chain.submit([], complete: seen.advanced(by: Milliseconds(1_000_000))))
         #expect(try scene.storeAgent().knownThrough == scene.state.header.logTime)
         #expect(try scene.storeAgent().lastSeen == scene.state.header.logTime)
     }
 
-    @Test func `a malformed fact never enters the log as one that is known`() {
+    @Test func `validating a malformed fact names the offending field`() {
         let faults: [(Fact, String)] = [
             (.told(.confirm(.first)), "command"),
             (.told(.sell(.line(1))), "sale_id"),

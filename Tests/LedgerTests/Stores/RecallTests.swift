@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// Requests that need units which a store's agent holds.
+/// Tests requests that need units which are allotted to a store's agent.
 @Suite struct RecallTests {
     private static let needs: [Command] = [
         .reserve(.first, .line(10)), .sell(.line(3)), .mark(.line(3)), .ship(),
@@ -21,8 +21,9 @@ import Testing
     }
 
     @Test(arguments: needs)
-    func `a request writes nothing until the agent has returned the units`(command: Command) throws
-    {
+    func `a request that needs allotted units writes nothing until the agent has returned them`(
+        command: Command
+    ) throws {
         var (scene, chain) = Scene.withConnectedStore()
         scene.run(.create(.of(5)))
         let rows = scene.state.journal.count
@@ -45,7 +46,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `only the levels that are short are recalled, all in one round`() {
+    @Test func `a request recalls only the levels that are short, all at once`() {
         var (scene, _) = Scene.withConnectedStore()
         scene.run(.receive(.line(10, .pear)), .grant(8, .pear))
         #expect(scene.send(.sell(.line(2), .line(3, .pear))).levelsToRecall.map(\.sku) == [.pear])
@@ -53,7 +54,7 @@ import Testing
         #expect(both.levelsToRecall.map(\.sku) == [.apple, .pear])
     }
 
-    @Test func `the till wins if it sold the unit first`() {
+    @Test func `an online order is refused if the till sells a unit before the recall completes`() {
         var (scene, chain) = Scene.withConnectedStore()
         #expect(!scene.send(.reserve(.first, .line(10)), id: "web").levelsToRecall.isEmpty)
         scene.report(&chain, .sale(1, rights: 1, as: "till"), .returning(7))
@@ -69,7 +70,9 @@ import Testing
         #expect(answer.levelsToRecall.isEmpty && scene.level().allotted == 8)
     }
 
-    @Test func `units in a disconnected store are named, and the refusal is remembered`() throws {
+    @Test func `a refusal reports the units allotted to a disconnected store, and is remembered`()
+        throws
+    {
         var (scene, _) = Scene.withConnectedStore()
         try scene.disconnectStore()
         let answer = scene.send(.sell(.line(3)), id: "sale")
@@ -86,7 +89,7 @@ import Testing
         #expect(decoded == answer)
     }
 
-    @Test func `a request that has waited long enough is refused for good`() {
+    @Test func `a request that skips the recall gets a final refusal`() {
         var (scene, _) = Scene.withConnectedStore()
         var request = Request(
             id: RequestID(unchecked: "late"),
@@ -101,7 +104,7 @@ import Testing
         )
     }
 
-    @Test func `safety stock, frozen units and tills' holds can't be recalled`() {
+    @Test func `a recall does not free safety stock, frozen allotments or a store's own holds`() {
         var (scene, _) = Scene.withConnectedStore()
         scene.run(.policy(safety: 3))
         #expect(scene.send(.place(.first, .of(8))).levelsToRecall.isEmpty)
@@ -118,7 +121,7 @@ import Testing
         )
     }
 
-    @Test func `a dry run answers as if the recall had worked`() {
+    @Test func `a dry run answers as if connected stores had returned their allotments`() {
         var (scene, _) = Scene.withConnectedStore()
         let request = Request(
             id: RequestID(unchecked: "try"),
@@ -129,7 +132,9 @@ import Testing
         #expect(answer.outcome.levels?.map(\.level.onHand) == [0] && scene.level().allotted == 8)
     }
 
-    @Test func `entries of earlier levels are applied as earlier releases do`() throws {
+    @Test func `entries without store links neither connect a store nor report unreachable units`()
+        throws
+    {
         var (scene, chain) = (Scene.withStore(), Chain())
         scene.run(.grant(8))
         scene.report(&chain)
@@ -160,7 +165,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a sale beyond the allotment releases no hold while unused allotment covers it`()
+    @Test
+    func
+        `a sale beyond the allotment releases no hold if unused allotted units cover the shortfall`()
         throws
     {
         var (scene, chain) = Scene.withConnectedStore()
@@ -180,7 +187,7 @@ import Testing
         #expect(scene.state.journal.last?.relinkedStore == .north && !scene.changes.stores.isEmpty)
     }
 
-    @Test func `a draining store is still granted what it has to sell`() {
+    @Test func `a draining store is still granted allotments for its remaining stock`() {
         var (scene, _) = Scene.withConnectedStore()
         scene.run(.location(.north, state: .draining), .grant(2))
         #expect(scene.level().allotted == 10)

@@ -1,9 +1,11 @@
 import Ledger
 import Testing
 
-/// What facts do to the books, and the conflicts that they leave.
+/// Tests how facts change the stock, and which conflicts they cause.
 @Suite struct SettlementTests {
-    @Test func `a sale uses the rights that its agent says, and no more than are open`() throws {
+    @Test func `a sale uses as much allotment as its agent reports, but no more than is open`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(.grant(4))
@@ -18,30 +20,32 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `units granted on the way stay the agent's`() throws {
+    @Test func `units from a grant that the agent has not seen yet stay allotted to it`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(.grant(2), .grant(3))
-        // It had heard of the first grant only: one unit was overdrawn, three are still to be told.
+        // The agent has seen only the first grant, so it oversells by one; the other three units remain allotted.
         scene.run(chain.submit(.sale(3, rights: 2, as: "a")))
         #expect(try scene.allotment().open == 3)
         #expect(scene.level().allotted == 3 && scene.level().onHand == 7)
     }
 
-    @Test func `goods that come in while cut off are the agent's to sell`() throws {
+    @Test func `goods that a store receives while offline are added to its allotment`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(chain.submit(.told(.receive(.line(5)), rights: [-5])))
         #expect(scene.level().onHand == 15 && scene.level().allotted == 5)
         scene.run(chain.submit(.sale(4, rights: 4, as: "a")))
         #expect(scene.level().allotted == 1 && scene.level().available == 10)
-        // Nobody gains more than came in.
+        // The allotment can't grow by more than the number of units received.
         scene.run(chain.submit(.told(.receive(.line(1)), rights: [-9])))
         #expect(scene.level().allotted == 2)
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `rights given back are everybody's again, and meet a recall`() throws {
+    @Test func `units that an agent returns become available and reduce the outstanding recall`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(
@@ -58,7 +62,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a late sale takes what was promised: the newest holds are released`() throws {
+    @Test func `a late sale that uses up reserved stock releases the newest holds`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(.reserve(.first, .line(4)), .reserve(.second, .line(4)))
@@ -77,9 +81,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    /// Three units of each are left to everybody; the newest hold gives back an apple and two pears.
+    /// Three units of each item are unreserved, and releasing the newest hold frees one apple and two pears.
     @Test(arguments: [(5, [.third]), (6, [.third, .second])] as [(Quantity, [ReservationID])])
-    func `what a hold gives back at one level of a fact counts at the next`(
+    func `units that a released hold frees at a second level count towards that level's shortfall`(
         pears: Quantity,
         released: [ReservationID]
     ) throws {
@@ -99,7 +103,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `one fact releases only so many holds, of all its levels together`() throws {
+    @Test func `one fact releases a limited number of holds across all its levels`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         for sku in [SKU.apple, .pear] {
@@ -117,7 +121,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `orders are never released by themselves: they are named as at risk`() throws {
+    @Test
+    func `a late sale never releases confirmed orders, but lists them as at risk in a conflict`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(
@@ -140,9 +147,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    /// Without the mark an entry must do what it does at an earlier program, which misses the cart.
+    /// Without `movesUnchangedLines`, the entry must behave as in older releases, whose search misses the cart.
     @Test(arguments: [true, false], [true, false])
-    func `a changed cart is a promise of the lines that it kept`(
+    func `a late sale finds a replaced cart's unchanged lines only with movesUnchangedLines`(
         isMarked: Bool,
         isOrdered: Bool
     ) throws {
@@ -169,7 +176,11 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a hold that one level's cure has taken leaves room for the next level's`() throws {
+    @Test
+    func
+        `a hold released for one level does not stop other holds from being released for the next`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         func pears(_ quantity: Quantity) -> StockLine {
@@ -189,7 +200,7 @@ import Testing
         #expect(try scene.reservation(.second).state == .released)
     }
 
-    @Test func `holds stay where the store's settings say so`() throws {
+    @Test func `a late sale releases no holds if the store's settings turn that off`() throws {
         var scene = Scene.withStore(settings: StoreSettings(releasesHolds: false))
         var chain = Chain()
         scene.run(.reserve(.first, .line(8)), chain.submit(.sale(5, as: "a")))
@@ -198,7 +209,9 @@ import Testing
         #expect(conflict.promises == [.first] && conflict.quantity == 3)
     }
 
-    @Test func `less than nothing on hand is a conflict until the missing receipt lands`() throws {
+    @Test func `negative on-hand stock keeps a conflict open until enough goods are received`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         let answer = scene.send(chain.submit(.sale(12, as: "a")))
@@ -211,7 +224,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `invariant 4: a conflict is open exactly where too much is promised`() throws {
+    @Test func `invariant 4: a conflict is open exactly while a level is oversold`() throws {
         var scene = Scene.withStore()
         let key = StoreRecordKey.oversold(try scene.key())
         scene.run(.reserve(.first, .line(10)), .adjust(.line(-3)))
@@ -227,7 +240,11 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `units of an item that nobody knows wait in a conflict`() throws {
+    @Test
+    func
+        `a fact's line for an unknown item waits in a conflict and can be booked once the item exists`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         let sold = Sell(
@@ -249,7 +266,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a sale of nothing but unknown items is kept, too`() throws {
+    @Test func `a reported sale that has only unknown items is still journaled`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         let answer = scene.send(chain.submit(.sale(3, .late, as: "a")))
@@ -258,7 +275,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a closed place and an archived item are booked and flagged`() throws {
+    @Test func `a fact for a closed location or an archived item is booked and flagged`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.run(.adjust(.line(-10)), .location(.north, state: .closed))
@@ -271,7 +288,10 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `what comes back of a sale that isn't known is booked as a correction`() throws {
+    @Test
+    func `a reported return of an unknown sale is booked as an adjustment and opens a conflict`()
+        throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         let back = ReturnGoods(
@@ -293,7 +313,8 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a return of a sale that a fact made is held against it`() throws {
+    @Test func `a reported return is checked against the sale that an earlier fact created`() throws
+    {
         var scene = Scene.withStore()
         var chain = Chain()
         let back = ReturnGoods(
@@ -309,7 +330,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a pick-up that was handed over is fulfilled; one that is gone is a correction`()
+    @Test
+    func
+        `a reported pick-up fulfils its order, or is booked as an adjustment if the order is closed`()
         throws
     {
         var scene = Scene.withStore()
@@ -324,7 +347,9 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `goods shipped and arrived while cut off move the transfer, or are corrected`()
+    @Test
+    func
+        `a reported shipment updates its transfer, and an arrival at the wrong store is an adjustment`()
         throws
     {
         var scene = Scene.withStore()
@@ -338,14 +363,14 @@ import Testing
             transfer: .haul,
             lines: [ArrivalLine(sku: .apple, ok: 1, rejected: 1, lost: 1)]
         )
-        // It goes to the south: what the north says has arrived there is none of this transfer.
+        // The transfer goes to the south, so an arrival that the north reports doesn't match it.
         let answer = scene.send(chain.submit(.told(.receiveTransfer(arrived))))
         #expect(answer.outcome.receipt?.fates[0].contains(.unmatched) == true)
         #expect(scene.level().onHand == 7)
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a count settles what an agent that is gone may have sold`() throws {
+    @Test func `a count frees the frozen allotment of a store's previous agent`() throws {
         var scene = Scene.withStore()
         scene.run(.grant(6), .register(.otherTill, takeover: true))
         #expect(scene.level().allotted == 6)
@@ -356,7 +381,8 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a count by the next agent settles it, too`() throws {
+    @Test func `a count by a store's new agent frees the previous agent's frozen allotment`() throws
+    {
         var scene = Scene.withStore()
         scene.run(.grant(6), .register(.otherTill, takeover: true), .grant(2, epoch: 2))
         var chain = Chain(epoch: 2)
@@ -364,7 +390,7 @@ import Testing
         scene.run(chain.submit(.told(.count(count), rights: [1], epoch: 2)))
         #expect(scene.level().onHand == 9 && scene.level().allotted == 1)
         #expect(LedgerAudit.check(scene.state) == [])
-        // Nothing missing, and yet rights are freed: the row moves nothing else.
+        // This count finds no difference, so its row changes only the allotted units.
         scene.run(.register(.till, takeover: true))
         var third = Chain(epoch: 3)
         let same = Count(lines: [.counted(9, book: 9)])
@@ -373,7 +399,7 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
-    @Test func `a level that can't be counted further keeps the fact aside`() throws {
+    @Test func `a fact that would overflow a stock level is quarantined`() throws {
         var scene = Scene.withStore()
         var chain = Chain()
         scene.force { $0.onHand = LedgerLimits.bucketMax }

@@ -1,10 +1,10 @@
 import Ledger
 import TestSupport
 
-/// Edits, and commands about stock that is on hold, counted, brought back or on its way.
+/// Generates catalogue edits, stock policies, counts, returns and transfers.
 extension CommandGenerator {
     mutating func item() -> Command {
-        // `ghost` is never made: only as a whole could it be.
+        // The item `ghost` must stay unknown, so it never gets an edit without a mask, which would create it.
         let sku = random.pick(Self.skus)
         let isWhole = sku != Self.skus[4] && random.once(in: 3)
         return .upsertItem(
@@ -105,7 +105,7 @@ extension CommandGenerator {
         )
     }
 
-    // MARK: transfers
+    // MARK: Transfers
 
     mutating func itemLines() -> [ItemLine] {
         (0..<random.pick([1, 1, 2, 3])).map { _ in

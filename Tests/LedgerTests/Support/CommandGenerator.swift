@@ -1,11 +1,11 @@
 import Ledger
 import TestSupport
 
-/// Random requests over few names, so that they get in each other's way; some are hostile.
+/// Generates random requests, some of them invalid, over so few identifiers that they often conflict.
 struct CommandGenerator {
     var random: SplitMix
     private var requests: [Request] = []
-    /// What may come back: sales and reservations that were asked for, whatever came of them.
+    /// The sales and reservations that were requested, accepted or not, which returns may refer to.
     var origins: [(origin: ReturnGoods.Origin, lines: [StockLine])] = []
     private var asked: [ReservationID] = []
     var hauls: [(id: TransferID, lines: [ItemLine])] = []
@@ -16,7 +16,7 @@ struct CommandGenerator {
 
     init(seed: UInt64) { random = SplitMix(seed: seed) }
 
-    /// The catalogue that most commands need; `ghost` and `nowhere` stay unknown.
+    /// The commands that create the catalogue, except for the item `ghost` and the location `nowhere`.
     static let opening: [Command] =
         skus.dropLast().map { Command.item($0) } + places.dropLast().map { Command.location($0) }
 
@@ -33,15 +33,15 @@ struct CommandGenerator {
         return request
     }
 
-    /// How far the leader's clock moves on; mostly little, at times back.
+    /// Returns a random change of the leader's clock in microseconds, which is usually small and sometimes negative.
     mutating func clockStep() -> Int64 {
-        // Half a day now and then, so that answers grow old.
+        // Occasionally jump by half a day, so that answers expire.
         random.once(in: 150)
             ? 43_200_000_000
             : random.pick([0, 1, 700, 1_000, 5_000, 20_000, -3_000, 100_000])
     }
 
-    /// An old request again, or its id with another command.
+    /// Repeats an earlier request, sometimes with a different command or actor.
     private mutating func replay() -> Request {
         var request = random.pick(requests)
         if random.once(in: 4) { request.command = command(saleName: request.id.text) }
@@ -107,7 +107,7 @@ struct CommandGenerator {
         return .reserve(hold)
     }
 
-    /// One that was asked for lately, for the most part; few ids of requests name a reservation.
+    /// Returns a reservation id: usually a new one if `fresh` is true, and otherwise usually a recent one.
     private mutating func reservation(fresh: Bool = false) -> ReservationID {
         let known = asked.suffix(8)
         if fresh, !random.once(in: 12) || known.isEmpty {
@@ -158,7 +158,7 @@ struct CommandGenerator {
         random.once(in: 60) ? Self.places[3] : random.pick(Self.places.dropLast())
     }
 
-    /// The quantity, or now and then one that nobody should send.
+    /// Returns `quantity`, or occasionally an extreme or invalid value instead.
     mutating func hostile(_ quantity: Quantity) -> Quantity {
         random.once(in: 80)
             ? random.pick([0, -1, .max, .min, LedgerLimits.quantityMax + 1]) : quantity

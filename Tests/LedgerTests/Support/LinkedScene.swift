@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 extension Scene {
-    /// Ten apples in the north, whose agent is connected and has eight of them allotted.
+    /// Returns a scene with ten apples in the north, eight of them allotted to its connected agent.
     static func withConnectedStore() -> (Scene, Chain) {
         var (scene, chain) = (Scene.withStore(), Chain())
         scene.usesStoreLinks = true
@@ -11,7 +11,7 @@ extension Scene {
         return (scene, chain)
     }
 
-    /// The agent submits facts, and says that it has no others.
+    /// Submits facts as the agent, which also reports that it has no further facts.
     @discardableResult
     mutating func report(_ chain: inout Chain, _ facts: Fact...) -> [FactFate] {
         let submission = chain.submit(facts.map { .known($0) }, complete: state.header.logTime)

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Whether a request breaks a limit, as one would write it down from the list of limits.
+/// The reference model's validation, written directly from the list of limits.
 enum NaiveForm {
     static func isMalformed(_ request: Request) -> Bool {
         guard case .batch(let batch) = request.command else { return bad(request.command) }
@@ -81,6 +81,6 @@ enum NaiveForm {
 }
 
 extension Int64 {
-    /// Its distance from zero, as far as that can be said.
+    /// The absolute value, clamped so that `Int64.min` doesn't overflow.
     fileprivate var size: Int64 { self == .min ? .max : abs(self) }
 }

@@ -243,7 +243,7 @@ extension NaiveLedger {
         return view(index)
     }
 
-    /// Settles these quantities, or all that is open.
+    /// Fulfils or releases the given quantities of a reservation, or all open units if `asked` is nil.
     private mutating func close(_ index: Int, _ asked: [Line]? = nil, handingOver: Bool) {
         for number in holds[index].lines.indices {
             let line = holds[index].lines[number]

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Items, locations, offers and settings.
+/// The reference model's rules for items, locations, offers and stock policies.
 extension NaiveLedger {
     mutating func upsert(_ edit: UpsertItem) -> Outcome {
         let old = items[edit.sku.text]

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Units on hold, stock-takes, returns, and the choice of locations.
+/// The reference model's rules for unavailable units, stock-takes, returns and placement.
 extension NaiveLedger {
     mutating func block(_ mark: MarkUnavailable) -> Outcome {
         if mark.reason == nil { return .refused(.reasonRequired) }
@@ -160,9 +160,9 @@ extension NaiveLedger {
         }
     }
 
-    // MARK: placing
+    // MARK: Placement
 
-    /// Gives the newest hold its unplaced lines, unit by unit; else what can't be had.
+    /// Chooses locations for the newest hold's unplaced lines, and returns the shortages if that fails.
     mutating func place(_ reserve: Reserve) -> [Shortage] {
         var wanted: [(sku: String, units: Int64)] = []
         for line in reserve.unplaced {
@@ -215,7 +215,7 @@ extension NaiveLedger {
             }
     }
 
-    /// Takes each unit from the first place that has one, or else may owe one.
+    /// Takes each unit from the first location that has one, or else from the first that allows a backorder.
     private mutating func split(
         _ want: (sku: String, units: Int64),
         _ candidates: [String]

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Goods on their way.
+/// The reference model's rules for transfers.
 extension NaiveLedger {
     mutating func create(_ plan: CreateTransfer) -> Outcome {
         if hauls[plan.transfer.text] != nil { return .refused(.transferExists(plan.transfer)) }
@@ -163,7 +163,7 @@ extension NaiveLedger {
         transfer(id).map { .transfer($0) } ?? .refused(.transferNotFound(id))
     }
 
-    /// Added up by item, those of the transfer first and in its order.
+    /// Sums lines by item, with the transfer's own items first and in its order.
     private func sums(
         _ lines: [(sku: String, units: Int64)],
         like haul: Haul

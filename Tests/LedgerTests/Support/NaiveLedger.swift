@@ -1,9 +1,9 @@
 import Ledger
 
-/// The ledger as one would first write it: no keys, no buckets that are kept, no order of expiry.
+/// A simple, slow reference model of the ledger, without internal keys, stored totals or an expiry queue.
 ///
-/// What is on hand is added up from all movements of goods, what is promised from all reservations.
-/// It shares nothing with the rules but the words of the answers.
+/// It recomputes on-hand stock from all movements, and reserved stock from all reservations. It shares only data types
+/// with the real rules.
 struct NaiveLedger {
     struct Pair: Hashable {
         let sku: String
@@ -42,7 +42,7 @@ struct NaiveLedger {
         var version: UInt64 = 1
     }
 
-    /// A transfer as one list of what happened to its units.
+    /// The reference model's record of a transfer, with its unit counts by SKU.
     struct Haul {
         let from: String
         let to: String
@@ -70,7 +70,7 @@ struct NaiveLedger {
     var places: [String: Location] = [:]
     var offers: [Pair: Offer] = [:]
     var goods: [Pair: [Int64]] = [:]
-    /// Units on hold, by all that put them there or took them away.
+    /// Every change of the unavailable units at each level.
     var blocked: [Pair: [Int64]] = [:]
     var safety: [Pair: Int64] = [:]
     var backorders: [Pair: Int64] = [:]
@@ -114,7 +114,7 @@ struct NaiveLedger {
         )
     }
 
-    // MARK: the books
+    // MARK: Stock levels
 
     func onHand(_ pair: Pair) -> Int64 { goods[pair, default: []].reduce(0, +) }
 
@@ -137,7 +137,7 @@ struct NaiveLedger {
             - onHold(pair)
     }
 
-    /// What is there for an order from afar.
+    /// Returns the units that are available to an online order, which excludes safety stock.
     func online(_ pair: Pair) -> Int64 { available(pair) - safety[pair, default: 0] }
 
     func level(_ pair: Pair) -> StockLevel { levels()[pair] ?? StockLevel() }
@@ -153,7 +153,7 @@ struct NaiveLedger {
         items.keys.flatMap { sku in places.keys.map { Pair(sku: sku, place: $0) } }
     }
 
-    /// All levels, in one pass over the holds.
+    /// Computes all stock levels, with one pass over the reservations.
     func levels() -> [Pair: StockLevel] {
         var levels: [Pair: StockLevel] = [:]
         for pair in pairs {
@@ -178,7 +178,7 @@ struct NaiveLedger {
         return levels
     }
 
-    /// Runs a change, and gives every level that is another afterwards its next version.
+    /// Runs `change`, and increments the version of every level that it altered.
     mutating func noting<Value>(_ change: (inout NaiveLedger) -> Value) -> Value {
         let before = levels()
         let value = change(&self)

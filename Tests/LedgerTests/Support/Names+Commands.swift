@@ -49,7 +49,7 @@ extension Command {
 
     static func count(_ lines: CountLine...) -> Command { .count(Count(lines: lines)) }
 
-    /// A sale with a name of its own.
+    /// Returns a sale with an explicit id.
     static func sell(as sale: SaleID, _ lines: StockLine...) -> Command {
         .sell(Sell(lines: lines, sale: sale))
     }
@@ -105,7 +105,7 @@ extension Command {
 
     static func batch(_ commands: Command...) -> Command { .batch(Batch(commands: commands)) }
 
-    /// A hold whose location the ledger chooses.
+    /// Returns a hold for which the ledger chooses the locations.
     static func place(
         _ id: ReservationID,
         _ lines: ItemLine...,

@@ -1,6 +1,6 @@
 import Ledger
 
-/// A ledger after a number of random requests; the same for the same seed.
+/// A ledger after a number of random requests, which are the same for the same seed.
 struct RandomHistory {
     var scene = Scene()
 

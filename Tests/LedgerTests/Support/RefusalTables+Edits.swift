@@ -1,18 +1,22 @@
 import Ledger
 
-/// Every refusal of offers, of edits of some fields, of placing lines, and of batches.
+/// The refusal cases for offers, masked edits, placement and batches.
 extension RefusalTables {
     static let edits: [RefusalCase] = [
-        RefusalCase("an offer of the unknown", .offer(of: .unknown), .itemNotFound(.unknown)),
-        RefusalCase("an offer nowhere", .offer(at: .unknown), .locationNotFound(.unknown)),
+        RefusalCase("an offer for an unknown item", .offer(of: .unknown), .itemNotFound(.unknown)),
         RefusalCase(
-            "an offer of the archived",
+            "an offer at an unknown location",
+            .offer(at: .unknown),
+            .locationNotFound(.unknown)
+        ),
+        RefusalCase(
+            "an offer for an archived item",
             after: [.item(.pear, state: .archived)],
             .offer(of: .pear),
             .itemArchived(.pear)
         ),
         RefusalCase(
-            "an offer at a closed place",
+            "an offer at a closed location",
             after: [.location(.south, state: .closed)],
             .offer(at: .south),
             .locationClosed(.south)
@@ -24,38 +28,38 @@ extension RefusalTables {
             .versionMismatch(current: 1)
         ),
         RefusalCase(
-            "an offer under a version to come",
+            "an offer with a future version",
             .offer(expected: 1),
             .versionMismatch(current: 0)
         ),
         RefusalCase(
-            "some fields of an item that is none",
+            "a masked edit of an unknown item",
             .upsertItem(UpsertItem(sku: .unknown, title: "", fields: .title)),
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "some fields of a location that is none",
+            "a masked edit of an unknown location",
             .upsertLocation(UpsertLocation(id: .unknown, name: "", fields: .name)),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "archiving by its field alone what is in stock",
+            "archiving a stocked item with a masked edit",
             .upsertItem(UpsertItem(sku: .apple, title: "", state: .archived, fields: .state)),
             .stockRemains(.apple, nil)
         ),
         RefusalCase(
-            "closing by its field alone a place with stock",
+            "closing a stocked location with a masked edit",
             .upsertLocation(UpsertLocation(id: .north, name: "", state: .closed, fields: .state)),
             .stockRemains(nil, .north)
         ),
         RefusalCase(
-            "archiving what is on its way",
+            "archiving an item in transit",
             after: [.create(.of(10)), .ship()],
             .item(.apple, state: .archived),
             .stockRemains(.apple, nil)
         ),
         RefusalCase(
-            "closing a place to which goods are on their way",
+            "closing a location with incoming goods",
             after: [.create(.of(1)), .ship()],
             .location(.south, state: .closed),
             .stockRemains(nil, .south)
@@ -64,12 +68,12 @@ extension RefusalTables {
 
     static let placing: [RefusalCase] = [
         RefusalCase(
-            "placing the unknown",
+            "placing an unknown item",
             .place(.first, .of(1, .unknown)),
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "placing the archived",
+            "placing an archived item",
             after: [.item(.pear, state: .archived)],
             .place(.first, .of(1, .pear)),
             .itemArchived(.pear)
@@ -96,13 +100,13 @@ extension RefusalTables {
             .insufficientStock([shortage(at: nil, asked: 14, available: 13)])
         ),
         RefusalCase(
-            "placing what is kept back",
+            "placing safety stock",
             after: [.policy(safety: 4)],
             .place(.first, .of(7), placement: .split),
             .insufficientStock([shortage(at: nil, asked: 7, available: 6)])
         ),
         RefusalCase(
-            "named lines keep back what the digital channel may not sell",
+            "an online hold on safety stock at a named location",
             after: [.policy(safety: 4)],
             .place(.first, named: [.line(7)], online: true),
             .insufficientStock([shortage(asked: 7, available: 6)])
@@ -125,7 +129,7 @@ extension RefusalTables {
             .insufficientStock([shortage(at: nil, asked: 1, available: 0)])
         ),
         RefusalCase(
-            "a hold at a place that is cleared out",
+            "a hold at a draining location",
             after: [.location(.north, state: .draining)],
             .reserve(.first, .line(1)),
             .locationClosed(.north)

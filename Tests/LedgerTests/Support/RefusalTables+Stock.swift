@@ -1,44 +1,44 @@
 import Ledger
 
-/// Every refusal of the commands about units on hold, counts, settings and returns.
+/// The refusal cases for unavailable units, counts, stock policies and returns.
 extension RefusalTables {
     private static let southClosed: [Command] = [.location(.south, state: .closed)]
     private static let pearArchived: [Command] = [.item(.pear, state: .archived)]
 
     static let levels: [RefusalCase] = [
         RefusalCase("marking without a reason", .mark(.line(1), reason: nil), .reasonRequired),
-        RefusalCase("marking the unknown", .mark(.line(1, .unknown)), .itemNotFound(.unknown)),
+        RefusalCase("marking an unknown item", .mark(.line(1, .unknown)), .itemNotFound(.unknown)),
         RefusalCase(
-            "marking nowhere",
+            "marking at an unknown location",
             .mark(.line(1, at: .unknown)),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "marking at a closed place",
+            "marking at a closed location",
             after: southClosed,
             .mark(.line(1, at: .south)),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "marking the archived",
+            "marking an archived item",
             after: pearArchived,
             .mark(.line(1, .pear)),
             .itemArchived(.pear)
         ),
         RefusalCase(
-            "marking more than is available, whatever may be owed",
+            "marking more than is available, despite a backorder limit",
             after: [.reserve(.first, .line(4)), .policy(backorders: 100)],
             .mark(.line(3), .line(4)),
             .insufficientStock([shortage(asked: 7, available: 6)])
         ),
         RefusalCase(
-            "taking more off hold than is on it",
+            "unmarking more than is unavailable",
             after: [.mark(.line(2))],
             .mark(.line(-3)),
             .exceedsUnavailable([shortage(asked: 3, available: 2)])
         ),
         RefusalCase(
-            "a line that is short comes before one that exceeds",
+            "a shortage is reported before an excess",
             .mark(.line(-1), .line(1, .pear)),
             .insufficientStock([shortage(.pear, asked: 1, available: 0)])
         ),
@@ -49,7 +49,7 @@ extension RefusalTables {
             .reasonRequired
         ),
         RefusalCase(
-            "writing off what is not on hold",
+            "writing off more than is unavailable",
             after: [.mark(.line(2))],
             .writeOff(.line(2), .line(1)),
             .exceedsUnavailable([shortage(asked: 3, available: 2)])
@@ -60,29 +60,29 @@ extension RefusalTables {
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "writing off at a closed place",
+            "writing off at a closed location",
             after: southClosed,
             .writeOff(.line(1, at: .south)),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "a policy for the unknown",
+            "a policy for an unknown item",
             .policy(.unknown, safety: 1),
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "a policy nowhere",
+            "a policy at an unknown location",
             .policy(at: .unknown, safety: 1),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "a policy at a closed place",
+            "a policy at a closed location",
             after: southClosed,
             .policy(at: .south, safety: 1),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "a policy for the archived",
+            "a policy for an archived item",
             after: pearArchived,
             .policy(.pear, safety: 1),
             .itemArchived(.pear)
@@ -94,29 +94,29 @@ extension RefusalTables {
             .versionMismatch(current: 2)
         ),
         RefusalCase(
-            "counting the unknown",
+            "counting an unknown item",
             .count(.counted(1, book: 0, .unknown)),
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "counting nowhere",
+            "counting at an unknown location",
             .count(.counted(1, book: 0, at: .unknown)),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "counting at a closed place",
+            "counting at a closed location",
             after: southClosed,
             .count(.counted(1, book: 0, at: .south)),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "counting the archived",
+            "counting an archived item",
             after: pearArchived,
             .count(.counted(1, book: 0, .pear)),
             .itemArchived(.pear)
         ),
         RefusalCase(
-            "a count of which nothing is up to date",
+            "a count whose lines are all outdated",
             .count(.counted(1, book: 10, version: 0)),
             .countOutdated([
                 LevelView(sku: .apple, location: .north, level: .stored(onHand: 10, version: 1))
@@ -129,20 +129,20 @@ extension RefusalTables {
         let handedOver: [Command] = [.reserve(.first, .line(4)), .fulfill(.first, .line(3))]
         return [
             RefusalCase(
-                "selling under a name that is taken",
+                "selling with a used sale id",
                 after: sold,
                 .sell(as: .sale, .line(1)),
                 .saleExists(.sale)
             ),
             RefusalCase(
-                "selling under a request's name",
+                "selling with an earlier sale's default id",
                 after: [.sell(.line(1))],
                 .sell(as: SaleID(unchecked: "request-6"), .line(1)),
                 .saleExists(SaleID(unchecked: "request-6"))
             ),
-            RefusalCase("returning to no sale", .back(.back(1)), .saleNotFound(.sale)),
+            RefusalCase("returning to an unknown sale", .back(.back(1)), .saleNotFound(.sale)),
             RefusalCase(
-                "returning to no reservation",
+                "returning to an unknown reservation",
                 .back(of: .reservation(.first), .back(1)),
                 .reservationNotFound(.first)
             ),
@@ -177,19 +177,19 @@ extension RefusalTables {
                 .exceedsSoldQuantity([shortage(asked: 1, available: 0)])
             ),
             RefusalCase(
-                "returning to a closed place",
+                "returning to a closed location",
                 after: sold + southClosed,
                 .back(.back(1, to: .south)),
                 .locationClosed(.south)
             ),
             RefusalCase(
-                "returning nowhere",
+                "returning at an unknown location",
                 after: sold,
                 .back(.back(1, to: .unknown)),
                 .locationNotFound(.unknown)
             ),
             RefusalCase(
-                "returning the archived",
+                "returning an archived item",
                 after: [.sell(as: .sale, .line(10)), .item(.apple, state: .archived)],
                 .back(.back(1)),
                 .itemArchived(.apple)

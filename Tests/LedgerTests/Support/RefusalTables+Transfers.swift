@@ -1,6 +1,6 @@
 import Ledger
 
-/// Every refusal of the commands about transfers.
+/// The refusal cases for transfers.
 extension RefusalTables {
     static let transfers: [RefusalCase] = creating + moving
 
@@ -12,34 +12,34 @@ extension RefusalTables {
             .transferExists(.haul)
         ),
         RefusalCase(
-            "moving the unknown",
+            "moving an unknown item",
             .create(.of(1, .unknown)),
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "moving the archived",
+            "moving an archived item",
             after: [.item(.pear, state: .archived)],
             .create(.of(1, .pear)),
             .itemArchived(.pear)
         ),
         RefusalCase(
-            "moving from nowhere",
+            "moving from an unknown location",
             .create(from: .unknown, .of(1)),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "moving to nowhere",
+            "moving to an unknown location",
             .create(to: .unknown, .of(1)),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "moving from a closed place",
+            "moving from a closed location",
             after: [.location(.south, state: .closed)],
             .create(from: .south, to: .north, .of(1)),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "moving to a place that is cleared out",
+            "moving to a draining location",
             after: [.location(.south, state: .draining)],
             .create(.of(1)),
             .locationClosed(.south)
@@ -52,9 +52,9 @@ extension RefusalTables {
         let cancelled: [Command] = created + [.cancel()]
         let closed: [Command] = created + [.ship(), .arrive()]
         return [
-            RefusalCase("shipping nothing", .ship(), .transferNotFound(.haul)),
-            RefusalCase("receiving nothing", .arrive(), .transferNotFound(.haul)),
-            RefusalCase("cancelling nothing", .cancel(), .transferNotFound(.haul)),
+            RefusalCase("shipping an unknown transfer", .ship(), .transferNotFound(.haul)),
+            RefusalCase("receiving an unknown transfer", .arrive(), .transferNotFound(.haul)),
+            RefusalCase("cancelling an unknown transfer", .cancel(), .transferNotFound(.haul)),
             RefusalCase(
                 "shipping what was cancelled",
                 after: cancelled,
@@ -74,19 +74,19 @@ extension RefusalTables {
                 .transferClosed(.haul, .cancelled)
             ),
             RefusalCase(
-                "shipping what is over",
+                "shipping a closed transfer",
                 after: closed,
                 .ship(),
                 .transferClosed(.haul, .closed)
             ),
             RefusalCase(
-                "receiving what is over",
+                "receiving a closed transfer",
                 after: closed,
                 .arrive(),
                 .transferClosed(.haul, .closed)
             ),
             RefusalCase(
-                "cancelling what is over",
+                "cancelling a closed transfer",
                 after: closed,
                 .cancel(),
                 .transferClosed(.haul, .closed)
@@ -110,19 +110,19 @@ extension RefusalTables {
                 .exceedsRequested([])
             ),
             RefusalCase(
-                "shipping what is promised, whatever may be owed",
+                "shipping reserved units, despite a backorder limit",
                 after: created + [.reserve(.first, .line(7)), .policy(backorders: 100)],
                 .ship(),
                 .insufficientStock([shortage(asked: 4, available: 3)])
             ),
             RefusalCase(
-                "shipping to a place that is cleared out since",
+                "shipping to a location that has started draining",
                 after: created + [.location(.south, state: .draining)],
                 .ship(),
                 .locationClosed(.south)
             ),
             RefusalCase(
-                "shipping from a place that is closed since",
+                "shipping from a location that has closed",
                 after: created + [.sell(.line(10)), .location(.north, state: .closed)],
                 .ship(),
                 .locationClosed(.north)
@@ -152,7 +152,7 @@ extension RefusalTables {
                 .exceedsInTransit([shortage(at: .south, asked: 2, available: 1)])
             ),
             RefusalCase(
-                "cancelling what would go back to a closed place",
+                "cancelling what would go back to a closed location",
                 after: shipped + [.sell(.line(7)), .location(.north, state: .closed)],
                 .cancel(),
                 .locationClosed(.north)

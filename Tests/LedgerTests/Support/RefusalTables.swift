@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// A command that must be refused after some others went through.
+/// A command that must get a given refusal after the commands in `before` have succeeded.
 struct RefusalCase: CustomTestStringConvertible, Sendable {
     let testDescription: String
     let before: [Command]
@@ -30,7 +30,7 @@ func shortage(
     Shortage(sku: sku, location: location, requested: asked, available: available)
 }
 
-/// Every refusal of every command.
+/// Tables of commands and the refusals that they must get.
 enum RefusalTables {
     static let catalogue: [RefusalCase] = [
         RefusalCase(
@@ -60,7 +60,7 @@ enum RefusalTables {
             .versionMismatch(current: 1)
         ),
         RefusalCase(
-            "a location under a version to come",
+            "a location with a future version",
             .location(.north, expected: 2),
             .versionMismatch(current: 1)
         ),
@@ -78,26 +78,30 @@ enum RefusalTables {
     ]
 
     static let stock: [RefusalCase] = [
-        RefusalCase("receiving the unknown", .receive(.line(1, .unknown)), .itemNotFound(.unknown)),
         RefusalCase(
-            "receiving nowhere",
+            "receiving an unknown item",
+            .receive(.line(1, .unknown)),
+            .itemNotFound(.unknown)
+        ),
+        RefusalCase(
+            "receiving at an unknown location",
             .receive(.line(1, at: .unknown)),
             .locationNotFound(.unknown)
         ),
         RefusalCase(
-            "receiving the archived",
+            "receiving an archived item",
             after: [.item(.pear, state: .archived)],
             .receive(.line(1, .pear)),
             .itemArchived(.pear)
         ),
         RefusalCase(
-            "receiving where all is cleared out",
+            "receiving at a draining location",
             after: [.location(.south, state: .draining)],
             .receive(.line(1, at: .south)),
             .locationClosed(.south)
         ),
         RefusalCase(
-            "receiving at a closed place",
+            "receiving at a closed location",
             after: [.location(.south, state: .closed)],
             .receive(.line(1, at: .south)),
             .locationClosed(.south)
@@ -107,9 +111,13 @@ enum RefusalTables {
             .adjust(.line(1), reason: nil),
             .reasonRequired
         ),
-        RefusalCase("adjusting the unknown", .adjust(.line(1, .unknown)), .itemNotFound(.unknown)),
         RefusalCase(
-            "adjusting at a closed place",
+            "adjusting an unknown item",
+            .adjust(.line(1, .unknown)),
+            .itemNotFound(.unknown)
+        ),
+        RefusalCase(
+            "adjusting at a closed location",
             after: [.location(.south, state: .closed)],
             .adjust(.line(1, at: .south)),
             .locationClosed(.south)
@@ -133,9 +141,9 @@ enum RefusalTables {
                 shortage(.pear, at: .south, asked: 1, available: 0),
             ])
         ),
-        RefusalCase("selling the unknown", .sell(.line(1, .unknown)), .itemNotFound(.unknown)),
+        RefusalCase("selling an unknown item", .sell(.line(1, .unknown)), .itemNotFound(.unknown)),
         RefusalCase(
-            "selling at a closed place",
+            "selling at a closed location",
             after: [.location(.south, state: .closed)],
             .sell(.line(1, at: .south)),
             .locationClosed(.south)
@@ -159,7 +167,7 @@ enum RefusalTables {
             .itemNotFound(.unknown)
         ),
         RefusalCase(
-            "an unknown place",
+            "an unknown location",
             .reserve(.first, .line(1, at: .unknown)),
             .locationNotFound(.unknown)
         ),
@@ -170,7 +178,7 @@ enum RefusalTables {
             .itemArchived(.pear)
         ),
         RefusalCase(
-            "a closed place",
+            "a closed location",
             after: [.location(.south, state: .closed)],
             .reserve(.first, .line(1, at: .south)),
             .locationClosed(.south)
@@ -182,18 +190,18 @@ enum RefusalTables {
             .reservationExists(.first)
         ),
         RefusalCase(
-            "an id that was given back",
+            "the id of a released hold",
             after: [.reserve(.first, .line(1)), .release(.first)],
             .reserve(.first, .line(1)),
             .reservationExists(.first)
         ),
         RefusalCase(
-            "replacing the unknown",
+            "replacing an unknown hold",
             .reserve(.first, .line(1), replaces: .second),
             .reservationNotFound(.second)
         ),
         RefusalCase(
-            "replacing another's",
+            "replacing another owner's hold",
             after: [.reserve(.first, .line(1), owner: .bob)],
             .reserve(.second, .line(1), replaces: .first),
             .reservationNotFound(.first)
@@ -218,9 +226,13 @@ enum RefusalTables {
         let released = held + [.release(.first)]
         let fulfilled = held + [.fulfill(.first)]
         return [
-            RefusalCase("extending nothing", .extend(.first, ttl: 1), .reservationNotFound(.first)),
             RefusalCase(
-                "extending a promise",
+                "extending an unknown hold",
+                .extend(.first, ttl: 1),
+                .reservationNotFound(.first)
+            ),
+            RefusalCase(
+                "extending a confirmed order",
                 after: confirmed,
                 .extend(.first, ttl: 1),
                 .reservationClosed(.first, .confirmed)
@@ -231,7 +243,11 @@ enum RefusalTables {
                 .extend(.first, ttl: 1),
                 .reservationClosed(.first, .released)
             ),
-            RefusalCase("confirming nothing", .confirm(.first), .reservationNotFound(.first)),
+            RefusalCase(
+                "confirming an unknown hold",
+                .confirm(.first),
+                .reservationNotFound(.first)
+            ),
             RefusalCase(
                 "confirming twice",
                 after: confirmed,
@@ -250,7 +266,11 @@ enum RefusalTables {
                 .confirm(.first),
                 .reservationClosed(.first, .fulfilled)
             ),
-            RefusalCase("fulfilling nothing", .fulfill(.first), .reservationNotFound(.first)),
+            RefusalCase(
+                "fulfilling an unknown hold",
+                .fulfill(.first),
+                .reservationNotFound(.first)
+            ),
             RefusalCase(
                 "fulfilling too much",
                 after: held,
@@ -258,7 +278,7 @@ enum RefusalTables {
                 .exceedsOpenQuantity([shortage(asked: 5, available: 4)])
             ),
             RefusalCase(
-                "fulfilling what is not in it",
+                "fulfilling an item that is not reserved",
                 after: held,
                 .fulfill(.first, .line(1), .line(1, .pear), .line(2, .pear)),
                 .exceedsOpenQuantity([shortage(.pear, asked: 3, available: 0)])
@@ -269,7 +289,11 @@ enum RefusalTables {
                 .fulfill(.first),
                 .reservationClosed(.first, .fulfilled)
             ),
-            RefusalCase("releasing nothing", .release(.first), .reservationNotFound(.first)),
+            RefusalCase(
+                "releasing an unknown hold",
+                .release(.first),
+                .reservationNotFound(.first)
+            ),
             RefusalCase(
                 "releasing too much",
                 after: held + [.release(.first, .line(1))],

@@ -2,7 +2,7 @@ import Ledger
 import TestSupport
 
 extension Samples {
-    /// Any refusal; that of a batch only on the outside.
+    /// Returns a random refusal, which is never a batch's refusal if `inBatch` is true.
     mutating func refusal(inBatch: Bool = false) -> Refusal {
         switch Int.random(in: 0..<(inBatch ? 26 : 28), using: &random) {
         case 0: .insufficientStock(many { $0.shortage() })
@@ -61,7 +61,7 @@ extension Samples {
         LevelView(sku: identifier(), location: identifier(), level: level())
     }
 
-    /// Any outcome; that of a batch only on the outside.
+    /// Returns a random outcome, which is never a batch's outcome if `inBatch` is true.
     mutating func outcome(inBatch: Bool = false) -> Outcome {
         switch Int.random(in: 0..<(inBatch ? 11 : 13), using: &random) {
         case 0: .version(number())

@@ -2,7 +2,7 @@ import Ledger
 import TestSupport
 
 extension Samples {
-    /// Any command; a batch only on the outside.
+    /// Returns a random command, which is never a batch if `inBatch` is true.
     mutating func command(inBatch: Bool = false) -> Command {
         if !inBatch, random.once(in: 4) { return storeCommand() }
         switch Int.random(in: 0..<(inBatch ? 20 : 22), using: &random) {
@@ -206,7 +206,7 @@ extension Samples {
         ItemLine(sku: identifier(), quantity: quantity())
     }
 
-    /// Some of so many bits, one at least.
+    /// Returns a random non-zero mask within the lowest `bits` bits.
     private mutating func mask(_ bits: UInt8) -> UInt8 {
         UInt8.random(in: 1..<(1 << bits), using: &random)
     }

@@ -1,7 +1,7 @@
 import Ledger
 import TestSupport
 
-/// Random values about store agents.
+/// Generates random commands, records and answers about store agents.
 extension Samples {
     mutating func storeCommand() -> Command {
         switch Int.random(in: 0..<10, using: &random) {

@@ -1,7 +1,7 @@
 import Ledger
 import TestSupport
 
-/// Random values of every shape, for round trips; extremes come often.
+/// Generates random values for encoding round trips, with frequent extreme values.
 struct Samples {
     var random: SplitMix
 

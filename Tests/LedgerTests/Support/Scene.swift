@@ -1,18 +1,18 @@
 import Ledger
 import Testing
 
-/// A ledger in memory with a clock and a log of its own.
+/// A test fixture: an in-memory ledger with its own clock, to which it applies commands as log entries.
 struct Scene {
     var state = InMemoryLedgerState()
     /// The leader's clock, in microseconds.
     var clock: UInt64 = 1_000_000_000
-    /// What the last entry changed.
+    /// The keys of the rows that the last entry changed.
     var changes = LedgerChanges()
     /// Whether requests follow the rules of `FeatureVersion.storeLinks`.
     var usesStoreLinks = false
     private var lastRequest = 0
 
-    /// Two items, two locations, and ten apples in the north.
+    /// Returns a scene with two items, two locations, and ten apples in the north.
     static func stocked() -> Scene {
         var scene = Scene()
         scene.run(
@@ -33,7 +33,7 @@ struct Scene {
         }
     }
 
-    /// Sends one command under a new request id, or under the one given.
+    /// Sends one command with the request id `id`, or with a new id if that is nil.
     @discardableResult
     mutating func send(_ command: Command, id: String? = nil) -> Answer {
         lastRequest += 1
@@ -60,7 +60,7 @@ struct Scene {
         return answer
     }
 
-    /// Lets time pass and nothing else happen.
+    /// Advances the clock and applies a tick, which expires any overdue holds.
     mutating func pass(milliseconds: UInt64) {
         clock = max(clock, state.header.logTime.microseconds) + milliseconds * 1_000
         _ = apply(LedgerEntry(stamp: LogTime(microseconds: clock), content: .tick))
@@ -78,7 +78,7 @@ struct Scene {
         return state.level(LevelKey(location: place, item: item))
     }
 
-    /// Puts a level there without any command, for figures that commands take long to reach.
+    /// Changes a level directly, without a command, to set values that commands would take too long to reach.
     mutating func force(
         _ sku: SKU = .apple,
         at location: LocationID = .north,

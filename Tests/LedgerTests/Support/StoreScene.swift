@@ -11,19 +11,19 @@ extension SKU {
     static let late = SKU(unchecked: "late-item")
 }
 
-/// What an agent would keep: its chain, for tests that speak for one.
+/// A store's chain of facts, for tests that play the part of its agent.
 struct Chain {
     var location = LocationID.north
     var epoch: UInt32 = 1
     var sequence: UInt64 = 0
     var hash = FactHash.start
-    /// Told apart from other chains by it.
+    /// A value that is mixed into each hash, so that a test can create a forked chain.
     var salt: UInt64 = 0
 
-    /// The next fact, linked.
+    /// Appends a fact to the chain, and returns it with its hash.
     mutating func link(_ content: SubmittedFact.Content) -> SubmittedFact {
         sequence += 1
-        // Any function of what was before does for a link here.
+        // The ledger only compares hashes, so any function of the previous hash is enough here.
         hash = FactHash(
             words: (hash.words.0 &+ 1, hash.words.1 ^ sequence, salt, hash.words.3 &+ UInt64(epoch))
         )
@@ -34,7 +34,7 @@ struct Chain {
         )
     }
 
-    /// A submission of the next facts.
+    /// Appends facts to the chain, and returns the command that submits them.
     mutating func submit(_ facts: Fact..., complete: LogTime? = nil) -> Command {
         submit(facts.map { .known($0) }, complete: complete)
     }
@@ -61,7 +61,7 @@ struct Chain {
 }
 
 extension Fact {
-    /// A sale of apples.
+    /// Returns the fact of a one-line sale, of apples by default.
     static func sale(
         _ quantity: Quantity,
         _ sku: SKU = .apple,
@@ -133,7 +133,7 @@ extension Command {
 }
 
 extension Scene {
-    /// The stocked scene with an agent in the north.
+    /// Returns the stocked scene with an agent registered for the north.
     static func withStore(settings: StoreSettings? = nil) -> Scene {
         var scene = Scene.stocked()
         scene.run(.register(settings: settings))

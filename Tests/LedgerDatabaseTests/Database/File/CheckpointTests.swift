@@ -7,10 +7,11 @@ import Threads
 @testable import LedgerDatabase
 @testable import SQLiteSupport
 
-/// Checkpoints against commits at the worst moment, and disks that say more than SQLite understands.
+/// Tests commits that race with a checkpoint, and disk errors that SQLite doesn't classify.
 @Suite(.serialized) struct CheckpointTests {
-    /// A store with a table of pages that are easily told apart, and a log that is copied whole: by another
-    /// one's checkpoint, or this one would know that there is nothing to do.
+    /// A database with one distinguishable row per page, whose write-ahead log is completely checkpointed.
+    ///
+    /// A second `Checkpoint` does that, because the one under test would otherwise know that it has nothing to do.
     private struct Pages {
         static let count = 60
         let file: DatabaseFile
@@ -19,7 +20,7 @@ import Threads
 
         init(_ directory: TemporaryDirectory) throws {
             var limits = DatabaseLimits()
-            // A commit that finds the writer held gives up: here it can't wait for another thread.
+            // A commit must fail at once if the writer is locked, because no other thread will release the lock.
             limits.busyMilliseconds = 0
             file = directory.database(limits: limits)
             try file.prepare()
@@ -36,7 +37,7 @@ import Threads
             #expect(try Checkpoint(file).copy(holding: .writer).isComplete)
         }
 
-        /// Writes one page in a transaction of its own.
+        /// Updates one page in its own transaction.
         static func write(
             _ file: DatabaseFile,
             _ number: Int,
@@ -47,16 +48,16 @@ import Threads
                 .execute("UPDATE page SET bytes = \(bytes) WHERE number = \(number)")
         }
 
-        /// Pages that aren't what was written last.
+        /// Counts the first 20 pages that don't contain the last value written to them.
         func lostPages() throws -> Int64 {
             try file.openForWriting().integer(
                 "SELECT count(*) FROM page WHERE number <= 20 AND substr(bytes, 1, 4) <> x'6C617374'"
             )
         }
 
-        /// Commits while a checkpoint is between its look at the log and its use of it, and then goes on writing.
+        /// Commits just after the checkpoint in `body` has read the log's header, and then writes 20 more pages.
         func commitAtWorstMoment(of body: () throws -> Void) throws {
-            // Refused when the writer is held.
+            // This write fails if the checkpoint has locked out the writer.
             try WorstMoment.run(
                 { [file] in try? Self.write(file, 1, "meanwhile") },
                 in: checkpoint.copier,
@@ -67,7 +68,9 @@ import Threads
     }
 
     @Test(arguments: [Checkpoint.Hold.log, .writer])
-    func `no commit at the worst moment of a checkpoint is lost`(hold: Checkpoint.Hold) throws {
+    func `a commit that races with the start of a checkpoint loses no data`(
+        hold: Checkpoint.Hold
+    ) throws {
         let directory = try TemporaryDirectory()
         let pages = try Pages(directory)
         try pages.commitAtWorstMoment { _ = try pages.checkpoint.copy(holding: hold) }
@@ -78,8 +81,10 @@ import Threads
         #expect(try check.step() && check.text(0) == "ok")
     }
 
-    /// What the order of ``Checkpoint`` is for.
-    @Test func `SQLite alone loses commits at that moment, up to a version`() throws {
+    /// Demonstrates the SQLite bug that ``Checkpoint`` works around.
+    @Test func `SQLite before 3.51.3 loses commits that race with an unprotected checkpoint`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let pages = try Pages(directory)
         try pages.commitAtWorstMoment {
@@ -95,7 +100,7 @@ import Threads
         #expect(try (pages.lostPages() == 0) == isFixed)
     }
 
-    @Test func `a quota that is used up is a full disk`() throws {
+    @Test func `an exceeded disk quota is reported as a full disk`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try file.prepare()
@@ -114,8 +119,9 @@ import Threads
     }
 }
 
-/// Runs something between a checkpoint's look at the log's header and its use of it: the only call that
-/// SQLite makes there is the one that lets go of mapped pages.
+/// Runs an action after a checkpoint has read the log's header, but before it relies on that header.
+///
+/// It hooks `xUnfetch`, the only file operation that SQLite calls at that point.
 private enum WorstMoment {
     private static let action = Monitor<(@Sendable () -> Void)?>(nil)
 
@@ -137,11 +143,11 @@ private enum WorstMoment {
         } during: {
             try body()
         }
-        #expect(self.action.current == nil, "the moment came")
+        #expect(self.action.current == nil, "the checkpoint must call xUnfetch")
     }
 }
 
-/// The functions by which SQLite uses one open file, some of them replaced for a while.
+/// Temporarily replaces some of the I/O methods of a file that SQLite has open.
 private enum FileMethods {
     static func change<R>(
         in connection: Connection,

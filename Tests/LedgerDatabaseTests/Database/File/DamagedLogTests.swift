@@ -6,19 +6,19 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// A write-ahead log that a process left, with a flipped bit: what SQLite drops then may have been copied.
+/// Tests recovery from a write-ahead log with a flipped bit, where SQLite may drop frames that were checkpointed.
 struct DamagedLogTests {
-    /// What a process leaves that is killed, and what the store was at each position that it may show.
+    /// The files that a killed process leaves, with the ledger's digest at each committed position.
     private struct Remains {
         let directory: TemporaryDirectory
         let file: DatabaseFile
         let log: Data
         let digests: [Position: LedgerDigest]
-        /// The entries behind it may be needed again.
+        /// The position of the last checkpoint; recovery may lose only the entries after it.
         let checkpoint: Position
         let last: Position
 
-        /// With `isCut`, a reader kept the last checkpoint from copying all that it wanted.
+        /// Builds the files; if `isCut` is true, a reader blocks part of the last checkpoint.
         init(isCut: Bool) throws {
             directory = try TemporaryDirectory()
             var limits = DatabaseLimits()
@@ -57,7 +57,7 @@ struct DamagedLogTests {
             log = try Data(contentsOf: URL(filePath: file.logPath))
         }
 
-        /// What a start finds with these bytes as the log; nil when it refuses.
+        /// Starts the database with `log` as its write-ahead log, and returns its digest, or nil if it is rejected.
         func start(_ log: Data) throws -> LedgerDigest? {
             let attempt = try TemporaryDirectory()
             let file = DatabaseFile(
@@ -79,14 +79,17 @@ struct DamagedLogTests {
     }
 
     @Test(arguments: [false, true])
-    func `with any flipped bit a start shows a state that there was, or refuses`(isCut: Bool) throws
+    func
+        `after a bit flip in the write-ahead log, startup finds a real earlier state or reports corruption`(
+            isCut: Bool
+        ) throws
     {
         let remains = try Remains(isCut: isCut)
         #expect(try remains.start(remains.log)?.position == remains.last)
         var random = SplitMix(seed: 5)
         var refusals = 0
         var positions: Set<Position> = []
-        // The header, the first frames, and anywhere.
+        // Flip bits in the log's header, in its first frames, and at random offsets.
         let places =
             (0..<32).map { $0 } + (0..<20).map { _ in Int.random(in: 32..<1_200, using: &random) }
             + (0..<60).map { _ in Int.random(in: remains.log.indices, using: &random) }
@@ -101,12 +104,16 @@ struct DamagedLogTests {
             #expect(found == remains.digests[found.position], "byte \(place)")
             #expect(found.position >= remains.checkpoint, "byte \(place)")
         }
-        // Without the log the file is whole only if nothing had kept the checkpoint from copying.
+        // The database is complete without its log only if the last checkpoint was not blocked.
         #expect(isCut ? refusals > 40 : refusals == 0)
         #expect(positions.count > 1)
     }
 
-    @Test func `a log that began anew since is none of the note's`() throws {
+    @Test
+    func
+        `a truncated write-ahead log that restarted after the last checkpoint is not treated as damage`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var twin = try Twin(file)
@@ -119,7 +126,7 @@ struct DamagedLogTests {
         let copy = DatabaseFile(path: directory.path("copy"), cluster: "test")
         try FileManager.default.copyItem(atPath: file.path, toPath: copy.path)
         try FileManager.default.copyItem(atPath: file.markerPath, toPath: copy.markerPath)
-        // The first transaction of the new log was cut off by a loss of power.
+        // Simulate a power loss in the middle of the restarted log's first transaction.
         try Data(contentsOf: URL(filePath: file.logPath)).prefix(2_000)
             .write(to: URL(filePath: copy.logPath))
         #expect(try copy.dropDamagedLog() == nil)

@@ -8,7 +8,7 @@ import Threads
 
 @testable import LedgerDatabase
 
-/// The store's threads on a disk that is really full: a small file system of the test's own.
+/// Tests the database's threads on a small file system that is really full.
 @Suite(.enabled(if: SmallDisk.isAvailable, "only root can mount a file system"))
 struct FullDiskTests {
     private static let limitMilliseconds = 20_000
@@ -24,7 +24,7 @@ struct FullDiskTests {
         return limits
     }
 
-    /// Threads at work, and everything that they report.
+    /// A running writer and checkpointer, with everything that they report.
     private struct Running {
         let events = Monitor<[DatabaseWriter.Event]>([])
         let ends = Monitor<[DatabaseError]>([])
@@ -63,7 +63,10 @@ struct FullDiskTests {
         }
     }
 
-    @Test func `writer and checkpointer wait for room, and go on when there is some`() throws {
+    @Test
+    func `the writer and the checkpointer wait on a full disk, and continue when space is freed`()
+        throws
+    {
         let disk = try SmallDisk(bytes: 4 << 20)
         let file = DatabaseFile(
             path: disk.path + "/ledger.db",
@@ -83,7 +86,7 @@ struct FullDiskTests {
             }.first
         }
         #expect(stalled?.code == .full)
-        // Reads go on.
+        // Reads still work while the disk is full.
         #expect(throws: Never.self) { try file.openReader().digest() }
         try disk.free()
         let end = twin.memory.header.position
@@ -94,7 +97,9 @@ struct FullDiskTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `a checkpoint that doesn't fit ends nothing`() throws {
+    @Test func `a checkpoint that finds the disk full is retried without failing the database`()
+        throws
+    {
         let disk = try SmallDisk(bytes: 4 << 20)
         let file = DatabaseFile(
             path: disk.path + "/ledger.db",
@@ -104,7 +109,7 @@ struct FullDiskTests {
         var twin = try Twin(file)
         var history = RandomHistory(seed: 32)
         try batches(&twin, &history)
-        // The log has everything, the file nothing, and there is no room for a copy of it.
+        // All data is in the write-ahead log, and the disk has no space to copy it into the database file.
         while !twin.sealed.isEmpty { try twin.writeNext() }
         twin.report()
         try disk.fill()
@@ -122,13 +127,14 @@ struct FullDiskTests {
         #expect(running.ends.current == [])
     }
 
-    @Test func `no room for the index of the log is a full disk too`() throws {
+    @Test func `a lack of space for the write-ahead log's index is reported as a full disk`() throws
+    {
         let directory = try TemporaryDirectory()
         let unlimited = directory.database(limits: Self.limits)
         var twin = try Twin(unlimited)
         var history = RandomHistory(seed: 34)
         for entry in history.opening() { try twin.apply(entry) }
-        // The first part of the index is for 4,062 pages.
+        // The first block of the log's index covers 4,062 pages, so write more than that.
         while twin.writer.walPages < 4_200 {
             for _ in 0..<50 { try twin.apply(history.next()) }
             try twin.settle()
@@ -152,7 +158,7 @@ struct FullDiskTests {
         #expect(try file.prepare() == twin.writer.header)
     }
 
-    @Test func `a copy that finds no room leaves none of its bytes there`() throws {
+    @Test func `a snapshot that does not fit on the disk leaves no file behind`() throws {
         let disk = try SmallDisk(bytes: 4 << 20)
         var limits = Self.limits
         limits.snapshotCopyReserveBytes = 0

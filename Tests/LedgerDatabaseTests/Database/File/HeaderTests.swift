@@ -7,14 +7,14 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// The row that says where a store stands has a checksum: SQLite has none.
+/// Tests the checksum of the database's header row, which SQLite itself doesn't protect.
 struct HeaderTests {
     @Test(arguments: [
         "position = position + 1", "term = term + 1", "log_time = log_time - 1",
         "journal_sequence = 0", "last_item = 77", "last_location = 77",
         "cluster = 'tess'", "membership = x'01'", "checksum = checksum + 1",
     ])
-    func `a header that is not what was written is refused`(change: String) throws {
+    func `a database whose header row was altered is rejected as corrupt`(change: String) throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 4)
@@ -33,7 +33,7 @@ struct HeaderTests {
         }
     }
 
-    @Test func `no flipped byte of the header's row goes unnoticed`() throws {
+    @Test func `flipping any byte of the header's page is either detected or harmless`() throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.pageBytes = 512
@@ -45,7 +45,7 @@ struct HeaderTests {
         try #require(try Checkpoint(twin.file).copy(holding: .writer).isComplete)
         let original = try Data(contentsOf: URL(filePath: twin.file.path))
         let copy = DatabaseFile(path: directory.path("flipped.db"), cluster: "test")
-        // The row is in a leaf of its own: it has the cluster's name.
+        // The header row has its own page, which can be found by the cluster's name.
         let page = try #require(original.firstPage(containing: "test"))
         var refusals = 0
         for offset in page {
@@ -54,7 +54,7 @@ struct HeaderTests {
                 bytes[offset] ^= bits
                 try bytes.write(to: URL(filePath: copy.path))
                 do throws(DatabaseError) {
-                    // Bits that SQLite does not look at change nothing.
+                    // If the flip is not detected, it must have hit bytes that SQLite doesn't use.
                     let header = try copy.verifyImmutable()
                     #expect(header == written, "byte \(offset), bits \(bits)")
                 } catch {
@@ -62,13 +62,13 @@ struct HeaderTests {
                 }
             }
         }
-        // A row of some forty bytes, and the page's own head.
+        // Both flips must be detected in at least the 40 bytes of the row and the page header.
         #expect(refusals > 2 * 40)
     }
 }
 
 extension Data {
-    /// The bytes of the first page but one whose contents have a text.
+    /// Returns the byte range of the first page after page 1 that contains `text`.
     fileprivate func firstPage(containing text: String) -> Range<Int>? {
         stride(from: 512, to: count, by: 512).map { $0..<Swift.min($0 + 512, count) }
             .first { self[$0].range(of: Data(text.utf8)) != nil }

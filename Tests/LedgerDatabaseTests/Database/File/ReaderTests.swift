@@ -5,7 +5,7 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// Readers on connections of their own.
+/// Tests `DatabaseReader`, which reads on its own connection.
 struct ReaderTests {
     private func filled(_ directory: TemporaryDirectory) throws -> (Twin, RandomHistory) {
         var twin = try Twin(directory.database())
@@ -16,7 +16,7 @@ struct ReaderTests {
         return (twin, history)
     }
 
-    @Test func `a snapshot stays as it was while the writer goes on`() throws {
+    @Test func `a pinned reader keeps seeing the same state while the writer commits`() throws {
         let directory = try TemporaryDirectory()
         var (twin, history) = try filled(directory)
         let before = twin.memory
@@ -35,7 +35,7 @@ struct ReaderTests {
         #expect(try reader.digest() == twin.memory.digest())
     }
 
-    @Test func `rows are found by every name they have`() throws {
+    @Test func `a reader finds items, locations and levels by identifier and by key`() throws {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory)
         let memory = twin.memory
@@ -64,7 +64,7 @@ struct ReaderTests {
         #expect(try reader.level(LevelKey(rawValue: 99)) == StockLevel())
     }
 
-    @Test func `pages of items and ranges of the journal join without a gap`() throws {
+    @Test func `paging through items and journal rows returns each exactly once`() throws {
         let directory = try TemporaryDirectory()
         let (twin, _) = try filled(directory)
         let reader = try twin.file.openReader()
@@ -89,7 +89,7 @@ struct ReaderTests {
         #expect(try reader.digest() == digester.finalize())
     }
 
-    @Test func `people can read it with any tool`() throws {
+    @Test func `the SQL views show the stock, the catalogue and the history correctly`() throws {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory)
         let connection = try twin.file.openForReading(cacheBytes: 1 << 20)

@@ -3,10 +3,12 @@ import LedgerDatabase
 import TestSupport
 import Testing
 
-/// What a file holds after its process died: exactly a prefix of the log, with its position.
+/// Tests that after a crash the database holds exactly a prefix of the log, with the matching position.
 struct RecoveryTests {
     @Test(arguments: [0, 1, 3, 7])
-    func `what was not written is lost, and nothing else`(writtenCount: Int) throws {
+    func `after a crash the database has exactly the write batches that were committed`(
+        writtenCount: Int
+    ) throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database(limits: EqualityTests.tiny))
         var history = RandomHistory(seed: 11)
@@ -30,7 +32,7 @@ struct RecoveryTests {
         #expect(state.earliestExpiry == expected.earliestExpiry)
     }
 
-    @Test func `a database that was closed goes on where it was`() throws {
+    @Test func `a reopened database continues from its last committed state`() throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 5)
@@ -44,7 +46,8 @@ struct RecoveryTests {
         #expect(try twin.file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `membership and term are those of the last write batch`() throws {
+    @Test func `the database's header has the term and membership of the last write batch`() throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var state = try file.openState()

@@ -6,7 +6,7 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// Files that are not this cluster's sound store are refused with a reason, and so is a full disk.
+/// Tests the errors for a foreign, unrecognized or damaged database file, and for a full disk.
 struct RefusalTests {
     private func code(_ file: DatabaseFile, verifying: Bool = false) -> DatabaseError.Code? {
         do throws(DatabaseError) {
@@ -17,7 +17,9 @@ struct RefusalTests {
         }
     }
 
-    @Test func `another cluster's database is refused by name`() throws {
+    @Test func `another cluster's database is rejected with an error that names that cluster`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         try directory.database(cluster: "north").prepare()
         let error = #expect(throws: DatabaseError.self) {
@@ -34,7 +36,9 @@ struct RefusalTests {
         #expect(code(directory.database(cluster: "north"), verifying: true) == nil)
     }
 
-    @Test func `a file that can't be opened is refused in the system's words`() throws {
+    @Test func `a file that can't be opened is reported with the operating system's error text`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         try FileManager.default.createDirectory(
             atPath: directory.path("folder"),
@@ -46,7 +50,7 @@ struct RefusalTests {
         #expect(error?.message.contains("Is a directory") == true)
     }
 
-    @Test func `what is no database is refused`() throws {
+    @Test func `a text file or another program's SQLite database is rejected`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try Data("a text, and a long enough one to be looked at as a header: ".utf8)
@@ -59,7 +63,7 @@ struct RefusalTests {
         #expect(code(other) == .unrecognizedFile)
     }
 
-    @Test func `a schema of another version is refused`() throws {
+    @Test func `a database with an unknown schema version is rejected`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try file.prepare()
@@ -67,7 +71,9 @@ struct RefusalTests {
         #expect(code(file) == .unknownSchema)
     }
 
-    @Test func `damage is found when it is looked for`() throws {
+    @Test func `damaged page headers are reported as corruption by the startup check and by reads`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 2)
@@ -78,7 +84,7 @@ struct RefusalTests {
         #expect(try checkpoint.copy(holding: .writer).isComplete)
         #expect(code(twin.file, verifying: true) == nil)
 
-        // The head of every page but the first: page types, cell counts and offsets.
+        // Damage the header of every page but the first: its type, cell count and offsets.
         let url = URL(filePath: twin.file.path)
         var bytes = try Data(contentsOf: url)
         for page in stride(from: 4_096, to: bytes.count, by: 4_096) {
@@ -93,7 +99,7 @@ struct RefusalTests {
         #expect(error?.code == .corrupt)
     }
 
-    @Test func `a journal row that does not decode is damage`() throws {
+    @Test func `a journal row that does not decode is reported as corruption`() throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 2)
@@ -139,7 +145,7 @@ struct RefusalTests {
         #expect(try reader.digest() == committed.digest())
         try twin.compareAll(history)
 
-        // Someone made room.
+        // Lift the size limit, as if disk space had been freed.
         limits.pagesMax = 0
         let unlimited = DatabaseFile(path: twin.file.path, cluster: "test", limits: limits)
         twin.writer = try unlimited.openWriter()

@@ -7,7 +7,7 @@ import Threads
 
 @testable import LedgerDatabase
 
-/// Copies of a store that is written meanwhile: each is at exactly one position.
+/// Tests that a snapshot of a database in use holds exactly one log position.
 struct SnapshotTests {
     private static let limitMilliseconds = 20_000
 
@@ -19,7 +19,7 @@ struct SnapshotTests {
         return limits
     }
 
-    /// A twin with some history, settled.
+    /// Returns a twin with 200 random entries, all of them committed.
     private func twin(_ file: DatabaseFile, _ history: inout RandomHistory) throws -> Twin {
         var twin = try Twin(file)
         for entry in history.opening() { try twin.apply(entry) }
@@ -44,7 +44,7 @@ struct SnapshotTests {
         try FileManager.default.contentsOfDirectory(atPath: directory.path("")).sorted()
     }
 
-    @Test func `a snapshot is the state at its beginning, despite later writes and checkpoints`()
+    @Test func `a snapshot holds the state at its start, despite later writes and checkpoints`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -71,11 +71,11 @@ struct SnapshotTests {
         let header = try copy.verifyImmutable()
         #expect(header.ledger == begun.header)
         #expect(header.term == 3)
-        // Looking at it left nothing beside it.
+        // Verifying the snapshot has created no auxiliary files.
         #expect(try names(in: directory).filter { $0.hasPrefix("copy") } == ["copy"])
         #expect(try copy.openReader().digest() == begun.digest())
 
-        // And it is a store to go on with, once it is opened as one.
+        // The snapshot can also be opened as a node's working database.
         var state = try copy.openState()
         #expect(state.header == begun.header)
         for id in history.reservationIDs.prefix(50) {
@@ -84,7 +84,9 @@ struct SnapshotTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `once a snapshot is done the log can be emptied again`() throws {
+    @Test func `the write-ahead log can be fully checkpointed only after a snapshot has finished`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 22)
@@ -100,7 +102,9 @@ struct SnapshotTests {
         #expect(try checkpoint.copy(holding: .writer).isComplete)
     }
 
-    @Test func `a thread makes the snapshot and tells what it is at`() throws {
+    @Test func `the snapshot builder replaces an old file and reports the snapshot's header`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 23)
@@ -116,10 +120,10 @@ struct SnapshotTests {
         #expect(try copied.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `a snapshot that is cancelled leaves nothing behind`() throws {
+    @Test func `a cancelled snapshot leaves no file behind`() throws {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
-        // A second for 512 bytes: it certainly is not done when it is cancelled.
+        // At 512 bytes per second, the snapshot can't finish before it is cancelled.
         limits.snapshotCopyBytesPerSecond = 512
         let file = directory.database(limits: limits)
         var history = RandomHistory(seed: 24)
@@ -132,7 +136,10 @@ struct SnapshotTests {
         #expect(try names(in: directory).allSatisfy { !$0.hasPrefix("copy") })
     }
 
-    @Test func `a snapshot gives up before the write-ahead log stops the writer`() throws {
+    @Test
+    func `a snapshot is cancelled before the write-ahead log grows enough to stop the writer`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 25)
@@ -145,7 +152,7 @@ struct SnapshotTests {
         #expect(error?.code == .cancelled)
     }
 
-    @Test func `a snapshot that would not leave room on the disk is not begun`() throws {
+    @Test func `a snapshot is not started if it would leave too little free disk space`() throws {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
         limits.snapshotCopyReserveBytes = .max / 2
@@ -159,7 +166,7 @@ struct SnapshotTests {
         #expect(try names(in: directory).allSatisfy { !$0.hasPrefix("copy") })
     }
 
-    @Test func `another cluster's snapshot, half a snapshot and no snapshot are refused`() throws {
+    @Test func `a snapshot that is foreign, truncated or missing fails verification`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 26)
@@ -187,14 +194,14 @@ struct SnapshotTests {
         }
     }
 
-    @Test func `a placeholder is a state of nothing`() throws {
+    @Test func `the placeholder state is an empty ledger`() throws {
         var state = try SQLiteLedgerState.placeholder()
         #expect(state.header == LedgerHeader())
         #expect(try state.itemKey(SKU(unchecked: "sku-1")) == nil)
         #expect(state.earliestExpiry == nil)
     }
 
-    @Test func `a digest ends soon after it is cancelled`() throws {
+    @Test func `computing a digest stops soon after it is cancelled`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var history = RandomHistory(seed: 27)

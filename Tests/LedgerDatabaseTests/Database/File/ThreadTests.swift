@@ -7,11 +7,11 @@ import Threads
 
 @testable import LedgerDatabase
 
-/// The writer's and the checkpointer's threads.
+/// Tests the writer's and the checkpointer's threads.
 struct ThreadTests {
     private static let limitMilliseconds = 20_000
 
-    /// A writer that reports into a list that a test can wait for.
+    /// A running writer that collects its events, so that a test can wait for them.
     private struct Running {
         let progress: DatabaseProgress
         let events = Monitor<[DatabaseWriter.Event]>([])
@@ -34,7 +34,7 @@ struct ThreadTests {
         }
     }
 
-    /// Takes its time to go, as a connection does that is closed.
+    /// An object that is slow to deinitialize, like a connection that is being closed.
     private final class Held: Sendable {
         let isGone: Monitor<Bool>
         init(_ isGone: Monitor<Bool>) { self.isGone = isGone }
@@ -44,7 +44,7 @@ struct ThreadTests {
         }
     }
 
-    @Test func `a thread is joined when what it held is gone, not only its body at an end`() {
+    @Test func `joining a thread also waits until the objects that it captured are released`() {
         let isGone = Monitor(false)
         let thread = PlatformThread(name: "test") { [held = Held(isGone)] in _ = held }
         thread.join()
@@ -58,7 +58,7 @@ struct ThreadTests {
         }
     }
 
-    @Test func `a transaction and a checkpoint show many signs of work, and a read none`() throws {
+    @Test func `commits and checkpoints advance the activity counters, and reads do not`() throws {
         let directory = try TemporaryDirectory()
         let path = directory.database().path
         let file = DatabaseFile(
@@ -84,7 +84,8 @@ struct ThreadTests {
         #expect(file.writes > before + 5)
     }
 
-    @Test func `write batches are committed in order, and the log stays bounded`() throws {
+    @Test func `write batches are committed in order, and the write-ahead log stays small`() throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.walPagesDue = 30
@@ -121,16 +122,18 @@ struct ThreadTests {
         #expect(running.progress.durable == end)
         #expect(durable.current == durable.current.sorted())
         #expect(durable.current.last == end)
-        // How many there are is the scheduler's choice; without any, the log would not be this short.
+        // The number of checkpoints depends on scheduling, but without any the log would be much longer.
         #expect(running.progress.checkpoints > 0)
         let wal = try FileManager.default.attributesOfItem(atPath: file.path + "-wal")
         let walBytes = try #require(wal[.size] as? Int)
-        // Some transactions may come between two looks at it.
+        // Allow a wide margin, because several transactions may commit before the checkpointer runs.
         #expect(walBytes < 10 * 30 * 4_096)
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `a writer that is behind coalesces, but never over a boundary`() throws {
+    @Test func `a writer that is behind combines write batches, but never across a boundary`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var twin = try Twin(file)
@@ -141,7 +144,7 @@ struct ThreadTests {
         let atBoundary = twin.memory
         try fill(&twin, &history, batches: 10)
 
-        // Pinned while the boundary's commit is reported, as a node's digest is taken.
+        // Take the digest while the boundary's commit is being reported, as a node does.
         let pinned = Monitor<LedgerDigest?>(nil)
         let numbers = Monitor<[UInt64]>([])
         let progress = DatabaseProgress(try file.prepare())
@@ -160,7 +163,7 @@ struct ThreadTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `a full disk stalls the writer, and what was committed stays`() throws {
+    @Test func `a full disk stalls the writer without losing committed batches`() throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.pagesMax = 40
@@ -193,7 +196,7 @@ struct ThreadTests {
         try twin.compareAll(history)
     }
 
-    @Test func `a locked file stalls the writer until it is free`() throws {
+    @Test func `a locked database stalls the writer until the lock is released`() throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.retryMilliseconds = 5
@@ -202,7 +205,7 @@ struct ThreadTests {
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
         try twin.settle()
-        // A transaction that another process does not end is the same to the writer.
+        // To the writer, this open transaction looks like another process that holds the lock.
         limits.busyMilliseconds = 1
         let impatient = DatabaseFile(path: file.path, cluster: "test", limits: limits)
         let blocker = try file.openForWriting()
@@ -223,7 +226,11 @@ struct ThreadTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `an abandoned writer leaves a prefix`() throws {
+    @Test
+    func
+        `a writer that is stopped without draining leaves a consistent prefix of the write batches`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.transactionEntriesMax = 1
@@ -243,7 +250,8 @@ struct ThreadTests {
         try twin.compareAll(history)
     }
 
-    @Test func `at the hard bound of the log the writer waits for readers and the checkpoint`()
+    @Test
+    func `at the write-ahead log's size limit the writer waits until readers allow a checkpoint`()
         throws
     {
         let directory = try TemporaryDirectory()

@@ -5,9 +5,13 @@ import Testing
 @testable import LedgerDatabase
 
 @Suite struct `A barcode has one item` {
-    /// Few codes change hands often, alone and in batches, while rows are in memory, in SQLite, or in both.
+    /// Moves a few barcodes between items, singly and in batches, while their rows are cached, committed or both.
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `wherever the rows are`(seed: UInt64) throws {
+    func
+        `a barcode that another item has is refused, whether that item is cached or only in SQLite`(
+            seed: UInt64
+        ) throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.itemsMax = 2

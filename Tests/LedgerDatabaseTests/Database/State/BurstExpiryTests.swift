@@ -4,7 +4,7 @@ import LedgerVerify
 import TestSupport
 import Testing
 
-/// A crowd of holds ends by the same portions whatever of it a node has in memory.
+/// Tests that a burst of holds expires in the same batches whether or not they are cached.
 struct BurstExpiryTests {
     private static let holds = 200
     private let shop = LocationID(unchecked: "shop")
@@ -16,7 +16,7 @@ struct BurstExpiryTests {
 
     private func name(_ number: Int) -> ReservationID { ReservationID(unchecked: "hold-\(number)") }
 
-    /// All run out before the ledger is two seconds old.
+    /// Creates holds of various sizes that all expire within the ledger's first two seconds.
     private func fill(_ twin: inout Twin, _ random: inout SplitMix) throws {
         try twin.run(.upsertLocation(UpsertLocation(id: shop, name: "Shop")))
         for sku in skus { try twin.run(.upsertItem(UpsertItem(sku: sku, title: "Good"))) }
@@ -34,7 +34,7 @@ struct BurstExpiryTests {
     }
 
     @Test(arguments: [1, 2] as [UInt64])
-    func `each hold ends once, through crashes, and the books are sound on the way`(
+    func `each hold of a burst expires exactly once despite crashes, and the database stays valid`(
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()

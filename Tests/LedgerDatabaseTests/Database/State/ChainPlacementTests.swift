@@ -4,7 +4,7 @@ import Testing
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// Lines are placed among many shops as in memory, and few of their levels are read.
+/// Tests that placement among many shops gives the same results as in memory, while reading few levels.
 struct ChainPlacementTests {
     private struct Chain {
         static let shops = 70
@@ -18,7 +18,7 @@ struct ChainPlacementTests {
             for shop in 0..<Self.shops { try open(shop) }
         }
 
-        /// They are tried in the order of their numbers.
+        /// Returns a shop's id; the ids sort by number, so the shops are tried in that order.
         static func id(_ shop: Int) -> LocationID { LocationID(unchecked: "shop-\(100 + shop)") }
 
         static func receipt(_ sku: SKU, at shops: some Sequence<Int>) -> Command {
@@ -43,7 +43,7 @@ struct ChainPlacementTests {
             try twin.run(.upsertLocation(UpsertLocation(id: Self.id(shop), name: "Shop")))
         }
 
-        /// Where units of the first item are held.
+        /// Reserves units of the first item, and returns the locations that were chosen, or nil if it was refused.
         mutating func place(_ units: Quantity, _ placement: Placement) throws -> [LocationID]? {
             let cart = cart(units, Self.skus[0], placement)
             try twin.run(.reserve(cart))
@@ -57,7 +57,7 @@ struct ChainPlacementTests {
     }
 
     @Test(arguments: [Placement.whole, .split], [0, 69])
-    func `neither later shops are read nor those that never had the item`(
+    func `placement skips the levels of later shops and of most shops that never stocked the item`(
         placement: Placement,
         firstStocked: Int
     ) throws {
@@ -69,7 +69,9 @@ struct ChainPlacementTests {
         #expect(chain.twin.state.levels.count == (firstStocked == 0 ? 1 : 5))
     }
 
-    @Test func `a shop that has sold out is read once, and again after a delivery`() throws {
+    @Test func `placement reads a sold-out shop's level once, and again only after a delivery`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         (limits.levelsMax, limits.levelSweepChanges) = (4, 1...1)
@@ -88,7 +90,7 @@ struct ChainPlacementTests {
     }
 
     @Test(arguments: 1...6 as ClosedRange<UInt64>)
-    func `what is known of empty shelves changes no answer`(seed: UInt64) throws {
+    func `the cache of out-of-stock locations never changes an answer`(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         (limits.levelsMax, limits.itemsMax) = (4, 2 + Int(seed % 2))
@@ -130,7 +132,8 @@ struct ChainPlacementTests {
         #expect(50..<250 ~= held.count)
     }
 
-    @Test func `a location beyond the bits is never taken for empty`() {
+    @Test
+    func `a location beyond the range of the stock-out bit set is never treated as out of stock`() {
         var known = StockOuts()
         for key: UInt32 in [63, 64, 4_095, 4_096] { known.insert(LocationKey(key)) }
         for key: UInt32 in [64, 5_000] { known.remove(LocationKey(key)) }

@@ -3,9 +3,9 @@ import LedgerDatabase
 import TestSupport
 import Testing
 
-/// SQLite and memory are the same ledger, whatever is evicted, sealed, written, or lost and replayed.
+/// Tests that the SQLite state behaves like the in-memory one, despite evictions, delayed writes and crashes.
 struct EqualityTests {
-    /// Caches and identities so small that every path is taken within some hundred entries.
+    /// Limits so small that a few hundred entries exercise every cache eviction and index merge.
     static var tiny: DatabaseLimits {
         var limits = DatabaseLimits()
         limits.pageBytes = 512
@@ -29,7 +29,7 @@ struct EqualityTests {
     }
 
     @Test(arguments: [tiny, colliding, DatabaseLimits()], [1, 2] as [UInt64])
-    func `random histories give the same answers and the same digest`(
+    func `random histories give the same answers and digest in SQLite as in memory`(
         limits: DatabaseLimits,
         seed: UInt64
     ) throws {
@@ -50,7 +50,7 @@ struct EqualityTests {
             default: break
             }
         }
-        // A history of refusals would prove nothing.
+        // Require an accepted row of every kind, because a history of refusals would prove nothing.
         for kind in 1...22 as ClosedRange<UInt8> {
             let done = twin.memory.journal.count { $0.kind.rawValue == kind && !$0.isRefusal }
             #expect(done > 0, "journal rows of kind \(kind)")

@@ -6,10 +6,12 @@ import Threads
 
 @testable import LedgerDatabase
 
-/// The filter, the waiting identities, and the packed index.
+/// Tests the identity index: its Bloom filter, its pending entries and its packed leaves.
 struct IdentityTests {
     @Test
-    func `the filter forgets nothing, errs seldom, and grows in small steps within its bound`() {
+    func
+        `the identity filter has no false negatives, few false positives, and grows in small steps`()
+    {
         var generator = SplitMix(seed: 1)
         let bound = 4 << 20
         var filter = IdentityFilter(expected: 1_000, bytesMax: bound)
@@ -29,7 +31,7 @@ struct IdentityTests {
         #expect(wrong < 500)
     }
 
-    @Test func `a filter at its bound takes what comes`() {
+    @Test func `an identity filter at its size limit still has no false negatives`() {
         var generator = SplitMix(seed: 1)
         var filter = IdentityFilter(expected: 0, bytesMax: 0)
         let known = (0..<300_000).map { _ in generator.next() >> 1 }
@@ -38,7 +40,8 @@ struct IdentityTests {
         #expect(known.allSatisfy { filter.mayContain($0) })
     }
 
-    @Test func `hashes of different names and kinds differ`() {
+    @Test
+    func `identity hashes differ between ids and between kinds of id, and match fixed values`() {
         let hasher = IdentityHasher(bits: 63)
         var seen: Set<UInt64> = []
         for number in 0..<2_000 {
@@ -54,17 +57,18 @@ struct IdentityTests {
             }
         }
         #expect(seen.allSatisfy { $0 < 1 << 63 })
-        // It is on disk: it must never change.
+        // These hashes are stored on disk, so they must never change.
         let uuid = RequestID(unchecked: "0b9b7e5e-0000-4000-8000-000012345678")
         #expect(hasher.hash(uuid) == 6_301_704_728_170_056_088)
         let other = RequestID(unchecked: "till-7/2026-03-01/0000012345")
         #expect(hasher.hash(other) == 3_732_533_793_875_142_552)
     }
 
-    @Test func `an identity is found once, however many came after it`() {
+    @Test
+    func `a pending identity entry is found exactly once, however many are inserted after it`() {
         var pending = PendingIdentities()
         var generator = SplitMix(seed: 9)
-        // Of so few bins that some get theirs meanwhile.
+        // Use few groups of bins, so that some groups fill up and move their entries during the test.
         let hashes = (0..<600).map { _ in generator.next() >> 5 }
         for (index, hash) in hashes.enumerated() {
             pending.insert(IdentityEntry(hash: hash, sequence: UInt64(index)))
@@ -76,7 +80,11 @@ struct IdentityTests {
         }
     }
 
-    @Test func `a sweep covers what came before it, and only that`() throws {
+    @Test
+    func
+        `a completed sweep has merged every earlier identity entry and supersedes only those rows`()
+        throws
+    {
         var pending = PendingIdentities()
         var generator = SplitMix(seed: 4)
         func insert(_ count: Int, from sequence: UInt64) -> [IdentityEntry] {
@@ -117,10 +125,12 @@ struct IdentityTests {
     }
 
     @Test(arguments: [4, 7, 250], [0, 150] as [UInt64])
-    func `a leaf's pieces keep all that isn't forgotten, in order, equal hashes together`(
-        max: Int,
-        forgotten: UInt64
-    ) throws {
+    func
+        `merging and splitting an identity leaf keeps unexpired entries sorted and equal hashes together`(
+            max: Int,
+            forgotten: UInt64
+        ) throws
+    {
         var generator = SplitMix(seed: 9)
         var bytes: [UInt8] = []
         let old = (0..<300).map {
@@ -135,12 +145,12 @@ struct IdentityTests {
         }
         var expected: [IdentityEntry] = []
         for entry in (old + new).sorted() where entry != expected.last {
-            // Hashes of requests are even.
+            // The hashes of request ids are even, and only their entries expire.
             if entry.hash % 2 == 0, entry.sequence <= forgotten { continue }
             expected.append(entry)
         }
         #expect(merged == expected)
-        // Merged once more, as after a crash, nothing changes.
+        // Merging the same entries again, as happens after a crash, changes nothing.
         bytes = []
         IdentityLeaf.pack(merged, into: &bytes)
         let again = try bytes.withUnsafeBytes {
@@ -154,7 +164,7 @@ struct IdentityTests {
         }
     }
 
-    @Test func `rows of waiting identities go once they are merged`() throws {
+    @Test func `rows of identity_pending are deleted once their entries are merged`() throws {
         let directory = try TemporaryDirectory()
         var limits = EqualityTests.tiny
         limits.identitiesMergedMin = 64

@@ -4,9 +4,12 @@ import Testing
 @testable import LedgerDatabase
 
 struct IndexSortTests {
-    /// Terms differ in all bits, in none, in the lowest, and in some at both ends.
+    /// The masks make the terms differ in all bits, in none, in the lowest only, or at both ends.
     @Test(arguments: [0, 1, 24, 25, 5_000], [UInt64.max, 0, 0x1F, 0x8000_03FF_0000_0007])
-    func `index entries come in the order that comparisons give`(count: Int, mask: UInt64) {
+    func `the radix sort orders index entries exactly as a comparison sort does`(
+        count: Int,
+        mask: UInt64
+    ) {
         var generator = SplitMix(seed: 6)
         var indexEntries = (0..<count).map { _ in
             JournalIndexEntry(

@@ -6,9 +6,9 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// Levels whose changes wait before their own rows are written.
+/// Tests level changes that wait in `level_pending` before they are written to the `level` table.
 struct LevelTests {
-    /// None waits; a sweep of a few commands, of many; all wait.
+    /// Sweep lengths that range from no pending changes to all changes staying pending.
     private static let sweeps = [1, 7, 60, 500, 1_000_000]
 
     private static func limits(_ sweep: Int) -> DatabaseLimits {
@@ -19,7 +19,9 @@ struct LevelTests {
     }
 
     @Test(arguments: sweeps)
-    func `a reader sees each level as it is, whether it looks often or rarely`(sweep: Int) throws {
+    func `a reader sees current stock levels whether it reads after every commit or rarely`(
+        sweep: Int
+    ) throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database(limits: Self.limits(sweep)))
         let often = try twin.file.openReader()
@@ -31,7 +33,7 @@ struct LevelTests {
             try twin.settle()
             try expectLevels(twin.memory, in: often, history)
             try often.snapshot { reader throws(DatabaseError) in
-                // What it keeps is bounded like what waits.
+                // The reader's overlay stays within about twice the number of pending changes.
                 #expect(try reader.overlay().keys.count <= 2 * sweep + 200)
             }
             if step.isMultiple(of: 30) {
@@ -44,7 +46,7 @@ struct LevelTests {
         try expectList(twin.memory, in: often)
     }
 
-    /// The whole table, in small pages.
+    /// Lists all levels in small pages, and compares them with the in-memory ledger.
     private func expectList(_ memory: InMemoryLedgerState, in reader: DatabaseReader) throws {
         var count = 0
         var token: String?
@@ -81,7 +83,7 @@ struct LevelTests {
     }
 
     @Test(arguments: sweeps)
-    func `people see each level as it is`(sweep: Int) throws {
+    func `the stock view shows current levels, including their pending changes`(sweep: Int) throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database(limits: Self.limits(sweep)))
         var history = RandomHistory(seed: 62)
@@ -109,7 +111,8 @@ struct LevelTests {
         #expect(versions.contains { $0 > 3 })
     }
 
-    @Test func `changes that wait are bounded by a sweep, whatever changes`() throws {
+    @Test func `the number of pending level changes stays close to the length of one sweep`() throws
+    {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database(limits: Self.limits(100)))
         var history = RandomHistory(seed: 63)
@@ -121,17 +124,19 @@ struct LevelTests {
             for _ in 0..<10 { try twin.apply(history.next()) }
             try twin.settle()
             most = max(most, try connection.integer("SELECT count(*) FROM level_pending"))
-            // What waited before an end is settled in the first sweep after it.
+            // Changes that were pending before a crash must be settled by the first sweep after it.
             if step == 100 { try twin.crash() }
         }
         #expect(most > 50)
-        // What a few transactions bring comes on top.
+        // Allow for the changes of a few more transactions.
         #expect(most < 100 + 60)
-        // As many rows as wait, and the bound, stay in memory.
+        // The cache holds only the pending levels plus its limit of clean ones.
         #expect(twin.state.levels.count < 100 + 60)
     }
 
-    @Test func `a reader keeps no more than what waits, twice`() throws {
+    @Test func `a reader's level overlay holds at most about twice the number of pending changes`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try file.prepare()
@@ -153,7 +158,11 @@ struct LevelTests {
         #expect(overlay.newest(LevelKey(rawValue: 15_000 % 7_000)) == nil)
     }
 
-    @Test func `a location holds what came to it, wherever its levels are written`() throws {
+    @Test
+    func
+        `holdsStock is correct for a location whether its changes are unsealed, sealed or committed`()
+        throws
+    {
         let apple = StockLine(
             sku: SKU(unchecked: "apple"),
             location: LocationID(unchecked: "north"),
@@ -171,7 +180,7 @@ struct LevelTests {
                 try twin.apply(.request(request, stamp: stamp))
             }
             func expectStock(_ isThere: Bool) throws {
-                // It is the first location.
+                // The only location has the key 1.
                 let isFound = try twin.state.holdsStock(location: LocationKey(1), besides: [])
                 #expect(isFound == isThere)
             }
@@ -192,7 +201,7 @@ struct LevelTests {
         }
     }
 
-    @Test func `a level that is written without a look at it is what it was made`() throws {
+    @Test func `a level that is written without being read first keeps its new value`() throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database(limits: Self.limits(200)))
         var history = RandomHistory(seed: 66)
@@ -205,7 +214,7 @@ struct LevelTests {
             let keys = try reader.snapshot { reader throws(DatabaseError) in
                 try reader.overlay().keys
             }
-            // Its own row is up to date, so that memory need not have it, and changes of it are not dropped.
+            // Pick a level that was evicted from the cache, but whose old changes are still in `level_pending`.
             guard let key = keys.first(where: { twin.state.levels.peek($0) == nil }) else {
                 continue
             }
@@ -222,11 +231,12 @@ struct LevelTests {
         #expect(checked > 5)
     }
 
-    @Test func `a sweep takes each level that waits, and what it supersedes is taken`() {
+    @Test func `a sweep takes every pending level, and supersedes only changes that it has taken`()
+    {
         var generator = SplitMix(seed: 64)
         var pending = PendingLevels()
         var waiting: Set<LevelKey> = []
-        /// Number of the first change of each level that waits.
+        /// The number of the first change of each pending level.
         var changed: [LevelKey: UInt64] = [:]
         var last: UInt64 = 0
         var taken = 0
@@ -239,7 +249,7 @@ struct LevelTests {
                     item: item
                 )
                 last += 1
-                // What waits already keeps the number of its first change.
+                // A level that is already pending keeps the number of its first change.
                 if waiting.insert(key).inserted {
                     pending.insert(key, number: last)
                     changed[key] = last
@@ -252,14 +262,14 @@ struct LevelTests {
             }
             #expect(Set(pending.keys) == waiting)
             #expect(changed.values.allSatisfy { $0 > slice.supersedes })
-            // Nothing waits for much longer than a sweep.
+            // No change stays pending for much longer than one sweep.
             #expect(slice.supersedes + 300 + 20 >= last)
             taken += slice.keys.count
         }
         #expect(taken > 1_000)
     }
 
-    @Test func `a file of the version before keeps its levels`() throws {
+    @Test func `migrating a database from schema 4 keeps its stock levels`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits(1))
         var twin = try Twin(file)

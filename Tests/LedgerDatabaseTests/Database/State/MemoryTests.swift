@@ -4,9 +4,9 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// The cache of rows and the holds in memory.
+/// Tests the row cache and the in-memory index of open holds.
 struct MemoryTests {
-    @Test func `a row that is not committed is never evicted`() {
+    @Test func `the cache never evicts an uncommitted row`() {
         var cache = RowCache<UInt64, UInt64>(countMax: 4)
         for key in 0..<10 as Range<UInt64> { _ = cache.write(key * 2, for: key, batch: 1) }
         for key in 10..<20 as Range<UInt64> { _ = cache.write(key * 2, for: key, batch: 2) }
@@ -16,11 +16,11 @@ struct MemoryTests {
         for key in 200..<400 as Range<UInt64> { cache.insert(0, for: key) }
         #expect((0..<10 as Range<UInt64>).allSatisfy { cache.peek($0) == nil })
         #expect((10..<20 as Range<UInt64>).allSatisfy { cache.peek($0) == $0 * 2 })
-        // It did not grow much beyond what was pinned at once and the bound.
+        // The cache has not grown much beyond its limit plus the pinned rows.
         #expect(cache.count < 40)
     }
 
-    @Test func `a row that was read stays as long as it was asked to`() {
+    @Test func `a row that is pinned on a read stays cached until that write batch is committed`() {
         var cache = RowCache<UInt64, UInt64>(countMax: 1)
         cache.insert(7, for: 7, pinning: 3)
         cache.insert(8, for: 8)
@@ -34,7 +34,10 @@ struct MemoryTests {
         #expect(cache.peek(8) == nil)
     }
 
-    @Test func `a write says whether it is the write batch's first, and what was there`() {
+    @Test
+    func
+        `a cache write reports whether it is the row's first in the batch, and the previous value`()
+    {
         var cache = RowCache<UInt64, String>(countMax: 4)
         func first(_ written: RowCache<UInt64, String>.Written) -> String?? {
             if case .first(let previous) = written { .some(previous?.value) } else { nil }
@@ -44,7 +47,7 @@ struct MemoryTests {
         #expect(first(cache.write("c", for: 1, batch: 2)) == .some("b"))
     }
 
-    @Test func `holds that ended long ago do not stay in memory`() {
+    @Test func `released holds are removed from the index of open holds`() {
         var holds = OpenHolds()
         let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
         for key in 1...20_000 as ClosedRange<UInt64> {

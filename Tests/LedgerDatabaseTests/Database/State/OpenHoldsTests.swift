@@ -9,9 +9,13 @@ struct OpenHoldsTests {
         Owner(kind: .customer, reference: Reference(unchecked: "cart-\(number)"))
     }
 
-    /// The strides put neighbours into one chunk, or into other branches at each depth.
+    /// The strides make neighbouring keys share a chunk, or diverge at each depth of the tree.
     @Test(arguments: [1, 37, 3_001, 200_003, 1 << 40] as [UInt64])
-    func `holds are as a plain list has them, across restarts`(stride: UInt64) throws {
+    func
+        `the index of open holds agrees with a plain dictionary, even after being saved and reloaded`(
+            stride: UInt64
+        ) throws
+    {
         var generator = SplitMix(seed: stride)
         var holds = OpenHolds()
         var open: [UInt64: Reservation] = [:]
@@ -54,7 +58,7 @@ struct OpenHoldsTests {
         }
     }
 
-    @Test func `no branch outlives its holds`() {
+    @Test func `the hold tree has no branches left after all its holds are removed`() {
         var tree = HoldTree()
         let keys = (0..<100 as Range<UInt64>).map { $0 * $0 * $0 * 64 }
         let hold = HoldChunk.Hold(slot: 0, owner: 0, expireTime: HoldChunk.never)
@@ -65,7 +69,7 @@ struct OpenHoldsTests {
         #expect(tree.isEmpty)
     }
 
-    @Test func `owners fill pages, and their numbers are used again`() {
+    @Test func `the table of owners grows across pages and reuses the numbers of removed owners`() {
         var owners = HoldOwners()
         let early = (0..<10_000).map { owners.add(Self.owner($0)) }
         for number in early[2_000...] { owners.remove(number) }
@@ -75,7 +79,8 @@ struct OpenHoldsTests {
         #expect([1_999, 2_000, 20_999].map { owners.count(of: Self.owner($0)) } == [1, 0, 1])
     }
 
-    @Test func `an owner that comes back under another number is counted once`() {
+    @Test func `an owner that is removed and added again gets a single entry with the right count`()
+    {
         var owners = HoldOwners()
         let numbers = [1, 2].map { owners.add(Self.owner($0)) }
         #expect(owners.count(of: Self.owner(1)) == 1)

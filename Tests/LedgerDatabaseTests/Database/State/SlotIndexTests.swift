@@ -5,12 +5,14 @@ import Testing
 @testable import LedgerDatabase
 
 @Suite struct SlotIndexTests {
-    /// Few bits of hash make the entries crowd; with none of them, all are in one run.
+    /// Fewer hash bits cause more collisions; with none, all entries form a single probe sequence.
     @Test(arguments: [0, 2, 5, 32])
-    func `it finds what a dictionary finds`(hashBits: UInt64) {
+    func `a slot index finds the same keys as a dictionary after random insertions and removals`(
+        hashBits: UInt64
+    ) {
         func hash(_ key: Int) -> UInt64 {
             let mixed = SlotHash.of(UInt64(key))
-            // The topmost places of any table, so that runs go round its end.
+            // Hash to the last buckets of any table, so that probing wraps around its end.
             return hashBits == 0 ? .max : mixed >> (64 - hashBits) | ~0 << hashBits
         }
         var generator = SplitMix(seed: hashBits)
@@ -38,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func `a large index has only small tables, and finds everything`() {
+    @Test func `a large slot index splits into small tables and still finds every entry`() {
         var index = SlotIndex()
         func hash(_ slot: Int) -> UInt64 { UInt64(slot).slotHash }
         for slot in 0..<150_000 {
@@ -50,7 +52,7 @@ import Testing
         #expect(found == Array(50_000..<150_000))
     }
 
-    @Test func `equal keys have equal hashes, and others rarely`() {
+    @Test func `equal keys have equal slot hashes, and different keys rarely collide`() {
         var seen: Set<UInt64> = []
         for number in 0..<20_000 {
             let text = String(repeating: "x", count: number % 20) + "\(number)"
@@ -63,11 +65,11 @@ import Testing
             )
             seen.insert(key.slotHash & 0xFFFF_FFFF)
         }
-        // Of 40,000 in 2³², one in five runs has a single pair that is equal by chance.
+        // With 40,000 hashes of 32 bits, about one run in five has a single collision by chance.
         #expect(seen.count >= 39_990)
     }
 
-    @Test func `a row's state is kept by its key, and 0 is none`() {
+    @Test func `StateBytes returns the state stored for a key, and 0 for other keys`() {
         var states = StateBytes()
         #expect(states[1] == 0)
         states[7] = 2

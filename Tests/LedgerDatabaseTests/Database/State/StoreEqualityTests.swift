@@ -5,8 +5,7 @@ import Testing
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// What is kept for store agents is the same in SQLite and in memory, whatever is evicted, sealed, written,
-/// or lost and replayed.
+/// Tests that store records are the same in SQLite as in memory, despite evictions, delayed writes and crashes.
 struct StoreEqualityTests {
     private static var tiny: DatabaseLimits {
         var limits = EqualityTests.tiny
@@ -17,7 +16,7 @@ struct StoreEqualityTests {
     }
 
     @Test(arguments: [tiny, DatabaseLimits()], [1, 2] as [UInt64])
-    func `random facts and decisions leave the same rows, conflicts and promises`(
+    func `random facts and decisions leave the same store records in SQLite as in memory`(
         limits: DatabaseLimits,
         seed: UInt64
     ) throws {
@@ -56,7 +55,7 @@ struct StoreEqualityTests {
         #expect(found == [])
     }
 
-    /// A history without conflicts would prove nothing.
+    /// Requires the history to include every kind of record, fate and refusal, or the test would prove little.
     private func expectEverything(in ledger: InMemoryLedgerState, _ keys: Set<StoreRecordKey>) {
         for kind in StoreHistory.recordKinds {
             #expect(keys.contains { $0.kind == kind }, "a record of kind \(kind)")
@@ -89,7 +88,7 @@ struct StoreEqualityTests {
 }
 
 extension Twin {
-    /// Notes the keys of what is kept now, so that it is looked for when it is gone, too.
+    /// Collects the keys of all current store records, so that deleted records are compared later too.
     func noteRecords(_ keys: inout Set<StoreRecordKey>) {
         for kind in StoreRecordKey.Kind.allCases {
             keys.formUnion(memory.storeRecords(kind).map(\.key))

@@ -6,9 +6,9 @@ import Testing
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// What a store of rows does for store agents beside keeping the same as memory.
+/// Tests how the database migrates, indexes, deletes and caches store records.
 struct StoreRecordTests {
-    @Test func `a file of two versions before is brought up to date when it is opened for writing`()
+    @Test func `a database with schema 3 is migrated when it is opened for writing`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -30,7 +30,7 @@ struct StoreRecordTests {
         )
         let error = #expect(throws: DatabaseError.self) { try file.openReader() }
         #expect(error?.code == .unknownSchema)
-        // A state that comes from a node of the version before is taken, and brought up to date then.
+        // A snapshot with the old schema passes verification, and is migrated afterwards.
         try old.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         #expect(try file.verifyImmutable().ledger == twin.memory.header)
 
@@ -39,7 +39,7 @@ struct StoreRecordTests {
         #expect(try old.integer("SELECT count(*) FROM stores") == 0)
         #expect(try old.integer("SELECT count(*) FROM conflicts") == 0)
         #expect(try file.openReader().digest() == digest)
-        // Nothing more is done to a file that is up to date.
+        // Preparing a database that is already up to date changes nothing.
         try file.prepare()
         try twin.crash()
         try twin.apply(.store(.register(history.locations[0])))
@@ -47,7 +47,7 @@ struct StoreRecordTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `an older version is refused`() throws {
+    @Test func `a database with a schema older than 3 is rejected`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try file.prepare()
@@ -56,7 +56,11 @@ struct StoreRecordTests {
         #expect(error?.code == .unknownSchema)
     }
 
-    @Test func `the history of a store tells what its agent told, and was told`() throws {
+    @Test
+    func
+        `a store's history includes its agent's registration, its facts and its resolved conflicts`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var twin = try Twin(file)
@@ -97,7 +101,9 @@ struct StoreRecordTests {
         #expect(kinds == expected)
     }
 
-    @Test func `a row is not left out of its store's history for a read that fails`() throws {
+    @Test func `appending a journal row throws if its store can't be looked up for the index`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var twin = try Twin(file)
@@ -111,7 +117,7 @@ struct StoreRecordTests {
         #expect(throws: DatabaseError.self) { try cold.append(row) }
     }
 
-    @Test func `records that go together leave all between and beside them`() throws {
+    @Test func `deleting runs of store records leaves the neighbouring records intact`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var twin = try Twin(file)
@@ -121,7 +127,7 @@ struct StoreRecordTests {
         let link = StoreRecord.fact(hash: .start, fate: [])
         for key in keys { twin.state.setStoreRecord(link, key: key) }
         try twin.settle()
-        // The fourth and fifth, and the last two, follow each other only by their sequences.
+        // The fourth and fifth keys, like the last two, have consecutive sequence numbers but another epoch or store.
         let gone = [1, 2, 3, 5, 12 + 6, 12 + 8, 24 + 9].map { keys[$0] }
         for key in gone { twin.state.setStoreRecord(nil, key: key) }
         try twin.settle()
@@ -131,7 +137,7 @@ struct StoreRecordTests {
         }
     }
 
-    @Test func `links of facts don't drive other records out of memory`() throws {
+    @Test func `the hashes of facts do not evict other store records from the cache`() throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         (limits.storeRecordsMax, limits.factLinksMax) = (8, 8)
@@ -147,7 +153,11 @@ struct StoreRecordTests {
         #expect(twin.state.factLinks.count == 8)
     }
 
-    @Test func `a search for promises ends after as many rows as it does in memory`() throws {
+    @Test
+    func
+        `a search for a level's reservations stops after the same number of rows in SQLite as in memory`()
+        throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.indexSegmentRows = 1_000
@@ -173,7 +183,7 @@ struct StoreRecordTests {
 }
 
 extension LedgerEntry {
-    /// A request of its own.
+    /// Wraps a command in an entry whose request id is derived from the command.
     fileprivate static func store(_ command: Command) -> LedgerEntry {
         let id = RequestID(unchecked: "store-\(command.label)")
         let request = Request(id: id, actor: Actor(unchecked: "agent"), command: command)
@@ -186,7 +196,7 @@ extension Command {
         .registerStore(RegisterStore(location: store, instance: Reference(unchecked: "database")))
     }
 
-    /// One fact, linked by its number.
+    /// Returns the submission of one fact, whose chain hash is just its sequence number.
     fileprivate static func submit(
         _ content: SubmittedFact.Content,
         at store: LocationID,
@@ -209,7 +219,7 @@ extension Command {
         )
     }
 
-    /// Tells the commands of these tests apart.
+    /// A label that is different for each command in these tests.
     fileprivate var label: String {
         switch self {
         case .reserve(let command): "reserve-\(command.reservation)"

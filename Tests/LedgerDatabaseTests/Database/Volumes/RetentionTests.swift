@@ -5,7 +5,7 @@ import Testing
 
 @testable import LedgerDatabase
 
-/// Answers are remembered for a day; the index of identities gets smaller, and nobody sees it.
+/// Tests that answers expire after a day and leave the identity index, without any visible effect.
 struct RetentionTests {
     private func identities(_ file: DatabaseFile) throws -> [IdentityEntry] {
         let connection = try file.openForReading(cacheBytes: 1 << 20)
@@ -24,7 +24,7 @@ struct RetentionTests {
     }
 
     @Test
-    func `answers of the day before are forgotten, reservations, sales and transfers are not`()
+    func `expired answers leave the identity index, while reservations, sales and transfers stay`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -56,7 +56,7 @@ struct RetentionTests {
         let left = try identities(twin.file).filter {
             $0.hash & IdentityHasher.permanent == 0 && $0.sequence <= before
         }
-        // What no merge has come across since is still there.
+        // Some expired entries remain, in leaves that no merge has rewritten since.
         #expect(left.count < old.count / 4, "\(left.count) of \(old.count)")
         try twin.crash()
         try twin.compareAll(history)

@@ -7,7 +7,7 @@ import Testing
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// Rows leave SQLite at any time and the ledger in memory keeps all: no answer, digest or page of the past differs.
+/// Tests that archiving rows at any time changes no answer, digest or history page, compared with a ledger in memory.
 struct VolumeEqualityTests {
     private static var tiny: DatabaseLimits {
         var limits = EqualityTests.tiny
@@ -24,7 +24,7 @@ struct VolumeEqualityTests {
         arguments: [(tiny, 1), (tiny, 2), (tiny, 3), (DatabaseLimits(), 4)]
             as [(DatabaseLimits, UInt64)]
     )
-    func `invariant 12: what has left the database changes no answer`(
+    func `invariant 12: archiving journal rows into volumes changes no answer`(
         limits: DatabaseLimits,
         seed: UInt64
     ) throws {
@@ -80,7 +80,7 @@ struct VolumeEqualityTests {
         return .request(request, stamp: LogTime(microseconds: 0))
     }
 
-    /// Of something that was sold, handed over or only held, however long ago.
+    /// Returns a command that returns one unit of a random sale or reservation of any age.
     private static func oldReturn(
         _ ledger: InMemoryLedgerState,
         _ random: inout SplitMix
@@ -161,7 +161,7 @@ struct VolumeEqualityTests {
         }
     }
 
-    /// Each that was made comes once, as it last was.
+    /// Checks that the lists contain every reservation and transfer exactly once, in its final state.
     private static func compareLists(_ reader: DatabaseReader, _ memory: InMemoryLedgerState) throws
     {
         var memory = memory

@@ -9,7 +9,7 @@ import Threads
 @testable import Ledger
 @testable import LedgerDatabase
 
-/// A small shop whose ledger keeps some days, over years.
+/// Tests retention and volumes, using a small shop whose ledger runs for days or years.
 struct VolumeTests {
     private struct Shop {
         static let tea = SKU(unchecked: "tea")
@@ -21,7 +21,7 @@ struct VolumeTests {
         var day: UInt32 = 0
         private var requests = 0
 
-        /// With `timeout` its shelf is a directory that somebody has named.
+        /// Creates the shop; with a `timeout`, its archive acts as a directory that the operator has configured.
         init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, timeout: Duration? = nil) throws {
             var limits = DatabaseLimits()
             limits.indexSegmentRows = 256
@@ -95,7 +95,7 @@ struct VolumeTests {
             try send(.sell(Sell(lines: Self.lines(quantity), sale: SaleID(unchecked: name))))
         }
 
-        /// Something is sold on each of them.
+        /// Advances by `days` with one sale per day, and then archives old rows if `keeping` is true.
         mutating func pass(days: Int, keeping: Bool = true) throws {
             for _ in 0..<days {
                 day += 1
@@ -113,7 +113,8 @@ struct VolumeTests {
     }
 
     @Test
-    func `over ten years the database stays level, and totals, returns and the past stay right`()
+    func
+        `over ten years the database keeps its size, and totals, returns and history stay correct`()
         throws
     {
         var shop = try Shop(keeping: 60)
@@ -122,7 +123,7 @@ struct VolumeTests {
         var left: [(sale: String, units: Quantity)] = []
         var closings: [(day: UInt32, onHand: Quantity)] = []
         var pages: [Int64] = []
-        // It opens every tenth day.
+        // The shop trades on every tenth day.
         for opening in 1...365 {
             shop.day += 10
             for number in 0..<24 {
@@ -130,7 +131,7 @@ struct VolumeTests {
                 #expect(try shop.sell(left[left.count - 1].sale, left[left.count - 1].units) == nil)
                 onHand -= left[left.count - 1].units
             }
-            // Early sales come back again and again, until nothing is left of them.
+            // The earliest sales are returned repeatedly, until they have no units left to return.
             for index in [
                 Int.random(in: left.indices, using: &random),
                 Int.random(in: 0..<24, using: &random),
@@ -165,7 +166,7 @@ struct VolumeTests {
         print(
             "pages of the database after 2, 4, 6, 8 and 10 years: \(pages); \(report.rowsLive) of \(shop.twin.memory.journal.count) rows are in it"
         )
-        // What grows is the list of volumes, by some thirty bytes each.
+        // Only the list of volumes grows, by about 30 bytes per volume.
         #expect(pages[4] * 100 <= pages[0] * 115)
         #expect(report.rowsLive < 7 * 30)
         let moved = try shop.reader.wholeHistory(
@@ -174,7 +175,9 @@ struct VolumeTests {
         #expect(moved.flatMap(\.movements).reduce(0) { $0 + $1.onHand } == onHand)
     }
 
-    @Test func `invariant 7: returns that bring the same copy give back no more than was sold`()
+    @Test
+    func
+        `invariant 7: returns with the same snapshot of a retired sale can't exceed the units sold`()
         throws
     {
         var shop = try Shop()
@@ -184,14 +187,15 @@ struct VolumeTests {
         #expect(
             try returns.prefix(3).map { try shop.apply($0) } == [nil, nil, .exceedsSoldQuantity]
         )
-        // One that was on its way while the sale retired again has a copy from before the others.
+        // The last return's snapshot predates the other returns, so it is ignored once the sale has retired again.
         try shop.pass(days: 10)
         #expect(try shop.apply(returns[3]) == .saleNotFound)
         #expect(try shop.send(Shop.back("old")) == .exceedsSoldQuantity)
     }
 
     @Test(arguments: [1, 400] as [UInt32])
-    func `a sale that retires while its return is on its way is still found`(rest: UInt32) throws {
+    func `a return succeeds if its sale retires while the request is in flight`(rest: UInt32) throws
+    {
         var shop = try Shop()
         try shop.sell("old", 1)
         try shop.pass(days: 8)
@@ -202,7 +206,11 @@ struct VolumeTests {
         #expect(try shop.apply(back) == nil)
     }
 
-    @Test func `the horizon moves at midnight and never back, and a retired name is free`() throws {
+    @Test
+    func
+        `the horizon advances at midnight and never goes back, and a retired sale's id can be reused`()
+        throws
+    {
         var shop = try Shop(keeping: 30)
         try shop.sell("old", 1)
         try shop.pass(days: 20)
@@ -220,7 +228,10 @@ struct VolumeTests {
         #expect(try shop.reader.verify().violations.map(\.description) == [])
     }
 
-    @Test func `nothing is looked for behind a volume that is missing`() throws {
+    @Test
+    func `the search for a retired sale fails at a missing volume instead of using older rows`()
+        throws
+    {
         var shop = try Shop()
         try shop.sell("old", 1)
         try shop.pass(days: 2)
@@ -233,7 +244,8 @@ struct VolumeTests {
         #expect(try shop.reader.sold("day-4") != nil)
     }
 
-    @Test func `whichever byte of a volume is flipped or cut off, it is put aside`() throws {
+    @Test func `a volume with any flipped bit or truncation fails its check and is renamed`() throws
+    {
         var shop = try Shop()
         try shop.pass(days: 10)
         let volume = try #require(try shop.reader.rows.volumes?.all().first?.volume)
@@ -251,7 +263,7 @@ struct VolumeTests {
                 #expect(!FileManager.default.fileExists(atPath: url.path))
             }
         }
-        // Nor does another volume pass under its name.
+        // A different, intact volume under this file name fails the check too.
         try Data(contentsOf: URL(filePath: shop.volumes[0])).write(to: url)
         #expect(throws: DatabaseError.self) {
             try VolumeFile(volume, at: url.path, by: VolumeIO()).check()
@@ -266,7 +278,7 @@ struct VolumeTests {
             "are missing"
         ),
     ])
-    func `verify holds the journal against what the cut has left`(
+    func `verification checks the journal against the opening balances of the archived rows`(
         damage: String,
         words: String
     ) throws {
@@ -276,7 +288,10 @@ struct VolumeTests {
         #expect(try shop.reader.verify().violations.contains { $0.detail.contains(words) })
     }
 
-    @Test func `changes from before the cut are refused, and those behind it are told`() throws {
+    @Test
+    func `the change feed refuses positions before the archived rows end, and serves later ones`()
+        throws
+    {
         var shop = try Shop()
         try shop.pass(days: 12)
         let cut = try shop.reader.rows.cut()
@@ -289,7 +304,7 @@ struct VolumeTests {
     }
 
     @Test(arguments: [0, 3] as [UInt32], [nil, Duration.seconds(60)])
-    func `the manager seals, cuts, and drops what is older than it is told`(
+    func `the volume manager archives old rows and drops volumes past their retention period`(
         days: UInt32,
         timeout: Duration?
     ) async throws {
@@ -321,7 +336,9 @@ struct VolumeTests {
         #expect(kept.levels.levels.map(\.level.onHand) == [1_000_000 - 11])
     }
 
-    @Test func `the manager fetches what is missing from a node that has it sound`() async throws {
+    @Test func `the volume manager fetches missing volumes from a node that has intact copies`()
+        async throws
+    {
         var (shop, other) = (try Shop(), try Shop())
         try shop.pass(days: 14)
         try other.pass(days: 14)
@@ -352,7 +369,7 @@ struct VolumeTests {
         #expect(try shop.reader.retentionReport().report.rowsLive == 9)
     }
 
-    /// Whoever opens a pipe waits for its other end, as for a share whose server is gone.
+    /// Opening a FIFO blocks until its other end is opened, which simulates a network share that hangs.
     @Test(arguments: [\.droppedMarker, \.draft] as [any KeyPath<VolumeArchive, String> & Sendable])
     func
         `an archive that hangs blocks no reader, and the manager reports it and recovers`(
@@ -409,6 +426,6 @@ struct VolumeTests {
             manager.stop()
             writer.stop()
         }
-        try await eventually("the keeper has done its work") { try isDone() }
+        try await eventually("the volume manager has finished") { try isDone() }
     }
 }
