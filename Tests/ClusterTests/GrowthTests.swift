@@ -117,7 +117,7 @@ extension ClusterTests {
                     #expect(answer.leader == leader.name)
                     try await journal.noteFirstAnswer(after: end, "a transfer given up")
                     print(
-                        "transfer to a node that stands still: given up in \(end - start), longest "
+                        "transfer to a paused node: given up in \(end - start), longest "
                             + "pause of writes \(journal.longestPause(from: start, to: .now))"
                     )
                     #expect(try await cluster.status(leader).term == term)

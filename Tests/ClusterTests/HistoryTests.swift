@@ -50,7 +50,7 @@ extension ClusterTests {
                         try await journal.waitForAnswers(50)
                         let leader = try await cluster.leader()
                         try cluster.pause(leader)
-                        try await journal.noteFirstAnswer(after: .now, "leader asleep, \(round)")
+                        try await journal.noteFirstAnswer(after: .now, "leader paused, \(round)")
                         try await journal.waitForAnswers(50)
                         // The old leader first handles the requests that arrived while it was paused.
                         try cluster.resume(leader)

@@ -57,15 +57,17 @@ extension ClusterTests {
                         let leader = try await cluster.leader()
                         let followers = cluster.nodes.filter { $0 != leader }
                         for follower in followers { try cluster.pause(follower) }
-                        try await eventually("the leader gives up its office", within: .seconds(30))
-                        {
+                        try await eventually("the leader steps down", within: .seconds(30)) {
                             try await !cluster.status(leader).hasLeaderID
                         }
                         // The leader's unread messages are in the followers' sockets, and are lost when those are
                         // killed.
                         for node in cluster.nodes { cluster.kill(node) }
                         for follower in followers { try cluster.start(follower) }
-                        try await journal.noteFirstAnswer(after: .now, "its followers go on alone")
+                        try await journal.noteFirstAnswer(
+                            after: .now,
+                            "the followers restart without the leader"
+                        )
                         try cluster.start(leader)
                         try await cluster.waitUntilCaughtUp(leader)
                     }
@@ -86,7 +88,10 @@ extension ClusterTests {
                     try await cluster.waitUntilCaughtUp(away)
                     // With the leader gone, every quorum needs the restarted follower.
                     cluster.kill(leader)
-                    try await journal.noteFirstAnswer(after: .now, "the quorum needs the returned")
+                    try await journal.noteFirstAnswer(
+                        after: .now,
+                        "the quorum needs the restarted follower"
+                    )
                     try await journal.waitForAnswers(50)
                     try cluster.start(leader)
                 }

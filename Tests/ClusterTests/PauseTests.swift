@@ -29,7 +29,7 @@ extension ClusterTests {
                     let old = try await cluster.leader()
                     let oldTerm = try await cluster.status(old).term
                     try cluster.pause(old)
-                    try await journal.noteFirstAnswer(after: .now, "the leader stands still")
+                    try await journal.noteFirstAnswer(after: .now, "the leader is paused")
                     try await journal.waitForAnswers(100)
                     try cluster.resume(old)
                     try await cluster.waitUntilCaughtUp(old)
@@ -53,11 +53,11 @@ extension ClusterTests {
                         process.send(SIGTERM)
                         try await journal.noteFirstAnswer(
                             after: reportedAt,
-                            "\(node.name) told to stop"
+                            "\(node.name) sent SIGTERM"
                         )
                         #expect(try await process.end() == .exited(0))
                         print(
-                            "\(node.name) ended \(ContinuousClock.now - reportedAt) after it was told"
+                            "\(node.name) ended \(ContinuousClock.now - reportedAt) after SIGTERM"
                         )
                         try cluster.start(node)
                         try await cluster.waitUntilCaughtUp(node)

@@ -156,6 +156,6 @@ extension Cluster {
         try await eventually("\(node.name)'s status says so too", within: .seconds(30)) {
             try await status(node).removed
         }
-        #expect(process.ending() == nil, "it serves what it has")
+        #expect(process.ending() == nil, "a removed node keeps running")
     }
 }

@@ -65,11 +65,11 @@ extension ClusterTests {
                 ([], "no limits", "none"),
                 (
                     ["--access", "roles"],
-                    "20 holds an address, 50 % of an item, 10000 holds in all", "none"
+                    "20 holds per address, 50 % of an item, 10000 holds in total", "none"
                 ),
                 (
                     ["--access", "roles", "--visitor-holds", "none", "--visitor-holds-all", "7"],
-                    "50 % of an item, 7 holds in all", "none"
+                    "50 % of an item, 7 holds in total", "none"
                 ),
                 (
                     ["--visitor-share", "30", "--trusted-proxies", "10.0.0.0/8,::1"],

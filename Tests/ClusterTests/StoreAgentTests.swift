@@ -25,7 +25,7 @@ extension ClusterTests {
                 do {
                     try await furnish(client)
                     try await agent.start()
-                    try await agent.wait("the agent has rights") {
+                    try await agent.wait("the agent has an allotment") {
                         $0.state == "CONNECTED" && $0.unitsAllotted > 0
                     }
                     result = .success(try await body(cluster, agent, client))
@@ -122,7 +122,7 @@ extension ClusterTests {
 
                 // When the cluster is back, every sale reaches every node exactly once.
                 for node in cluster.nodes { try cluster.start(node) }
-                let status = try await agent.wait("everything is told") {
+                let status = try await agent.wait("the outbox is empty") {
                     $0.state == "CONNECTED" && $0.outboxDepth == 0
                 }
                 let left = Self.stock - 3 - open
@@ -187,7 +187,8 @@ extension ClusterTests {
                     #expect(salvaged.ending == .exited(0), "\(salvaged.output)")
                     #expect(salvaged.output.contains("\"told\":\(unreported)"))
                 }
-                let report = try await eventually("it is put aside", within: .seconds(30)) {
+                let report = try await eventually("the facts are quarantined", within: .seconds(30))
+                {
                     let rows = try await client.stores(at: location).value.rows
                     return rows.first { $0.quarantined >= unreported }
                 }

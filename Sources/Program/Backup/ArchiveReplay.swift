@@ -97,7 +97,10 @@ package struct ArchiveReplay {
             }
         }
         throw CommandFailure(
-            "\(problem); add what another node has archived, or go without the rest: --to-position \(next.previous)"
+            """
+            \(problem); add another node's archive files, or restore without the later entries: --to-position \
+            \(next.previous)
+            """
         )
     }
 

@@ -90,19 +90,20 @@ package final class ArchiveService: Service {
                 "estoque_archive_position",
                 .gauge,
                 Double(progress.through.rawValue),
-                help: "The last entry that this node has archived."
+                help: "The position of the last entry that this node has archived."
             ),
             NodeMetrics.Sample(
                 "estoque_archive_lag_seconds",
                 .gauge,
                 -progress.completeAt.timeIntervalSinceNow,
-                help: "Since the archive last had everything that this node had applied."
+                help: "The time since the archive last had every entry that this node had applied."
             ),
             NodeMetrics.Sample(
                 "estoque_archive_gaps_total",
                 .counter,
                 Double(progress.gaps),
-                help: "Times that entries had left the log before they were archived."
+                help:
+                    "The number of times that entries were removed from the log before they were archived."
             ),
         ]
     }
@@ -146,7 +147,7 @@ package final class ArchiveService: Service {
             if through > 0, segment.range.lowerBound > through.next {
                 progress.withLock { $0.gaps += 1 }
                 logger.error(
-                    "entries have left the log before this node archived them: take a new backup",
+                    "entries were removed from the log before this node archived them: take a new backup",
                     metadata: ["after": "\(through)", "before": "\(segment.range.lowerBound)"]
                 )
             }
@@ -165,7 +166,9 @@ package final class ArchiveService: Service {
                 FileManager.default.isWritableFile(atPath: directory)
             }
             guard isWritable else {
-                throw CommandFailure("\(directory) isn't there, or this user may not write into it")
+                throw CommandFailure(
+                    "\(directory) doesn't exist, or this user has no permission to write to it"
+                )
             }
             try await write(bytes, to: "\(directory)/\(name)", in: directory)
         case .command(let command):
@@ -217,6 +220,6 @@ package final class ArchiveService: Service {
         }
         guard let code = child.exitCode, code != 0 else { return }
         let commandOutput = (try? String(contentsOfFile: output, encoding: .utf8)) ?? ""
-        throw CommandFailure("--archive-command ended with \(code): \(commandOutput.suffix(300))")
+        throw CommandFailure("--archive-command exited with \(code): \(commandOutput.suffix(300))")
     }
 }

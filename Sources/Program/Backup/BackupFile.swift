@@ -52,7 +52,7 @@ package final class BackupFile {
     private static func label(_ bytes: ArraySlice<UInt8>) throws(CommandFailure) -> BackupLabel {
         let (headerBytes, hasCommentAndChecksum): (Int, UInt8) = (10, 0x12)
         guard bytes.count > headerBytes, bytes.starts(with: [0x1F, 0x8B, 8, hasCommentAndChecksum])
-        else { throw CommandFailure("this is no backup of Estoque") }
+        else { throw CommandFailure("this file is not an Estoque backup") }
         let text = bytes.dropFirst(headerBytes).prefix { $0 != 0 }
         return try BackupLabel(String(decoding: text, as: UTF8.self))
     }
@@ -68,7 +68,7 @@ package final class BackupFile {
                 permissions: [.ownerReadWrite, .groupRead]
             )
         } catch {
-            throw CommandFailure("\(path) can't be made: \(error)")
+            throw CommandFailure("could not create \(path): \(error)")
         }
         try output.closeAfter {
             try unpack(to: output)
@@ -79,7 +79,7 @@ package final class BackupFile {
     }
 
     private func unpack(to output: FileDescriptor) throws {
-        let damaged = CommandFailure("the backup is damaged, or not whole")
+        let damaged = CommandFailure("the backup is damaged or incomplete")
         let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
         stream.initialize(to: z_stream())
         defer {
@@ -89,7 +89,7 @@ package final class BackupFile {
         let gzip: Int32 = 15 + 16
         let size = Int32(MemoryLayout<z_stream>.size)
         guard inflateInit2_(stream, gzip, ZLIB_VERSION, size) == Z_OK else {
-            throw CommandFailure("there is no memory to unpack the backup")
+            throw CommandFailure("not enough memory to unpack the backup")
         }
         var outputBuffer = [UInt8](repeating: 0, count: 4 * Self.chunkBytes)
         var byteCount: UInt64 = 0

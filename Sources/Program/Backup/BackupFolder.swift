@@ -61,10 +61,10 @@ package struct BackupFolder {
         let file = path(of: "\(Self.stamp(now))-\(label.position)-\(label.cluster).backup")
         try PosixFileSystem().rename(draft, to: file)
         let metrics = """
-            # HELP estoque_backup_timestamp_seconds When the last backup was proven, in seconds since 1970.
+            # HELP estoque_backup_timestamp_seconds When the last backup was verified, in seconds since 1970.
             # TYPE estoque_backup_timestamp_seconds gauge
             estoque_backup_timestamp_seconds \(now.microseconds / 1_000_000)
-            # HELP estoque_backup_position Everything up to this position is in it.
+            # HELP estoque_backup_position The last position that the last backup contains.
             # TYPE estoque_backup_position gauge
             estoque_backup_position \(label.position)
             # HELP estoque_backup_volumes_missing Volumes that the last backup needs, and that no node could supply.

@@ -31,7 +31,7 @@ package struct BackupLabel: Equatable, Sendable {
     package var hadTLS = false
 
     package static let unconfirmedNote =
-        "Not confirmed by a majority: this is what one node knew, and the others may have acknowledged more."
+        "Not confirmed by a majority: this is one node's data, and the other nodes may have acknowledged later writes."
 
     /// The version of the backup format.
     ///
@@ -57,10 +57,12 @@ package struct BackupLabel: Equatable, Sendable {
     init(_ text: String) throws(CommandFailure) {
         let words = text.split(separator: " ")
         guard words.count > 2, words[0] == Self.name else {
-            throw CommandFailure("this is no backup of Estoque")
+            throw CommandFailure("this file is not an Estoque backup")
         }
         guard words[1] == Self.version else {
-            throw CommandFailure("a later version of Estoque has written this backup: use that one")
+            throw CommandFailure(
+                "a later version of Estoque wrote this backup: use that version to read it"
+            )
         }
         var fields: [Substring: Substring] = [:]
         for word in words.dropFirst(2) {

@@ -40,7 +40,7 @@ final class BackupWriter {
                 ZLIB_VERSION,
                 Int32(MemoryLayout<z_stream>.size)
             ) == Z_OK, deflateSetHeader(stream, header) == Z_OK
-        else { throw CommandFailure("there is no memory to pack the backup") }
+        else { throw CommandFailure("not enough memory to compress the backup") }
     }
 
     deinit {
@@ -62,7 +62,7 @@ final class BackupWriter {
     func finish() throws {
         guard byteCount == label.byteCount, checksum == label.checksum else {
             throw CommandFailure(
-                "the backup came damaged, or not to its end; nothing was kept of it"
+                "the backup arrived damaged or incomplete, and was discarded"
             )
         }
         try pack([], Z_FINISH)

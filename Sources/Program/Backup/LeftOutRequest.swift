@@ -31,9 +31,9 @@ extension LeftOutRequest {
         guard let fields = try? JSONSerialization.jsonObject(with: line) as? [String: Any],
             let position = fields["position"] as? UInt64, let kind = fields["kind"] as? String,
             let request = fields["request"] as? [String: Any]
-        else { throw CommandFailure("it is no JSON object with position, kind and request") }
+        else { throw CommandFailure("it is not a JSON object with position, kind and request") }
         guard let method = CommandMethod.allCases.first(where: { $0.kind == kind }) else {
-            throw CommandFailure("'\(kind)' is no kind of request")
+            throw CommandFailure("'\(kind)' is not a known kind of request")
         }
         let json = try JSONSerialization.data(withJSONObject: request)
         self.position = position
@@ -91,7 +91,7 @@ extension LeftOutRequest {
             }
         } catch {
             Terminal.err(
-                "It is not known which of the requests after position \(rest.reached) had been refused."
+                "Could not determine which of the requests after position \(rest.reached) the old cluster refused."
             )
         }
         return refused

@@ -19,12 +19,12 @@ package struct RestoreTarget {
             try PosixFileSystem().createDirectory(path)
             if let name = try contents().first {
                 throw CommandFailure(
-                    "\(path) holds something (\(name)); a backup is restored into an empty directory"
+                    "\(path) is not empty (it contains \(name)); a backup must be restored into an empty directory"
                 )
             }
             try PosixFileSystem().replace(directory.restoring, in: path, with: [])
         } catch let error as FileSystemError {
-            throw CommandFailure("\(path) can't be made: \(error)")
+            throw CommandFailure("could not create \(path): \(error)")
         }
     }
 
@@ -59,7 +59,7 @@ package struct RestoreTarget {
             for file in [top] + below.map({ "\(top)/\($0)" })
             where lchown(file, owner.userID.rawValue, owner.groupID.rawValue) != 0 {
                 throw CommandFailure(
-                    "\(file) can't be given to the owner of \(path): \(String(cString: strerror(errno)))"
+                    "could not give \(file) to the owner of \(path): \(String(cString: strerror(errno)))"
                 )
             }
         }

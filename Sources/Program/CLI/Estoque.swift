@@ -12,17 +12,17 @@ package struct Estoque: AsyncParsableCommand {
         commandName: "estoque",
         abstract: "A strongly consistent stock ledger for retail networks.",
         discussion: """
-            Three to five nodes replicate every reservation and sale by Raft. Start with \
-            'estoque demo' to see it work, or with 'estoque node start --help' to run a node.
+            Three to five nodes replicate every reservation and sale with Raft. Run 'estoque demo' to see it work, or \
+            'estoque node start --help' to learn how to run a node.
 
-            demo, bench, simulate and replay are the laboratory's: they run estoque-lab, a program beside this one.
+            The commands demo, bench, simulate and replay run estoque-lab, a separate program that must be installed \
+            beside this one.
 
-            Exit codes: 0 done, 1 refused or failed, 2 wrong use, 69 unavailable, 70 a node has halted \
-            and is not to be started again before somebody has looked. With --output json a command that \
-            fails prints an object with the outcome, the reason and the message, too. Wrong use includes bad \
-            settings, and prints no object.
+            Exit codes: 0 done, 1 refused or failed, 2 invalid usage or settings, 69 unavailable, 70 the node has \
+            halted and must not be restarted until somebody has investigated. With --output json, a command that \
+            fails also prints an object with the outcome, the reason and the message, except for exit code 2.
 
-            Completions: estoque --generate-completion-script bash (or zsh, fish).
+            Shell completions: estoque --generate-completion-script bash (or zsh, fish).
             """,
         version:
             "estoque \(ProgramVersion.text), with SQLite \(Connection.libraryVersion)",
@@ -91,8 +91,10 @@ extension Estoque {
     static func exitIfOutputFailed() {
         guard case .failed(let code) = Terminal.outputState else { return }
         Terminal.err(
-            "estoque: standard output can't be written: \(String(cString: strerror(code))). "
-                + "Any change that the command made remains in effect."
+            """
+            estoque: could not write to standard output: \(String(cString: strerror(code))). Any change that the \
+            command made remains in effect.
+            """
         )
         Foundation.exit(ExitStatus.failed.rawValue)
     }

@@ -47,7 +47,7 @@ package enum Arguments {
             throw ValidationError(
                 "'\(Printable.text(text))': the quantity must be "
                     + (isSigned
-                        ? "other than 0 and at most \(max) up or down" : "1 to \(max)")
+                        ? "between -\(max) and \(max), and not 0" : "1 to \(max)")
             )
         }
         return StockLine(
@@ -147,7 +147,7 @@ package enum Arguments {
         for part in text.split(separator: ",", omittingEmptySubsequences: false) {
             guard let node = NodeAddress(String(part)) else {
                 throw ValidationError(
-                    "'\(Printable.text(String(part)))' must be HOST:PORT, such as 127.0.0.1:7001"
+                    "'\(Printable.text(String(part)))' must be HOST:PORT, such as 127.0.0.1:7011"
                 )
             }
             if !nodes.contains(node) { nodes.append(node) }

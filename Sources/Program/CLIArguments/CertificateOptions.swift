@@ -10,8 +10,8 @@ package struct CertificateOptions: ParsableArguments {
     @Option(
         name: .customLong("certificates"),
         help: ArgumentHelp(
-            "A folder with authority.pem, for clusters with TLS; and certificate.pem with key.pem.",
-            discussion: "Default: $ESTOQUE_CERTIFICATES, or plain text.",
+            "For a cluster with TLS: a folder with authority.pem and, to identify you, certificate.pem and key.pem.",
+            discussion: "Default: $ESTOQUE_CERTIFICATES, or no TLS.",
             valueName: "folder"
         )
     )

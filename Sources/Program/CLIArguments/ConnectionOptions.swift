@@ -12,9 +12,12 @@ package struct ConnectionOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "A node's gRPC address; several with commas between, then the next is asked when one fails.",
+            "A node's gRPC address. With several, separated by commas, the next is tried when one fails.",
             discussion:
-                "Default: $ESTOQUE_NODE, or 127.0.0.1:7011 as cluster/local has it, or 127.0.0.1:7001.",
+                """
+                Default: $ESTOQUE_NODE, or else 127.0.0.1:7011 (as in cluster/local) if it answers, or else \
+                127.0.0.1:7001.
+                """,
             valueName: "host:port"
         ),
         transform: NodeList.init
@@ -24,10 +27,12 @@ package struct ConnectionOptions: ParsableArguments {
     @Option(
         name: .customLong("timeout"),
         help: ArgumentHelp(
-            "How long to try, such as 500ms or 1m.",
+            "How long to keep trying, such as 500ms or 1m.",
             discussion:
-                "Default: 5s, and for as long as an answer is arriving; for imports 30s without any answer; "
-                + "for changes of the cluster 10m.",
+                """
+                Default: 5s, extended while an answer is arriving. For imports, 30s without any answer. For cluster \
+                changes, 10m.
+                """,
             valueName: "duration"
         ),
         transform: Arguments.positiveDuration
@@ -38,7 +43,7 @@ package struct ConnectionOptions: ParsableArguments {
 
     @OptionGroup package var token: TokenOptions
 
-    @Option(help: "table for people, json for programs.")
+    @Option(help: "The output format: table for people, json for programs.")
     package var output: OutputFormat = .table
 
     package init() {}

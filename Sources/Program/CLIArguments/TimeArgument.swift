@@ -59,7 +59,7 @@ package struct TimeArgument: Equatable, Sendable {
         }
         note =
             offset == nil
-            ? "\(text) is \(time.text), by this machine's time zone (\(zone.identifier))."
+            ? "\(text) was read as \(time.text), using this machine's time zone (\(zone.identifier))."
                 + repeated.joined() : nil
     }
 

@@ -12,7 +12,7 @@ package struct TokenOptions: ParsableArguments {
     @Option(
         name: .customLong("token-file"),
         help: ArgumentHelp(
-            "A file with the token by which the cluster knows you.",
+            "A file with your access token.",
             discussion: "Default: the token in $ESTOQUE_TOKEN, or none.",
             valueName: "file"
         )
@@ -40,7 +40,7 @@ package struct TokenOptions: ParsableArguments {
 
     package static func token(_ text: String, _ source: String) throws -> BearerToken {
         guard let token = BearerToken(text.trimmingCharacters(in: .whitespacesAndNewlines)) else {
-            throw ValidationError("\(source) must have one token, 16 to 256 characters long")
+            throw ValidationError("\(source) must contain one token of 16 to 256 characters")
         }
         return token
     }

@@ -17,7 +17,7 @@ extension CommandFailure {
         var text = "unavailable: \(error.reason): \(error.explanation)"
         if error.isOutcomeUnknown, let id = error.requestID {
             text +=
-                "; nobody knows whether it was done: ask again with --request-id \(id) to learn it"
+                "; the outcome is unknown: to find out safely, repeat the command with --request-id \(id)"
         }
         self.init(text, isUnavailable: true, json: error.json)
     }

@@ -13,11 +13,11 @@ package struct Price: Equatable, Sendable {
         /// An English phrase that follows the offending text in an error message.
         package var description: String {
             switch self {
-            case .notANumber: "is no decimal number such as 2.50"
+            case .notANumber: "is not a decimal number such as 2.50"
             case .tooManyDecimals(let currency, let decimals):
-                "has more decimals than \(currency) has (\(decimals))"
+                "has more decimals than \(currency) allows (\(decimals))"
             case .tooLarge: "is too large"
-            case .notACurrency: "is no currency: three capital letters such as EUR"
+            case .notACurrency: "is not a currency code: use three capital letters, such as EUR"
             }
         }
     }

@@ -21,8 +21,7 @@ extension Report {
             ]
         } else if answer.replayed {
             notes = [
-                "This request had been applied before, at position \(answer.position.rawValue); "
-                    + "this is the answer it got then."
+                "This request was already applied at position \(answer.position.rawValue). This is its original answer."
             ]
         }
         if case .done = answer.outcome, notes.isEmpty {
@@ -30,8 +29,10 @@ extension Report {
         }
         if case .counted(_, let outdated) = answer.outcome, !outdated.isEmpty {
             notes.append(
-                "\(outdated.count) lines were counted against a level that has changed since "
-                    + "(COUNT_OUTDATED): count them again."
+                """
+                \(outdated.count) lines were not applied, because their stock changed after counting began \
+                (COUNT_OUTDATED). Count them again.
+                """
             )
         }
     }

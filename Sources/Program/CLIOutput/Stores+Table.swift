@@ -112,12 +112,12 @@ extension Conflict {
     fileprivate var more: String {
         if isAboutCount {
             return
-                "stock moved around a count: count again, or --apply these units if it moved before"
+                "stock moved during a count: count again, or --apply these units if they moved before it"
         }
         if let mismatch { return mismatch.word }
         if kind == .edit {
             let price = wanted.map { Price(amount: $0.amount, currency: $0.currency).text }
-            return "wants \(price ?? "no price of its own")"
+            return "the store asked for \(price ?? "no price of its own")"
         }
         guard !promises.isEmpty else { return "" }
         return "at risk: " + promises.map(\.text).joined(separator: " ")

@@ -66,7 +66,7 @@ package struct Table {
     package mutating func add(_ cells: Cell...) { add(row: cells) }
 
     package mutating func add(row cells: [Cell]) {
-        precondition(cells.count == columns.count, "a row has a cell for each column")
+        precondition(cells.count == columns.count, "a row must have one cell for each column")
         rows.append(cells)
     }
 

@@ -42,7 +42,7 @@ package final class ChildProcess: Sendable {
     ) throws -> ChildProcess {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else {
-            throw CommandFailure("no pipe: \(String(cString: strerror(errno)))")
+            throw CommandFailure("could not create a pipe: \(String(cString: strerror(errno)))")
         }
         markOpenFilesCloseOnExec()
         var spawn = SpawnSettings(input: ends[0], output: output, errors: errors)

@@ -20,8 +20,10 @@ package enum SiblingProgram {
         else { return }
         guard let program = path(of: "estoque-lab") else {
             throw CommandFailure(
-                "\(noun) needs estoque-lab, which is neither beside this program nor in PATH: install that "
-                    + "package, or build it as this one was built, with --product estoque-lab"
+                """
+                \(noun) needs estoque-lab, which is neither beside this program nor in PATH: install the package \
+                estoque-lab, or build it the same way as this program, with --product estoque-lab
+                """
             )
         }
         estoque_become(program, ([program] + arguments).map { strdup($0) } + [nil])

@@ -26,7 +26,7 @@ package struct WorkDirectory: Sendable {
             var template = Array(parent.appendingPathComponent("estoque-XXXXXX").path.utf8CString)
             guard let made = mkdtemp(&template) else {
                 throw CommandFailure(
-                    "no temporary directory: \(String(cString: strerror(errno)))"
+                    "could not create a temporary directory: \(String(cString: strerror(errno)))"
                 )
             }
             path = String(cString: made)

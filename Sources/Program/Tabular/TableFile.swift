@@ -32,7 +32,9 @@ package struct TableFile: Sendable {
             return
         }
         guard sheet == nil else {
-            throw ByteSourceError(description: "\(path) is no workbook, and has no sheets")
+            throw ByteSourceError(
+                description: "\(path) is not a workbook, so --sheet can't be used"
+            )
         }
         bytes = size
         input = TextInput { [spool] () throws(ByteSourceError) -> OwnedFile in

@@ -149,7 +149,7 @@ struct Audit {
         let first = try await cluster.digest(nodes[0])
         for node in nodes {
             let digest = try await cluster.digest(node, at: first.position)
-            #expect(digest == first, "\(node.name) holds something else")
+            #expect(digest == first, "\(node.name) has a different digest")
         }
     }
 

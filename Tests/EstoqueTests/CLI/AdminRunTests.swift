@@ -107,7 +107,8 @@ import Testing
         let failure = result.failure
         #expect(failure?.isUnavailable == false)
         #expect(
-            failure?.description.hasPrefix("given up: n4 stays a learner: it was silent") == true
+            failure?.description.hasPrefix("gave up: n4 stays a learner: it did not respond")
+                == true
         )
         #expect(failure?.description.contains("n4:1 (connection: unreachable)") == true)
         #expect(failure?.description.contains("estoque cluster promote n4") == true)
@@ -207,12 +208,15 @@ import Testing
         }
         let result = await FakeAdmin([before, nil], nodes: [alone]).run(.change(.remove("n1")))
         #expect(result.outcome == .done)
-        #expect(result.json.rendered.contains(#""voters":null"#), "it knows what was")
+        #expect(
+            result.json.rendered.contains(#""voters":null"#),
+            "a removed node's member list is outdated"
+        )
         // A removed node can't report on other members.
         let other = await FakeAdmin([before, nil], nodes: [alone])
             .run(.change(.remove("n2")), limit: .milliseconds(300))
         #expect(other.outcome == .timedOut)
-        #expect(other.message.contains("n1 can't tell"))
+        #expect(other.message.contains("n1 was removed, and can't see the progress"))
     }
 
     @Test func `a refused membership change is reported with its reason`() async throws {
@@ -301,7 +305,7 @@ import Testing
         let result = await admin.run(.transfer(to: target))
         #expect(admin.transfers == [target])
         #expect(result.outcome == .done)
-        #expect(result.message == "n2 leads.")
+        #expect(result.message == "n2 is the leader.")
         #expect(result.warnings.isEmpty)
     }
 
@@ -309,7 +313,7 @@ import Testing
         let moving = before.changed { $0.transferTarget = "n2" }
         let result = await FakeAdmin([before, moving, before]).run(.transfer(to: "n2"))
         #expect(result.outcome == .givenUp)
-        #expect(result.failure?.description.contains("n1 leads, and takes writes") == true)
+        #expect(result.failure?.description.contains("n1 is the leader and accepts writes") == true)
         #expect(result.failure?.isUnavailable == false)
     }
 

@@ -32,10 +32,10 @@ import Testing
         progress.end()
         #expect(
             output.lines == [
-                "begun at position 10", "n4 catches up, round 1, at 100 of 9000",
-                "n4 catches up, round 2, at 300 of 9000",
-                "n4 catches up, round 2, at 300 of 9000; it isn't reached at h:4: closed",
-                "the old voters (n1) and the new ones (n1, n4) decide together",
+                "started at position 10", "n4 is catching up, round 1, at 100 of 9000",
+                "n4 is catching up, round 2, at 300 of 9000",
+                "n4 is catching up, round 2, at 300 of 9000; it is unreachable at h:4: closed",
+                "in joint consensus between the old voters (n1) and the new ones (n1, n4)",
             ]
         )
     }
@@ -50,9 +50,9 @@ import Testing
         progress.end()
         #expect(
             output.lines == [
-                "n4 catches up, round 1, at 1000 of 9000  0:01",
-                "n4 catches up, round 1, at 3000 of 9000  2000 entries/s  0:02",
-                "n4 catches up, round 1, at 5000 of 9000  1:05", "",
+                "n4 is catching up, round 1, at 1000 of 9000  0:01",
+                "n4 is catching up, round 1, at 3000 of 9000  2000 entries/s  0:02",
+                "n4 is catching up, round 1, at 5000 of 9000  1:05", "",
             ]
         )
     }
@@ -81,11 +81,11 @@ import Testing
         progress.show(catchingUp(8_000), after: .seconds(11))
         #expect(
             output.lines == [
-                "n4 is brought a copy of the state  0:01",
-                "n4 is brought a copy of the state, 10 of 280 MB  0:02",
-                "n4 is brought a copy of the state, 40 of 280 MB  30 MB/s  0:03",
-                "n4 is brought a copy of the state, 40 of 280 MB  0:10",
-                "n4 catches up, round 1, at 8000 of 9000  0:11",
+                "n4 is receiving a snapshot  0:01",
+                "n4 is receiving a snapshot, 10 of 280 MB  0:02",
+                "n4 is receiving a snapshot, 40 of 280 MB  30 MB/s  0:03",
+                "n4 is receiving a snapshot, 40 of 280 MB  0:10",
+                "n4 is catching up, round 1, at 8000 of 9000  0:11",
             ]
         )
     }

@@ -70,7 +70,9 @@ import Testing
         let leader = NodeReport.leading(three, configuration: 7).changed { $0.ledger = "aa" }
         let other = following("n2", leader).changed { $0.ledger = ledger }
         let view = ClusterView(ClusterReports(queried: [queried(other, at: "n2")], leader: leader))
-        #expect(view.notes.contains { $0.hasPrefix("n2 at n2:1 holds another ledger") } == isNamed)
+        #expect(
+            view.notes.contains { $0.hasPrefix("n2 at n2:1 holds a different ledger") } == isNamed
+        )
         #expect(view.json.rendered.contains(#""ledgerID":"aa""#))
     }
 
@@ -82,7 +84,7 @@ import Testing
         let view = ClusterView(ClusterReports(leader))
         #expect(
             view.notes.contains {
-                $0.contains("old ones (n1, n2) and one of the new ones (n1, n4)")
+                $0.contains("old voters (n1, n2) and a majority of the new voters (n1, n4)")
             }
         )
         let table = view.table.rendered(colour: false)
@@ -108,8 +110,8 @@ import Testing
         let view = ClusterView(ClusterReports(leader))
         #expect(
             view.notes.dropFirst().prefix(2) == [
-                "n4 catches up, round 2, at 80 of 90; it isn't reached at n4:1: closed.",
-                "n2 is brought a copy of the state, 1 of 3 MB.",
+                "n4 is catching up, round 2, at 80 of 90; it is unreachable at n4:1: closed.",
+                "n2 is receiving a snapshot, 1 of 3 MB.",
             ]
         )
         #expect(view.table.rendered(colour: false).contains("n4    learner, joining"))
@@ -122,7 +124,7 @@ import Testing
 
     @Test(arguments: [
         (NodeReport.GivenUp.Reason.noProgress, "made no progress"),
-        (.tooSlow, "can't follow the load"), (.unknown, "log says why"),
+        (.tooSlow, "too slow for the current load"), (.unknown, "log messages say why"),
     ])
     func `cluster status explains an abandoned promotion for as long as the node is a learner`(
         reason: NodeReport.GivenUp.Reason,
@@ -134,12 +136,16 @@ import Testing
         )
         leader.givenUp = NodeReport.GivenUp(node: "n4", reason: reason, configuration: 9)
         let givenUpNotes = ClusterView(ClusterReports(leader)).notes.filter {
-            $0.hasPrefix("Given up: n4")
+            $0.hasPrefix("The leader gave up: n4")
         }
         #expect(givenUpNotes.count == 1)
         #expect(givenUpNotes.allSatisfy { $0.contains(words) && $0.contains("cluster promote n4") })
         leader.members[3].part = .voter
-        #expect(!ClusterView(ClusterReports(leader)).notes.contains { $0.contains("Given up") })
+        #expect(
+            !ClusterView(ClusterReports(leader)).notes.contains {
+                $0.contains("The leader gave up")
+            }
+        )
     }
 
     @Test
@@ -172,7 +178,9 @@ import Testing
                 "n9 at a:1 was removed from the cluster: stop it, and delete its data."
             )
         )
-        #expect(view.notes.contains { $0.hasPrefix("n4 at b:1, of cluster f5c1b947, waits to be") })
+        #expect(
+            view.notes.contains { $0.hasPrefix("n4 at b:1, of cluster f5c1b947, is waiting to be") }
+        )
         #expect(view.notes.contains("n1 at c:1 belongs to another cluster, 0000."))
     }
 
@@ -228,7 +236,7 @@ import Testing
         #expect(view.warnings.count == 4)
         #expect(view.warnings[0].hasPrefix("The clock of n1 is 3 days ahead of the others"))
         #expect(view.warnings[1].hasPrefix("The clock of n3 is 1 s behind the others"))
-        #expect(view.warnings[2].hasPrefix("No majority of clocks agrees"))
+        #expect(view.warnings[2].hasPrefix("No majority of the clocks agree"))
         #expect(
             view.warnings[3].contains("3 days ahead") && view.warnings[3].contains("in 30 days")
         )
@@ -259,10 +267,10 @@ import Testing
             leader: leader
         )
         let view = ClusterView(clusterReports, now: now)
-        #expect(view.notes.contains("Days left of the certificates: n1 13, n2 90, n3 -1."))
+        #expect(view.notes.contains("Days until the certificates expire: n1 13, n2 90, n3 -1."))
         let begins = [
-            "The certificates of n1 end in 13 days", "n2 speaks plain text at 10.0.0.2:7001",
-            "n2 lets everybody do everything at 10.0.0.2:7001, 10.0.0.2:7002",
+            "The certificates of n1 expire in 13 days", "n2 uses no TLS at 10.0.0.2:7001",
+            "n2 has no access control at 10.0.0.2:7001, 10.0.0.2:7002",
             "The certificates of n3 have expired",
         ]
         #expect(view.warnings.count == begins.count)

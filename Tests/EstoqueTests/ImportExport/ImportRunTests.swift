@@ -222,7 +222,7 @@ import Testing
         let text = Self.receipts + "A,s1,1,d\n"
         let (_, tried) = try await dryRun(text, as: StockRows.self, at: cluster)
         let report = try await runImport(text, as: StockRows.self, into: cluster)
-        #expect(report.message(of: 2) == "there is no item A; there is a")
+        #expect(report.message(of: 2) == "there is no item A; did you mean a?")
         #expect(tried.message(of: 2) == report.message(of: 2))
     }
 
@@ -249,7 +249,7 @@ import Testing
         ("sku,location\n", "one of the columns"),
         ("sku,location,receive,adjust,reason\n", "one of the columns"),
         ("sku,location,adjust\n", "reason is missing"),
-        ("sku,location,receive,reason\n", "is for corrections"),
+        ("sku,location,receive,reason\n", "only together with the column adjust"),
     ])
     func `a stock file with wrong columns is refused as a whole`(
         text: String,
@@ -342,7 +342,7 @@ import Testing
 
     @Test(arguments: [
         ("sku,location,counted\n", "book is missing"),
-        ("sku,location,receive,book\n", "for stock-takes"),
+        ("sku,location,receive,book\n", "only together with the column counted"),
     ])
     func `the column book is required in a count file, and refused in other stock files`(
         text: String,
@@ -408,7 +408,7 @@ import Testing
         }
         #expect(failure(read: 2, accept: true) == nil)
         #expect(failure(read: 2, accept: false)?.description.contains("1 line was refused") == true)
-        #expect(failure(read: 3, accept: true)?.description.contains("don't balance") == true)
+        #expect(failure(read: 3, accept: true)?.description.contains("totals don't match") == true)
         tally.count(.unanswered("NO_QUORUM"))
         #expect(failure(read: 9, accept: true)?.isUnavailable == true)
     }

@@ -41,8 +41,8 @@ import Testing
     @Test(arguments: [
         ("", "is damaged"), ("{\"version\":1,\"grants\":[", "is damaged"),
         ("{\"version\":1}", "is damaged"),
-        ("{\"version\":2,\"people\":{}}", "has version 2, and only 1 is known here"),
-        ("{\"version\":1,\"location\":\"lagos\",\"grants\":[]}", "is of another store, lagos"),
+        ("{\"version\":2,\"people\":{}}", "has version 2, but this program reads only version 1"),
+        ("{\"version\":1,\"location\":\"lagos\",\"grants\":[]}", "belongs to another store, lagos"),
         (
             "{\"version\":1,\"location\":\"faro\",\"grants\":["
                 + "{\"name\":\"ana\",\"role\":\"king\",\"tokens\":[]}]}",

@@ -22,7 +22,8 @@ import Testing
     }
 
     @Test(arguments: [
-        (-14.5, nil), (-13.5, "end in 13 days"), (-1.5, "end in a day"), (-0.5, "end within a day"),
+        (-14.5, nil), (-13.5, "expire in 13 days"), (-1.5, "expire in a day"),
+        (-0.5, "expire within a day"),
         (0.5, "expired on"), (-400, "are not valid before"),
     ])
     func `certificate warnings begin 14 days before expiry, and cover invalid certificates`(

@@ -113,7 +113,7 @@ import Testing
             #expect(asked.count == 2)
             #expect(asked[0].contains("import stock ") && asked[0].contains("/file.csv --node"))
             #expect(asked[0].hasSuffix("--dry-run") && !asked[1].contains("--dry-run"))
-            await #expect(throws: ImportRefusal.busy("the file is imported already")) {
+            await #expect(throws: ImportRefusal.busy("the file has already been imported")) {
                 try await service.check(taken.id, [:], by: nil)
             }
             let list = await service.list(for: nil)

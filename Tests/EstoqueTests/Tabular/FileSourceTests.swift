@@ -69,7 +69,7 @@ import Testing
     ) async throws {
         try await withFile(packedBy: compression, cutBy: 2_000) { path in
             let error = #expect(throws: ByteSourceError.self) { _ = try records(path) }
-            #expect(error?.description.contains("damaged or cut off") == true)
+            #expect(error?.description.contains("damaged or truncated") == true)
         }
     }
 

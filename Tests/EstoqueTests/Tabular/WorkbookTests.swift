@@ -92,7 +92,7 @@ import Testing
             let cover = #expect(throws: FileError.self) {
                 try FileAnalysis<ItemRows>(of: try TableFile(path, sheet: "capa").input)
             }
-            #expect(cover?.description.contains("sheet Capa of 2, --sheet NAME") == true)
+            #expect(cover?.description.contains("sheet Capa of 2, use --sheet NAME") == true)
             let notes = try TableFile(path).input.notes
             #expect(notes.count == 2)
             let error = #expect(throws: ByteSourceError.self) {

@@ -3,10 +3,10 @@ import ArgumentParser
 struct BackupCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "backup",
-        abstract: "Take backups of the whole ledger, and prove them.",
+        abstract: "Create and verify backups of the whole ledger.",
         discussion: """
-            A backup is the ledger's database as of one position, packed by gzip: 'gunzip' makes a file of it that \
-            SQLite's own tools read. 'estoque restore' makes a new cluster of it.
+            A backup is the ledger's database at one position, compressed with gzip. After 'gunzip', SQLite's own \
+            tools can read it. 'estoque restore' creates a new cluster from a backup.
             """,
         subcommands: [BackupCreate.self, BackupVerify.self]
     )

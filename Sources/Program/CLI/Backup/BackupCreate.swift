@@ -16,13 +16,13 @@ import SystemPackage
 struct BackupCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
-        abstract: "Write a backup into a file, or as a new generation into a directory.",
+        abstract: "Write a backup to a file, or add a new one to a backup directory.",
         discussion: """
-            Any node can be asked, also a learner; it copies its database while it goes on working, and needs room \
-            for that copy on its disk. Everything that was acknowledged before is in the backup. The file appears, \
-            or replaces an old one, once it is whole.
+            Any node can supply the backup, even a learner. The node keeps serving while it copies its database, and \
+            needs free disk space for that copy. The backup contains every write that was acknowledged before it \
+            began. The file appears, or replaces an old one, only when it is complete.
 
-            In a directory the backup is verified and then gets a name of its own. The volumes of old journal rows \
+            In a directory, the backup is verified and then gets a unique name. Volumes (files of old journal rows) \
             that the directory lacks are copied into its folder 'volumes', and backup.prom reports the result to \
             Prometheus. A single file contains no volumes.
 
@@ -30,12 +30,15 @@ struct BackupCreate: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The file, or a directory; - is standard output.", completion: .file())
+    @Argument(help: "The file or directory to write to; - is standard output.", completion: .file())
     var file: String
 
     @Option(
         help: ArgumentHelp(
-            "Generations that stay in a directory; older ones go, with their archived entries (default: all).",
+            """
+            The number of backups to keep in a directory. Older ones are deleted, with their archived entries \
+            (default: keep all).
+            """,
             valueName: "number"
         )
     )
@@ -46,9 +49,9 @@ struct BackupCreate: AsyncParsableCommand {
 
     func validate() throws {
         guard let keep else { return }
-        guard keep > 0 else { throw ValidationError("--keep must be 1 at least") }
+        guard keep > 0 else { throw ValidationError("--keep must be at least 1") }
         guard BackupFolder(file) != nil else {
-            throw ValidationError("--keep is for a directory, and there is none at \(file)")
+            throw ValidationError("--keep needs a backup directory, but \(file) is not a directory")
         }
     }
 
@@ -84,8 +87,8 @@ struct BackupCreate: AsyncParsableCommand {
     private func writeSingleFile() async throws -> Outcome {
         let (label, volumes) = try await write(to: file)
         let warning = """
-            Warning: a single file contains no volumes, and this ledger has \(volumes), with its old history. Back up \
-            into a directory to include them.
+            Warning: a single file contains no volumes, and this ledger has \(volumes), which hold its old history. \
+            Back up into a directory to include them.
             """
         return Outcome(
             path: file,
@@ -104,7 +107,10 @@ struct BackupCreate: AsyncParsableCommand {
         let (report, sealed) = try BackupFile(draft).check()
         guard report.violationCount == 0, report.digest.description == label.digest else {
             throw CommandFailure(
-                "the books of \(label.node) are wrong; ask another node, and see: estoque backup verify \(draft)"
+                """
+                the backup from \(label.node) failed verification. Use another node with --node, and for details run: \
+                estoque backup verify \(draft)
+                """
             )
         }
         var volumeArchive = VolumeArchive(beside: draft)
@@ -122,7 +128,10 @@ struct BackupCreate: AsyncParsableCommand {
             foreign > 0
         {
             notes.append(
-                "Backups in \(file) that are no earlier states of this cluster's ledger, and that --keep leaves alone: \(foreign)."
+                """
+                Backups in \(file) that --keep did not delete, because they are not earlier states of this cluster's \
+                ledger: \(foreign).
+                """
             )
         }
         return Outcome(path: path, label: label, volumes: inventory.json, notes: notes)
@@ -151,7 +160,7 @@ struct BackupCreate: AsyncParsableCommand {
                         if isCopied { lacking.removeAll { $0 == volume } }
                     }
                 } catch let error as EstoqueError {
-                    Terminal.err("\(node) supplies no volumes: \(error)")
+                    Terminal.err("could not fetch volumes from \(node): \(error)")
                 }
             }
         }
@@ -203,7 +212,7 @@ struct BackupCreate: AsyncParsableCommand {
                 guard error.code == .unavailable, others > 0, receiver.hasBegun, output.restart()
                 else { throw error }
                 others -= 1
-                Terminal.err("The backup broke off, and begins anew at another node.")
+                Terminal.err("The backup was interrupted. Restarting it from another node.")
                 continue
             }
             let volumes = retention.map { Int($0.volumes) + Int($0.volumesMissing) } ?? 0

@@ -12,21 +12,21 @@ import ProcessSupport
 struct BackupVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Prove that a backup is whole, and that its books are right.",
+        abstract: "Check that a backup is undamaged and that its ledger is consistent.",
         discussion: """
-            It is unpacked into the directory for temporary files ($TMPDIR, or /tmp), held against its checksums, \
-            and looked through by SQLite; then every invariant of the ledger is checked, and its digest compared \
-            with the one that the node had given. The volumes in the folder 'volumes' beside the file are checked \
-            too, and those that are missing or damaged are named.
+            The backup is unpacked into the directory for temporary files ($TMPDIR, or /tmp). The command verifies \
+            its checksums, runs SQLite's integrity check, checks every invariant of the ledger, and compares the \
+            ledger's digest with the one that the node reported. It also checks the volumes in the folder 'volumes' \
+            beside the file, and lists those that are missing or damaged.
 
             Example: estoque backup verify ledger.backup
             """
     )
 
-    @Argument(help: "The file; - is standard input.", completion: .file())
+    @Argument(help: "The backup file; - is standard input.", completion: .file())
     var file: String
 
-    @Option(help: "table for people, json for programs.")
+    @Option(help: "The output format: table for people, json for programs.")
     var output: OutputFormat = .table
 
     func run() async throws {
@@ -47,20 +47,24 @@ struct BackupVerify: AsyncParsableCommand {
         ]
         if isSound {
             notes.append(
-                "The backup is whole and its books are right, up to position \(report.position)."
+                "The backup is undamaged and its ledger is consistent, up to position \(report.position)."
             )
         }
         notes += inventory.notes(
             in: volumes.volumeArchive.directory,
-            remedy: "A backup into a directory fetches them from the nodes."
+            remedy: "To fetch them from the nodes, back up into a directory."
         )
         if backup.label.isUnconfirmed { notes.append(BackupLabel.unconfirmedNote) }
         Report(json: backup.label.json + found + inventory.json, tables: [], notes: notes).print(
             as: output
         )
         guard isSame else {
-            throw CommandFailure("the backup's ledger is not the one that the node had")
+            throw CommandFailure(
+                "the backup's digest differs from the one that the node reported. Take a new backup"
+            )
         }
-        guard isSound else { throw CommandFailure("the backup's books are wrong, as named above") }
+        guard isSound else {
+            throw CommandFailure("the backup's ledger violates the invariants listed above")
+        }
     }
 }

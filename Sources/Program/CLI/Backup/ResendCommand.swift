@@ -12,21 +12,21 @@ import ProcessSupport
 struct ResendCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resend",
-        abstract: "Send requests again that a restore has left out.",
+        abstract: "Resend the requests that a restore left out.",
         discussion: """
             A restore to an earlier position or time lists the later requests in left-out.jsonl. This command sends \
-            the chosen ones to the restored cluster, in their order. Requests keep their ids, so running it twice \
-            books nothing twice.
+            the chosen requests to the restored cluster, in their original order. Requests keep their ids, so running \
+            the command twice applies nothing twice.
 
-            Requests that the old cluster had refused are skipped, and so are those of store agents, which send \
-            theirs again by themselves. The exit code is 1 if the cluster refuses a request now.
+            Requests that the old cluster refused are skipped. So are the requests of store agents, because agents \
+            resend theirs automatically. The exit code is 1 if the restored cluster refuses a request.
 
             Example: estoque resend /var/lib/estoque/left-out.jsonl --except 8121
             """
     )
 
     @Argument(
-        help: "left-out.jsonl, or some of its lines; - is standard input.",
+        help: "The file left-out.jsonl, or a file with some of its lines; - is standard input.",
         completion: .file()
     )
     var file: String
@@ -89,7 +89,7 @@ struct ResendCommand: AsyncParsableCommand {
     private func chosenRequests() throws -> [LeftOutRequest] {
         let input = file == "-" ? .standardInput : FileHandle(forReadingAtPath: file)
         guard let input, let bytes = try? input.readToEnd() ?? Data() else {
-            throw CommandFailure("\(file) doesn't exist, or this user may not read it")
+            throw CommandFailure("\(file) doesn't exist, or this user has no permission to read it")
         }
         var requests: [LeftOutRequest] = []
         let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)

@@ -14,15 +14,16 @@ import Threads
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
-        abstract: "Make the first node of a new cluster out of a backup.",
+        abstract: "Create the first node of a new cluster from a backup.",
         discussion: """
-            The new cluster has everything up to the backup's position, requests' ids and open reservations among it, \
-            and nothing that was written later. It has a new id, which its nodes are started with; further nodes \
-            join it as always ('estoque node start --join', 'estoque cluster add').
+            The new cluster has everything up to the backup's position, including request ids and open reservations, \
+            and nothing that was written later. It has a new cluster id, which you pass to its nodes when you start \
+            them. Add further nodes as usual, with 'estoque node start --join' and 'estoque cluster add'.
 
-            Of a directory the newest backup is taken, and the entries that nodes have archived there since: all of \
-            them, or those before somebody's mistake. What that leaves out is listed in left-out.jsonl in --data, \
-            for 'estoque resend'. Volumes are copied from the folder 'volumes' beside the backup.
+            Given a directory, the command restores the newest backup and then applies the log entries that nodes \
+            have archived there since. To stop before a mistake, use --to-position or --until. The requests that this \
+            leaves out are listed in left-out.jsonl in --data, for 'estoque resend'. Volumes are copied from the \
+            folder 'volumes' beside the backup.
 
             Example: estoque restore ledger.backup --data /var/lib/estoque --id n1 --peer-address 10.0.0.1:7001
             """
@@ -34,22 +35,22 @@ struct RestoreCommand: AsyncParsableCommand {
     )
     var file: String
 
-    @Option(help: "The node's data directory; it must be empty, or not be there.")
+    @Option(help: "The new node's data directory. It must be empty or not exist yet.")
     var data: String
 
     @Option(
         help: ArgumentHelp(
-            "Archived entries, where they aren't beside the backup's generations.",
+            "The directory of archived log entries, if they are not in the backup directory.",
             valueName: "directory"
         )
     )
     var archive: String?
 
-    @Option(help: ArgumentHelp("Nothing behind this position.", valueName: "position"))
+    @Option(help: ArgumentHelp("Restore up to and including this position.", valueName: "position"))
     var toPosition: UInt64?
 
     @Option(
-        help: ArgumentHelp("Nothing from this time on.", valueName: "time"),
+        help: ArgumentHelp("Restore only the writes before this time.", valueName: "time"),
         transform: TimeArgument.parsed
     )
     var until: TimeArgument?
@@ -73,16 +74,16 @@ struct RestoreCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard toPosition == nil || until == nil else {
-            throw ValidationError("either --to-position or --until, not both")
+            throw ValidationError("use either --to-position or --until, not both")
         }
         if let volumes, BackupFolder(volumes) == nil {
-            throw ValidationError("--volumes \(volumes) is no directory")
+            throw ValidationError("--volumes \(volumes) is not a directory")
         }
         guard archived == nil else { return }
-        if let archive { throw ValidationError("--archive \(archive) is no directory") }
+        if let archive { throw ValidationError("--archive \(archive) is not a directory") }
         guard case .end = goal else {
             throw ValidationError(
-                "--to-position and --until need archived entries: a directory, or --archive"
+                "--to-position and --until need archived entries: name a backup directory, or use --archive"
             )
         }
     }
@@ -101,7 +102,7 @@ struct RestoreCommand: AsyncParsableCommand {
             report.print(as: node.output)
         } catch {
             target.abandon()
-            throw error as? CommandFailure ?? CommandFailure("\(data) can't be made: \(error)")
+            throw error as? CommandFailure ?? CommandFailure("could not create \(data): \(error)")
         }
     }
 
@@ -135,8 +136,8 @@ struct RestoreCommand: AsyncParsableCommand {
 
         var notes = [
             """
-            Everything up to position \(restoredPosition) is in \(data). Its last write was at \(time); what was written later is \
-            lost, except what store agents send again. New positions begin after \(position).
+            Everything up to position \(restoredPosition) is in \(data). The last restored write was at \(time). \
+            Later writes are lost, except those that store agents resend. New positions begin after \(position).
             """
         ]
         if leftOut > 0 {
@@ -202,7 +203,7 @@ struct RestoreCommand: AsyncParsableCommand {
             throw CommandFailure(
                 """
                 \(file) has files of several clusters or ledgers: \(choices.sorted().joined(separator: "; ")). Name \
-                the backup that is meant, and the directory with --archive
+                the backup file that you want, and pass the directory with --archive
                 """
             )
         }
@@ -216,8 +217,11 @@ struct RestoreCommand: AsyncParsableCommand {
         guard let newest = fitting.max(by: { $0.position < $1.position }) else {
             throw CommandFailure(
                 all.isEmpty
-                    ? "\(file) has no generations of backups; name a backup, and the directory with --archive"
-                    : "the oldest backup in \(file) is later than that: \(all[0].name)"
+                    ? """
+                    \(file) has no backups that 'estoque backup create' added to it. Name a backup file, and pass \
+                    the directory with --archive
+                    """
+                    : "even the oldest backup in \(file) is later than --to-position or --until: \(all[0].name)"
             )
         }
         return folder.path(of: newest.name)
@@ -238,7 +242,9 @@ struct RestoreCommand: AsyncParsableCommand {
             case .before(let time): try database.verifyImmutable().ledger.logTime >= time
             }
         guard !isTooLate else {
-            throw CommandFailure("the backup is later than that already; take an older one")
+            throw CommandFailure(
+                "the backup is later than --to-position or --until. Use an older backup"
+            )
         }
         var replay = try ArchiveReplay(archived, after: label)
         try replay.apply(to: database, until: goal)

@@ -8,36 +8,36 @@ import LedgerClient
 struct ItemEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change what is named of an item, and leave the rest.",
+        abstract: "Change the given fields of an item, and keep the others.",
         discussion: """
-            Properties are replaced together. --archive ends its sale, once no stock is left \
-            (STOCK_REMAINS).
+            --attribute replaces all of the item's properties. --archive takes the item off sale, and is refused \
+            while stock is left (STOCK_REMAINS).
 
             Example: estoque item edit TEA-250 --price 2.40 --currency GBP --expected-version 3
             """
     )
 
-    @Argument(help: "The stock-keeping unit.")
+    @Argument(help: "The item's SKU (stock-keeping unit).")
     var sku: SKU
 
-    @Option(help: "What people call it.")
+    @Option(help: "The item's display name.")
     var title: String?
 
-    @Option(help: "A decimal number, such as 2.50; needs --currency.")
+    @Option(help: "The price as a decimal number, such as 2.50. Needs --currency.")
     var price: String?
 
-    @Option(help: "ISO 4217, such as GBP.")
+    @Option(help: "The ISO 4217 currency code, such as GBP.")
     var currency: String?
 
     @OptionGroup var details: ItemDetails
 
-    @Flag(help: "No longer sold.")
+    @Flag(help: "Take the item off sale.")
     var archive = false
 
-    @Flag(help: "Sold again.")
+    @Flag(help: "Put an archived item back on sale.")
     var restore = false
 
-    @Option(help: "Refuse unless this is its version.")
+    @Option(help: "Refuse the edit unless the item has this version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -52,12 +52,14 @@ struct ItemEdit: AsyncParsableCommand {
 
     func validate() throws {
         guard (price == nil) == (currency == nil) else {
-            throw ValidationError("--price and --currency come together")
+            throw ValidationError("--price and --currency must be given together")
         }
         guard !(archive && restore) else {
-            throw ValidationError("--archive or --restore, not both")
+            throw ValidationError("use either --archive or --restore, not both")
         }
-        guard !fields.isEmpty else { throw ValidationError("nothing to change is named") }
+        guard !fields.isEmpty else {
+            throw ValidationError("nothing to change: give at least one field, such as --title")
+        }
     }
 
     func run() async throws {
@@ -78,35 +80,37 @@ struct ItemEdit: AsyncParsableCommand {
 struct LocationEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change what is named of a location, and leave the rest.",
+        abstract: "Change the given fields of a location, and keep the others.",
         discussion: "Example: estoque location edit store-7 --state draining"
     )
 
-    @Argument(help: "Its identity.")
+    @Argument(help: "The location's id.")
     var id: LocationID
 
-    @Option(help: "What people call it.")
+    @Option(help: "The location's display name.")
     var name: String?
 
-    @Option(help: "store or warehouse.")
+    @Option(help: "The kind of location.")
     var kind: LocationWords.Kind?
 
-    @Option(help: "Lower is tried first.")
+    @Option(help: "Orders take stock from locations with a lower number first.")
     var priority: Int32?
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Whether the digital channel may sell its stock."
+        help: "Whether the digital channel may sell this location's stock."
     )
     var online: Bool?
 
-    @Option(help: "active, draining or closed.")
+    @Option(help: "The location's state. A draining location takes no new stock or holds.")
     var state: LocationWords.State?
 
-    @Option(help: "A line that changes stock by more needs --really; 0: no bound.")
+    @Option(
+        help: "A line that changes stock by more units than this needs --really; 0 means no limit."
+    )
     var quantityBound: Int32?
 
-    @Option(help: "Refuse unless this is its version.")
+    @Option(help: "Refuse the edit unless the location has this version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -123,7 +127,9 @@ struct LocationEdit: AsyncParsableCommand {
     }
 
     func validate() throws {
-        guard !fields.isEmpty else { throw ValidationError("nothing to change is named") }
+        guard !fields.isEmpty else {
+            throw ValidationError("nothing to change: give at least one field, such as --name")
+        }
     }
 
     func run() async throws {

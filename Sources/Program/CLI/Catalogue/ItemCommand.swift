@@ -8,7 +8,7 @@ import LedgerClient
 struct ItemCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "item",
-        abstract: "The catalogue: what can be sold.",
+        abstract: "Manage the catalogue of items.",
         subcommands: [ItemUpsert.self, ItemEdit.self, ItemGet.self, ItemList.self]
     )
 }
@@ -16,43 +16,45 @@ struct ItemCommand: AsyncParsableCommand {
 struct ItemUpsert: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upsert",
-        abstract: "Create an item, or replace what is in it.",
+        abstract: "Create an item, or replace all of its fields.",
         discussion: """
-            Everything that isn't given is emptied, but for barcodes and image, which `item edit` takes away. \
-            With --expected-version an item that somebody \
-            else has changed meanwhile is left alone and the edit refused (VERSION_MISMATCH); 0 \
-            means that there must be none yet.
+            Fields that you don't give are cleared, except barcodes and the image, which 'estoque item edit' can \
+            remove. With --expected-version, the edit is refused (VERSION_MISMATCH) if somebody else has changed the \
+            item in the meantime. Version 0 means that the item must not exist yet.
 
-            Example: estoque item upsert TEA-250 --title 'Green tea' --price 2.50 --currency GBP \
-            --attribute weight=250g
+            Example: estoque item upsert TEA-250 --title 'Green tea' --price 2.50 --currency GBP --attribute \
+            weight=250g
             """
     )
 
-    @Argument(help: "The stock-keeping unit; never changes.")
+    @Argument(help: "The item's SKU (stock-keeping unit), which never changes.")
     var sku: SKU
 
-    @Option(help: "What people call it.")
+    @Option(help: "The item's display name.")
     var title: String
 
-    @Option(help: "A decimal number, such as 2.50; needs --currency.")
+    @Option(help: "The price as a decimal number, such as 2.50. Needs --currency.")
     var price: String?
 
-    @Option(help: "ISO 4217, such as GBP.")
+    @Option(help: "The ISO 4217 currency code, such as GBP.")
     var currency: String?
 
     @OptionGroup var details: ItemDetails
 
-    @Option(help: "Refuse unless this is its version; 0: must not exist.")
+    @Option(
+        help:
+            "Refuse the edit unless the item has this version; 0 means that it must not exist yet."
+    )
     var expectedVersion: UInt64?
 
-    @Flag(help: "No longer sold.")
+    @Flag(help: "Mark the item as archived, which takes it off sale.")
     var archived = false
 
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
         guard (price == nil) == (currency == nil) else {
-            throw ValidationError("--price and --currency come together")
+            throw ValidationError("--price and --currency must be given together")
         }
         let money = try Money(price: price, currency: currency)
         let item = UpsertItem(
@@ -70,11 +72,11 @@ struct ItemUpsert: AsyncParsableCommand {
 struct ItemGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
-        abstract: "Show an item with its stock everywhere.",
+        abstract: "Show an item with its stock at every location.",
         discussion: "Example: estoque item get TEA-250 --output json"
     )
 
-    @Argument(help: "The stock-keeping unit.")
+    @Argument(help: "The item's SKU (stock-keeping unit).")
     var sku: SKU
 
     @OptionGroup var read: ReadOptions
@@ -94,11 +96,11 @@ struct ItemGet: AsyncParsableCommand {
 struct ItemList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List all items, page by page; 'estoque search' finds some of them.",
+        abstract: "List all items, page by page. To find particular items, use 'estoque search'.",
         discussion: "Example: estoque item list --page-size 50"
     )
 
-    @Flag(help: "Also items that are no longer sold.")
+    @Flag(help: "Include archived items.")
     var archived = false
 
     @OptionGroup var page: PageOptions

@@ -8,7 +8,7 @@ import LedgerClient
 struct LocationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "location",
-        abstract: "Stores and warehouses: where stock is.",
+        abstract: "Manage locations: the stores and warehouses that hold stock.",
         subcommands: [
             LocationUpsert.self, LocationEdit.self, LocationGet.self, LocationList.self,
         ]
@@ -18,34 +18,37 @@ struct LocationCommand: AsyncParsableCommand {
 struct LocationUpsert: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upsert",
-        abstract: "Create a location, or replace what is in it.",
+        abstract: "Create a location, or replace all of its fields.",
         discussion: """
             Example: estoque location upsert store-7 --name 'Porto, Rua de Santa Catarina'
             """
     )
 
-    @Argument(help: "Its identity; never changes.")
+    @Argument(help: "The location's id, which never changes.")
     var id: LocationID
 
-    @Option(help: "What people call it.")
+    @Option(help: "The location's display name.")
     var name: String
 
-    @Option(help: "store or warehouse.")
+    @Option(help: "The kind of location.")
     var kind: LocationWords.Kind = .store
 
-    @Option(help: "Lower is tried first when an order is placed.")
+    @Option(help: "Orders take stock from locations with a lower number first.")
     var priority: Int32 = 100
 
     @Flag(
         name: .customLong("no-online"),
-        help: "The digital channel may not sell what is here."
+        help: "Don't let the digital channel sell this location's stock."
     )
     var isOffline = false
 
-    @Option(help: "active, draining (takes no new stock or holds) or closed.")
+    @Option(help: "The location's state. A draining location takes no new stock or holds.")
     var state: LocationWords.State = .active
 
-    @Option(help: "Refuse unless this is its version; 0: must not exist.")
+    @Option(
+        help:
+            "Refuse the edit unless the location has this version; 0 means that it must not exist yet."
+    )
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -100,7 +103,7 @@ struct LocationGet: AsyncParsableCommand {
         discussion: "Example: estoque location get store-7"
     )
 
-    @Argument(help: "Its identity.")
+    @Argument(help: "The location's id.")
     var id: LocationID
 
     @OptionGroup var read: ReadOptions

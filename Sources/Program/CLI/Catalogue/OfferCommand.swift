@@ -9,7 +9,7 @@ import ProcessSupport
 struct OfferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "offer",
-        abstract: "What an item costs, and how it is described, at one location.",
+        abstract: "Manage offers: an item's price and properties at one location.",
         subcommands: [OfferSet.self, OfferGet.self, OfferList.self]
     )
 }
@@ -17,9 +17,9 @@ struct OfferCommand: AsyncParsableCommand {
 struct OfferSet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set",
-        abstract: "Set a price or properties for one location, or take them back.",
+        abstract: "Set or clear an item's price or properties for one location.",
         discussion: """
-            Only what is named changes. What is taken back is the item's own again.
+            Only the given fields change. After you clear a field, the item's own value applies again.
 
             Example: estoque offer set TEA-250@store-7 --price 2.20 --currency GBP
             """
@@ -27,41 +27,44 @@ struct OfferSet: AsyncParsableCommand {
 
     @OptionGroup var target: LevelTarget
 
-    @Option(help: "A decimal number, such as 2.50; needs --currency.")
+    @Option(help: "The price as a decimal number, such as 2.50. Needs --currency.")
     var price: String?
 
-    @Option(help: "ISO 4217, such as GBP.")
+    @Option(help: "The ISO 4217 currency code, such as GBP.")
     var currency: String?
 
-    @Flag(help: "The item's own price holds here again.")
+    @Flag(help: "Clear this location's price, so that the item's own price applies.")
     var noPrice = false
 
     @Option(
         help: ArgumentHelp(
-            "A property; may come several times, and replaces all that were set here.",
+            "A property; repeat the option for several. Replaces all properties that were set for this location.",
             valueName: "name=value"
         ),
         transform: Arguments.attribute
     )
     var attribute: [Attribute] = []
 
-    @Flag(help: "The item's own properties hold here again.")
+    @Flag(help: "Clear this location's properties, so that the item's own properties apply.")
     var noAttributes = false
 
-    @Option(help: "Refuse unless this is its version; 0: must not exist.")
+    @Option(
+        help:
+            "Refuse the edit unless the offer has this version; 0 means that it must not exist yet."
+    )
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
 
     func validate() throws {
         guard (price == nil) == (currency == nil) else {
-            throw ValidationError("--price and --currency come together")
+            throw ValidationError("--price and --currency must be given together")
         }
         guard price == nil || !noPrice else {
-            throw ValidationError("either --price or --no-price")
+            throw ValidationError("use either --price or --no-price, not both")
         }
         guard attribute.isEmpty || !noAttributes else {
-            throw ValidationError("either --attribute or --no-attributes")
+            throw ValidationError("use either --attribute or --no-attributes, not both")
         }
         guard !fields.isEmpty else {
             throw ValidationError(
@@ -95,7 +98,7 @@ struct OfferSet: AsyncParsableCommand {
 struct OfferGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
-        abstract: "Show what is different about an item at a location.",
+        abstract: "Show the price and properties that a location overrides for an item.",
         discussion: "Example: estoque offer get TEA-250@store-7"
     )
 

@@ -7,22 +7,24 @@ import LedgerClient
 struct SearchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "search",
-        abstract: "Find items by words of their titles, or by the beginning of their SKU.",
+        abstract: "Find items by words in their title, or by the start of their SKU.",
         discussion: """
-            All words must be in the title; the last one may be a beginning. Without any, all items \
-            come, page by page.
+            The title must contain all of the words. The last word may be incomplete. Without any words, all items \
+            are listed, page by page.
 
             Example: estoque search green te --page-size 20
             """
     )
 
-    @Argument(help: "Words of the title.")
+    @Argument(help: "The words to look for in titles.")
     var words: [String] = []
 
-    @Option(help: ArgumentHelp("The SKU begins so.", valueName: "text"))
+    @Option(
+        help: ArgumentHelp("Find only items whose SKU starts with this text.", valueName: "text")
+    )
     var skuPrefix: String?
 
-    @Flag(help: "Also items that are no longer sold.")
+    @Flag(help: "Include archived items.")
     var archived = false
 
     @OptionGroup var page: PageOptions

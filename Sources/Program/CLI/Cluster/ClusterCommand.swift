@@ -3,16 +3,16 @@ import ArgumentParser
 struct ClusterCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster",
-        abstract: "The nodes and how they stand; growing, shrinking and repairing the cluster.",
+        abstract: "Show the status of the nodes, and grow, shrink or repair the cluster.",
         discussion: """
-            A cluster changes while it serves. Three or five voters are usual; learners have \
-            everything and serve reads, and decide nothing. One change goes at a time, every change of \
-            voters by joint consensus: at no moment could two majorities decide apart from each other. \
-            The name of a node that was removed is never used again.
+            The cluster keeps serving while its members change. It usually has three or five voters. Learners have \
+            all data and serve reads, but have no vote. Only one change runs at a time, and every change of voters \
+            uses joint consensus, so two majorities can never decide independently. The name of a removed node can't \
+            be reused.
 
-            Any node may be asked (--node); it hands a change to the leader.
+            You can send a change to any node (--node), which forwards it to the leader.
 
-            Exit codes: 0 done, 1 refused or given up, 2 wrong use, 69 no answer, or not done in time.
+            Exit codes: 0 done, 1 refused or given up, 2 invalid usage, 69 no answer or timed out.
             """,
         subcommands: [
             ClusterInit.self, ClusterStatus.self, ClusterVerify.self, ClusterAdd.self,

@@ -13,12 +13,13 @@ import Tabular
 struct ExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write items, stock, reservations or the journal as CSV or as a workbook.",
+        abstract:
+            "Export the catalogue, stock, reservations or the journal as CSV or as a workbook.",
         discussion: """
-            Pages are read and written as they come, however much there is. The first page includes \
-            everything that was acknowledged before; what changes while pages are read is in the \
-            later ones. What is exported of items, locations and offers can be imported again; an \
-            export of stock has a column 'counted' to be filled in and imported.
+            An export is streamed page by page, so it can be of any size. It includes every write that was \
+            acknowledged before it began. Later pages may also include changes that were made while it ran. Exports \
+            of items, locations and offers can be imported again. An export of stock has a column 'counted', which \
+            you can fill in and import as a stock count.
             """,
         subcommands: [
             ExportItems.self, ExportLocations.self, ExportOffers.self, ExportStock.self,
@@ -122,8 +123,8 @@ struct AttributeColumns: ParsableArguments {
     @Option(
         name: .customLong("attribute"),
         help: ArgumentHelp(
-            "A property that gets a column, and no other does; may come several times.",
-            discussion: "Default: all that there are.",
+            "Export only this property; repeat the option for several.",
+            discussion: "Default: all properties.",
             valueName: "name"
         )
     )
@@ -152,7 +153,7 @@ struct AttributeColumns: ParsableArguments {
 struct ExportItems: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "items",
-        abstract: "All items, archived ones too.",
+        abstract: "Export all items, including archived ones.",
         discussion: "Example: estoque export items catalogue.csv"
     )
 
@@ -186,7 +187,7 @@ struct ExportItems: AsyncParsableCommand {
 struct ExportLocations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "locations",
-        abstract: "All locations.",
+        abstract: "Export all locations.",
         discussion: "Example: estoque export locations stores.csv"
     )
 
@@ -213,7 +214,7 @@ struct ExportLocations: AsyncParsableCommand {
 struct ExportOffers: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "offers",
-        abstract: "All offers.",
+        abstract: "Export all offers.",
         discussion: "Example: estoque export offers offers.csv"
     )
 
@@ -240,7 +241,7 @@ struct ExportOffers: AsyncParsableCommand {
 struct ExportReservations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reservations",
-        abstract: "All reservations, a record for each line.",
+        abstract: "Export all reservations, with one row for each of their lines.",
         discussion: "Example: estoque export reservations reservations.csv"
     )
 
@@ -258,18 +259,18 @@ struct ExportReservations: AsyncParsableCommand {
 struct ExportJournal: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "journal",
-        abstract: "The journal, oldest first, a record for each movement.",
+        abstract: "Export the journal, oldest first, with one row for each stock movement.",
         discussion: """
-            It ends with what the ledger had when the export began.
+            The export stops at the position that the ledger had reached when the export began.
 
             Example: estoque export journal journal.csv --from 2026-11-01 --until 2026-12-01
             """
     )
 
-    @Option(help: "Nothing from before this time.", transform: TimeArgument.parsed)
+    @Option(help: "Export only changes at or after this time.", transform: TimeArgument.parsed)
     var from: TimeArgument?
 
-    @Option(help: "Nothing from this time on.", transform: TimeArgument.parsed)
+    @Option(help: "Export only changes before this time.", transform: TimeArgument.parsed)
     var until: TimeArgument?
 
     @OptionGroup var options: ExportOptions

@@ -8,10 +8,11 @@ import LedgerClient
 struct ExportStock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stock",
-        abstract: "All levels, as a list to count by: fill in 'counted' and import it.",
+        abstract:
+            "Export all stock levels as a count sheet: fill in the column 'counted' and import it.",
         discussion: """
-            With --at the list is of one location, with titles, in the order of its shelves: those that \
-            the property 'shelf' names, of the offer there or else of the item.
+            With --at, the sheet covers one location, includes titles, and is sorted by shelf. An item's shelf is the \
+            property 'shelf' of its offer at that location, or else of the item itself.
 
             Example: estoque export stock count-2026-11.csv --at store-7
             """
@@ -19,11 +20,16 @@ struct ExportStock: AsyncParsableCommand {
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Only at this location, as its shelves are.", valueName: "location")
+        help: ArgumentHelp("Export only this location, sorted by shelf.", valueName: "location")
     )
     var location: LocationID?
 
-    @Option(help: ArgumentHelp("The property that says where things stand.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "The name of the property that holds an item's shelf.",
+            valueName: "name"
+        )
+    )
     var shelf = "shelf"
 
     @OptionGroup var options: ExportOptions

@@ -9,23 +9,23 @@ import Tabular
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Bring in items, locations and stock from CSV files or workbooks.",
+        abstract: "Import items, locations and stock from CSV files or workbooks.",
         discussion: """
-            Files are as spreadsheets save them: workbooks (.xlsx), or text with commas, semicolons or \
-            tabs, in UTF-8, UTF-16 or Windows-1252, with decimal points or commas, packed by gzip or xz or \
-            not. One of the first lines names the columns, in any order, in English or Portuguese. How a file was \
-            understood is said; where it may mean two things, nothing is imported, and the message \
-            names the option that says which. Every line is imported, or named with its number and \
-            the reason why not. What a file has no column for stays as it is.
+            Files can be imported as spreadsheets save them: workbooks (.xlsx), or text separated by commas, \
+            semicolons or tabs. Text may be UTF-8, UTF-16 or Windows-1252, may use decimal points or commas, and may \
+            be compressed with gzip or xz. One of the first lines must name the columns, in any order, in English or \
+            Portuguese. The command reports how it read the file. If the file is ambiguous, nothing is imported, and \
+            the error names the option that resolves it. Every line is either imported, or reported with its number \
+            and the reason. Fields for which the file has no column stay unchanged.
 
-            The same delivery can be imported again, for example after a cut, sorted or corrected: \
-            lines that came in before are recognised by their document, what they say, and how often \
-            that comes, for 60 days. If the node has dropped journal rows of that period, the import \
-            stops and says so. Lines that were refused are tried again.
+            It is safe to import the same delivery again for 60 days, for example after an interruption, even if the \
+            file was sorted or corrected. Lines that were already imported are recognized by their document, their \
+            content and how often that content occurs. If the node has dropped journal rows of that period, the \
+            import stops and says so. Lines that were refused are tried again.
 
-            Try it first: --dry-run checks every line and shows what would change.
+            Use --dry-run first: it checks every line and shows what would change.
 
-            Exit codes: 0 all lines are in, 1 some were refused, 69 the cluster did not answer.
+            Exit codes: 0 all lines were imported, 1 some were refused, 69 the cluster did not answer.
             """,
         subcommands: [
             ImportItems.self, ImportLocations.self, ImportOffers.self, ImportStock.self,
@@ -37,11 +37,11 @@ struct ImportCommand: AsyncParsableCommand {
 struct ImportItems: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "items",
-        abstract: "Create items, or change what a file says of them.",
+        abstract: "Create items, or update the fields that the file has.",
         discussion: """
-            Columns: sku; also title, which new items need, price with currency, state (active, \
-            archived), barcodes, case_codes, image_url, and attribute:NAME for each property. What there \
-            is no column for, and what is empty, stays as it is; --clear-empty takes away what is empty.
+            Required column: sku. Optional columns: title (required for new items), price with currency, state \
+            (active, archived), barcodes, case_codes, image_url, and attribute:NAME for each property. A missing \
+            column or an empty cell leaves the field unchanged. With --clear-empty, an empty cell clears the field.
 
             Example: estoque import items catalogue.csv --dry-run
             """
@@ -55,10 +55,10 @@ struct ImportItems: AsyncParsableCommand {
 struct ImportLocations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "locations",
-        abstract: "Create locations, or change what a file says of them.",
+        abstract: "Create locations, or update the fields that the file has.",
         discussion: """
-            Columns: id; also name, which new ones need, kind (store, warehouse), priority, sells_online (yes, no), \
-            state (active, draining, closed).
+            Required column: id. Optional columns: name (required for new locations), kind (store, warehouse), \
+            priority, sells_online (yes, no), state (active, draining, closed).
 
             Example: estoque import locations stores.csv
             """
@@ -72,16 +72,18 @@ struct ImportLocations: AsyncParsableCommand {
 struct ImportStock: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stock",
-        abstract: "Receive goods, correct or count stock, line by line.",
+        abstract: "Receive, adjust or count stock, line by line.",
         discussion: """
-            Columns: sku, location, and one that says what its numbers mean:
-              receive   goods that arrived: adds to the stock on hand
-              adjust    a difference with its sign; needs the column reason
-              counted   what a stock-take found; needs the column book, the stock on hand that was
-                        shown when counting began, and may have book_version, shown then too:
-                        a level that has changed since is left alone and named (COUNT_OUTDATED);
-                        lines that nobody has filled in are passed over
-            Also document, such as a delivery note: it tells a delivery from the next one like it.
+            Required columns: sku, location, and exactly one of these:
+              receive   units that arrived, which are added to the stock on hand
+              adjust    a positive or negative difference; needs the column reason
+              counted   units that a stock count found; empty cells are skipped.
+                        Needs the column book: the stock on hand when counting began.
+                        With the column book_version, a level that has changed since
+                        then is left unchanged and reported (COUNT_OUTDATED).
+
+            The optional column document, such as a delivery note's number, distinguishes a delivery from a later one \
+            with the same lines.
 
             Example: estoque import stock delivery-1007.csv --rejects rejects.csv
             """
@@ -95,10 +97,11 @@ struct ImportStock: AsyncParsableCommand {
 struct ImportOffers: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "offers",
-        abstract: "Set prices or properties of items at single locations.",
+        abstract: "Set the prices or properties of items at individual locations.",
         discussion: """
-            Columns: sku, location; also price with currency, and attribute:NAME for each property. \
-            Only what the file has columns for changes; an empty field takes the item's own back.
+            Required columns: sku, location. Optional columns: price with currency, and attribute:NAME for each \
+            property. Only fields that have a column change. An empty cell clears the location's value, so that the \
+            item's own value applies again.
 
             Example: estoque import offers offers.csv --dry-run
             """
@@ -112,13 +115,12 @@ struct ImportOffers: AsyncParsableCommand {
 struct ImportReservations: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reservations",
-        abstract: "Take holds.",
+        abstract: "Create holds from a file.",
         discussion: """
-            Lines of one reservation that follow each other are one hold of several items. Columns: \
-            reservation (its identity), owner (customer:REF, store:REF or order:REF), sku, \
-            location, quantity; also ttl, such as 30m (default: 1d), or expires, a time. Lines whose \
-            state isn't HELD, and holds that have expired, are passed over, so an export can be \
-            imported.
+            Required columns: reservation (its id), owner (customer:REF, store:REF or order:REF), sku, location, \
+            quantity. Optional columns: ttl, such as 30m (default: 1d), or expires, a time. Consecutive lines with \
+            the same reservation id become one hold. Lines whose state isn't HELD, and holds that have expired, are \
+            skipped, so you can import an export.
 
             Example: estoque import reservations holds.csv --rejects refused.csv
             """
@@ -132,12 +134,13 @@ struct ImportReservations: AsyncParsableCommand {
 struct ImportOnlineRetail: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "online-retail",
-        abstract: "The Online Retail data set (doi.org/10.24432/C5BW33), real orders to try with.",
+        abstract:
+            "Import the Online Retail data set (doi.org/10.24432/C5BW33), real orders to experiment with.",
         discussion: """
-            Countries become locations, stock codes items with their first good description and \
-            price. Then each order line: a positive quantity is received at its country's \
-            location, a negative one is an adjustment there (reason cancellation or correction), \
-            with the invoice as the document. Stock codes that can't be SKUs are named and refused.
+            Countries become locations. Stock codes become items, with their first usable description and price. Then \
+            each order line is imported at its country's location, with the invoice as its document: a positive \
+            quantity is received, and a negative one is an adjustment (with the reason cancellation or correction). \
+            Stock codes that are not valid SKUs are refused and reported.
 
             Example: estoque import online-retail online-retail.csv --accept-refused
             """

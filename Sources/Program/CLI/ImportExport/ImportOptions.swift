@@ -11,7 +11,7 @@ import Tabular
 struct ImportOptions: ParsableArguments {
     @Argument(
         help:
-            "The CSV file or workbook (.xlsx); CSV may be packed by gzip or xz; - is standard input.",
+            "The CSV file or workbook (.xlsx). CSV may be compressed with gzip or xz; - is standard input.",
         completion: .file(extensions: ["csv", "xlsx"])
     )
     var file: String
@@ -22,7 +22,7 @@ struct ImportOptions: ParsableArguments {
     @Option(
         name: .customLong("rejects"),
         help: ArgumentHelp(
-            "Name the lines that were not imported in this CSV file, not on standard error.",
+            "List the lines that were not imported in this CSV file, instead of on standard error.",
             valueName: "file"
         ),
         completion: .file(extensions: ["csv"])
@@ -31,8 +31,10 @@ struct ImportOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Write refused rows into this CSV file as they are, with a column that says why, to be "
-                + "mended and imported again.",
+            """
+            Copy refused rows to this CSV file, with an extra column for the reason, so that you can fix and import \
+            them again.
+            """,
             valueName: "file"
         ),
         completion: .file(extensions: ["csv"])
@@ -42,14 +44,14 @@ struct ImportOptions: ParsableArguments {
     /// A file to which the import writes its progress, for the progress bar of the staff page.
     @Option(
         help: ArgumentHelp(
-            "Keep in this file how far the import is: bytes read, bytes in all, lines.",
+            "Write the import's progress to this file: bytes read, total bytes, lines.",
             valueName: "file",
             visibility: .hidden
         )
     )
     var progress: String?
 
-    @Flag(help: "Go at full speed also while others write, who then wait longer.")
+    @Flag(help: "Import at full speed, even though other clients' writes then wait longer.")
     var hurry = false
 
     @Flag(help: "Exit with 0 even if lines were refused.")
@@ -58,8 +60,8 @@ struct ImportOptions: ParsableArguments {
     @Option(
         name: .customLong("import-id"),
         help: ArgumentHelp(
-            "Names the delivery: the same lines under another name are imported once more.",
-            discussion: "Default: each line's document says which delivery it is.",
+            "A name for this delivery. The same lines under a different name are imported again.",
+            discussion: "Default: each line's document identifies its delivery.",
             valueName: "name"
         )
     )
@@ -67,17 +69,22 @@ struct ImportOptions: ParsableArguments {
 
     @Flag(
         name: .customLong("continue"),
-        help: "Lines without a document are of a delivery that came in before, in part: finish it."
+        help:
+            "Finish an interrupted import: treat lines without a document as part of the earlier delivery."
     )
     var isContinued = false
 
-    @Flag(help: "Codes are of other items than those that differ by zeros in front.")
+    @Flag(
+        help:
+            "Treat SKUs as new items even if they differ from existing SKUs only by leading zeros."
+    )
     var newCodes = false
 
     @Flag(
         help: ArgumentHelp(
-            "Import stock although the node has less than 60 days of its journal.",
-            discussion: "A delivery from before the journal's oldest row is then booked again."
+            "Import stock even if the node has less than 60 days of journal.",
+            discussion:
+                "A delivery that is older than the journal's oldest row is then booked a second time."
         )
     )
     var acceptShortHistory = false
@@ -85,7 +92,7 @@ struct ImportOptions: ParsableArguments {
     @Option(
         name: .customLong("map"),
         help: ArgumentHelp(
-            "Says what a column is, such as Qty=receive; may come several times.",
+            "Map one of the file's columns to a known column, such as Qty=receive; repeat the option for several.",
             valueName: "name=column"
         )
     )
@@ -93,26 +100,36 @@ struct ImportOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Remembers in this file what --map says, and what it said there before.",
+            "Load earlier --map options from this file, and save new ones to it.",
             valueName: "file"
         ),
         completion: .file()
     )
     var mapFile: String?
 
-    @Option(help: ArgumentHelp("Which sheet of a workbook; default: the first.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "The sheet of the workbook to import (default: the first).",
+            valueName: "name"
+        )
+    )
     var sheet: String?
 
-    @Option(help: "What stands before decimals: point or comma.")
+    @Option(help: "The decimal separator that the file uses.")
     var decimal: DecimalSign?
 
     @Option(
-        help: ArgumentHelp("Of prices that name none, such as EUR.", valueName: "code"),
+        help: ArgumentHelp(
+            "The currency of prices that have none in the file, such as EUR.",
+            valueName: "code"
+        ),
         transform: Arguments.currency
     )
     var currency: String?
 
-    @Flag(help: "An empty field empties what is there; without it, it leaves it.")
+    @Flag(
+        help: "Let an empty cell clear the existing value. By default, the value stays unchanged."
+    )
     var clearEmpty = false
 
     @OptionGroup var author: ActorOption
@@ -125,7 +142,7 @@ struct ImportOptions: ParsableArguments {
         }
         guard chosenImportID == nil || !isContinued else {
             throw ValidationError(
-                "--import-id says which delivery is continued; leave out --continue"
+                "--import-id already identifies the delivery to continue, so leave out --continue"
             )
         }
         for text in map { _ = try ColumnMap.parsed(text) }
@@ -199,7 +216,7 @@ extension ColumnMap {
                 add(name, meaning)
             }
         } catch {
-            throw FileError("\(path) can't be read as NAME=COLUMN lines: \(error)")
+            throw FileError("could not read \(path) as NAME=COLUMN lines: \(error)")
         }
     }
 
@@ -208,7 +225,7 @@ extension ColumnMap {
         do {
             try text.write(toFile: path, atomically: true, encoding: .utf8)
         } catch {
-            throw FileError("\(path) can't be written: \(error)")
+            throw FileError("could not write \(path): \(error)")
         }
     }
 }

@@ -10,48 +10,52 @@ struct HistoryCommand: AsyncParsableCommand {
         commandName: "history",
         abstract: "Show who changed what, when, why and by which request.",
         discussion: """
-            Of everything, or of what one of the options names; the newest first, page by page.
+            Shows all changes, or those of one item, location, reservation, sale, transfer, document or request. The \
+            newest come first, page by page.
 
             Example: estoque history --item TEA-250 --at store-7 --from 2026-11-01
             """
     )
 
-    @Option(help: ArgumentHelp("Of an item.", valueName: "sku"))
+    @Option(help: ArgumentHelp("Show the history of this item.", valueName: "sku"))
     var item: SKU?
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Of a location; with --item, of that stock.", valueName: "location")
+        help: ArgumentHelp(
+            "Show the history of this location or, with --item, of the item at this location.",
+            valueName: "location"
+        )
     )
     var location: LocationID?
 
-    @Option(help: ArgumentHelp("Of a reservation.", valueName: "id"))
+    @Option(help: ArgumentHelp("Show the history of this reservation.", valueName: "id"))
     var reservation: ReservationID?
 
-    @Option(help: ArgumentHelp("Of a sale.", valueName: "id"))
+    @Option(help: ArgumentHelp("Show the history of this sale.", valueName: "id"))
     var sale: SaleID?
 
-    @Option(help: ArgumentHelp("Of a transfer.", valueName: "id"))
+    @Option(help: ArgumentHelp("Show the history of this transfer.", valueName: "id"))
     var transfer: TransferID?
 
     @Option(
         help: ArgumentHelp(
-            "Of a document, such as an order or a delivery note.",
+            "Show the history of this document, such as an order or a delivery note.",
             valueName: "name"
         )
     )
     var document: Reference?
 
-    @Option(help: ArgumentHelp("Of a request.", valueName: "id"))
+    @Option(help: ArgumentHelp("Show what this request changed.", valueName: "id"))
     var request: RequestID?
 
-    @Option(help: "Nothing from before this time.", transform: TimeArgument.parsed)
+    @Option(help: "Show only changes at or after this time.", transform: TimeArgument.parsed)
     var from: TimeArgument?
 
-    @Option(help: "Nothing from this time on.", transform: TimeArgument.parsed)
+    @Option(help: "Show only changes before this time.", transform: TimeArgument.parsed)
     var until: TimeArgument?
 
-    @Flag(help: "The oldest first.")
+    @Flag(help: "Show the oldest changes first.")
     var oldestFirst = false
 
     @OptionGroup var page: PageOptions
@@ -74,7 +78,7 @@ struct HistoryCommand: AsyncParsableCommand {
         if let request { subjects.append(.request(request)) }
         guard subjects.count <= 1 else {
             throw ValidationError(
-                "history is of one thing: only --item and --at go together"
+                "choose one subject for the history: only --item and --at can be combined"
             )
         }
         return subjects.first ?? .all

@@ -9,11 +9,12 @@ import ProcessSupport
 struct RetentionCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "retention",
-        abstract: "How long what is over stays in the database, before it moves into volumes.",
+        abstract:
+            "Set or show how long old history stays in the database before it moves into volumes.",
         discussion: """
-            Older rows of the journal, with their sales, closed reservations and closed transfers, move into sealed \
-            files that history, exports and returns still read. Where those are and how long they stay is each \
-            node's setting: estoque node start --volumes, --volumes-days.
+            Old journal rows, with their sales, closed reservations and closed transfers, move into sealed files \
+            called volumes. History, exports and returns can still read them. Each node decides where its volumes are \
+            and how long it keeps them: see --volumes and --volumes-days of 'estoque node start'.
             """,
         subcommands: [RetentionKeep.self, RetentionShow.self]
     )
@@ -23,17 +24,18 @@ struct RetentionKeep: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "keep",
         abstract:
-            "Keep so many days in the database of every node, from the next midnight (UTC) on.",
+            "Keep this many days of history in every node's database, starting at the next midnight (UTC).",
         discussion: """
-            What has moved doesn't move back when more days are chosen. All members must run a program that knows \
-            volumes, and earlier ones can't be members afterwards.
+            Raising the number of days does not move rows back from volumes. All members must run a version that \
+            supports volumes, and earlier versions can't join afterwards.
 
             Example: estoque retention keep 90
             """
     )
 
     @Argument(
-        help: "\(Retention.days.lowerBound) to \(Retention.days.upperBound), or 'all'.",
+        help:
+            "The number of days, \(Retention.days.lowerBound) to \(Retention.days.upperBound), or 'all'.",
         transform: { text in
             if text == "all" { return 0 }
             guard let days = UInt32(text), Retention.days.contains(days) else {
@@ -54,7 +56,8 @@ struct RetentionKeep: AsyncParsableCommand {
 struct RetentionShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show the days that are kept, and where the node that is asked has its rows.",
+        abstract:
+            "Show the retention period, and how many journal rows one node has in its database and in volumes.",
         discussion: "Example: estoque retention show --node 10.0.0.2:7011"
     )
 

@@ -11,44 +11,47 @@ import ProcessSupport
 struct WatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Show what changes, as it happens, until Ctrl-C.",
+        abstract: "Show changes as they happen, until Ctrl-C.",
         discussion: """
-            Each change once and in order, from now on or from a position on. With several nodes \
-            in --node it goes on at the next one when one fails or is cut off, where it was. Refusals are told too.
+            Shows each change once and in order, starting now or after a position. Refusals are shown too. With \
+            several nodes in --node, the command continues at the next node when one fails or is cut off, without \
+            missing a change.
 
             Example: estoque watch --sku TEA-250 --location store-7 --output json
             """
     )
 
-    @Option(help: ArgumentHelp("Of this item only; may be given several times.", valueName: "sku"))
+    @Option(
+        help: ArgumentHelp("Show only this item; repeat the option for several.", valueName: "sku")
+    )
     var sku: [SKU] = []
 
     @Option(
         help: ArgumentHelp(
-            "At this location only; may be given several times.",
+            "Show only this location; repeat the option for several.",
             valueName: "location"
         )
     )
     var location: [LocationID] = []
 
     @Option(
-        help: ArgumentHelp("Everything behind this position.", valueName: "position"),
+        help: ArgumentHelp("Start with the changes after this position.", valueName: "position"),
         transform: Arguments.position
     )
     var after: Position?
 
     @Option(
-        help: ArgumentHelp("End after so many changes.", valueName: "count"),
+        help: ArgumentHelp("Exit after this many changes.", valueName: "count"),
         transform: { text in
             guard let count = Int(text), count > 0 else {
-                throw ValidationError("'\(text)' must be a number from 1 on")
+                throw ValidationError("'\(text)' must be a whole number of at least 1")
             }
             return count
         }
     )
     var limit: Int?
 
-    @Flag(help: "Only what becomes of orders with a recipient, such as the storefront's.")
+    @Flag(help: "Show only changes to orders that have a recipient, such as the storefront's.")
     var orders = false
 
     @OptionGroup var connection: ConnectionOptions

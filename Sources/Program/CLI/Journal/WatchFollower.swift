@@ -82,7 +82,7 @@ struct WatchFollower: Sendable {
                     && .now - progress.lastSeenAt > max(timeout, idleTimeout)
             }
             if let failure, isHopeless { throw failure }
-            if let failure { notes("\(node): \(failure); going on elsewhere") }
+            if let failure { notes("\(node): \(failure); trying the next node") }
             turn += 1
             try await Task.sleep(for: .milliseconds(turn % nodes.count == 0 ? 200 : 20))
         }
@@ -146,7 +146,7 @@ struct WatchFollower: Sendable {
             let lastSeenAt = max(progress.value.withLock { $0.lastSeenAt }, begun)
             let silence = ContinuousClock.now - lastSeenAt
             let left = idleTimeout - min(silence, await linkIdleTime(node) ?? silence)
-            guard left > .zero else { return CommandFailure("nothing was heard of it") }
+            guard left > .zero else { return CommandFailure("the node stopped responding") }
             try? await Task.sleep(for: left)
         }
         return nil

@@ -15,31 +15,30 @@ struct NodeCommand: AsyncParsableCommand {
 struct NodeStart: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "start",
-        abstract: "Run one node until it is told to stop (SIGINT or SIGTERM).",
+        abstract: "Run one node until it receives SIGINT or SIGTERM.",
         discussion: """
-            Every setting can come from a flag, from the environment (ESTOQUE_ID, ESTOQUE_DATA, \
-            ESTOQUE_PEER_ADDRESS, …) or from a JSON file given with --config, in falling \
-            precedence. The file is one object with the keys id, data, peerAddress, peerListen, rpcAddress, \
-            httpAddress, members, cluster, clusterID, join, watchersMax, connectionsMax, changesKept, readMemory, \
-            bufferMemory, factsShare, staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, \
-            visitorHoldsAll, trustedProxies, storefront, archive, archiveCommand, archiveSeconds, volumes, \
-            volumesDays, accessLog, logLevel, logFormat.
+            Each setting can come from a flag, from the environment (ESTOQUE_ID, ESTOQUE_DATA, ESTOQUE_PEER_ADDRESS, \
+            …) or from a JSON file given with --config. A flag overrides the environment, which overrides the file. \
+            The file is one object with the keys id, data, peerAddress, peerListen, rpcAddress, httpAddress, members, \
+            cluster, clusterID, join, watchersMax, connectionsMax, changesKept, readMemory, bufferMemory, factsShare, \
+            staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, visitorHoldsAll, \
+            trustedProxies, storefront, archive, archiveCommand, archiveSeconds, volumes, volumesDays, accessLog, \
+            logLevel, logFormat.
 
-            All nodes of a new cluster are started with the same --members and --cluster; \
-            afterwards their data directories remember which cluster they belong to.
+            Start all nodes of a new cluster with the same --members and --cluster. After the first start, each data \
+            directory records which cluster it belongs to.
 
-            A node that joins a cluster which runs is started with --join, the cluster's id, and some \
-            members that it can reach; then it waits for 'estoque cluster add'. It is started again with \
-            the same flags.
+            To join a running cluster, start the node with --join, the cluster id, and some members that it can \
+            reach. It then waits for 'estoque cluster add'. Use the same flags when you restart it.
 
-            When going on could break a promise, such as after its log's disk has failed, a node halts with \
-            exit code 70, and its data directory refuses every start until 'estoque node clear-halt'.
+            If continuing could lose or corrupt acknowledged writes, for example after its log's disk has failed, the \
+            node halts with exit code 70. It then refuses to start until you run 'estoque node clear-halt'.
             """
     )
 
     @OptionGroup var options: NodeOptions
 
-    @Flag(help: ArgumentHelp("End when standard input does.", visibility: .hidden))
+    @Flag(help: ArgumentHelp("Exit when standard input is closed.", visibility: .hidden))
     var exitWithParent = false
 
     func run() async throws {
@@ -66,12 +65,12 @@ struct NodeCheckConfig: AsyncParsableCommand {
 struct NodeClearHalt: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clear-halt",
-        abstract: "Let a node start again that has halted.",
+        abstract: "Allow a halted node to start again.",
         discussion: """
-            A node halts when going on could break a promise: its log's disk has failed, something on it is \
-            damaged, or its log contradicts another node's. To put a new node in its place is always safe \
-            ('estoque cluster replace'). This is for when the cause is known and mended: a cable, a \
-            controller, memory. The next start reads everything from the disk anew, and refuses what is damaged.
+            A node halts when continuing could lose or corrupt acknowledged writes: its log's disk has failed, its \
+            data is damaged, or its log contradicts another node's. Replacing the node is always safe ('estoque \
+            cluster replace'). Use this command only if you have found and fixed the cause, such as a cable, a \
+            controller or memory. The next start reads everything from the disk again, and refuses damaged data.
 
             Example: estoque node clear-halt --data /var/lib/estoque
             """
@@ -83,14 +82,16 @@ struct NodeClearHalt: AsyncParsableCommand {
     func run() async throws {
         do {
             guard let note = try HaltNote(in: data) else {
-                throw CommandFailure("\(data) remembers no halt")
+                throw CommandFailure(
+                    "\(data) has no record of a halt, so there is nothing to clear"
+                )
             }
             try note.clear()
-            Terminal.out("The node may start again. It had halted: \(note.reason)")
+            Terminal.out("The node may start again. It had halted because: \(note.reason)")
         } catch let failure as CommandFailure {
             throw failure
         } catch {
-            throw CommandFailure("\(data) can't be cleared: \(error)")
+            throw CommandFailure("could not clear the halt in \(data): \(error)")
         }
     }
 }

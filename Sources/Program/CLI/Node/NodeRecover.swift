@@ -14,13 +14,16 @@ import Threads
 struct NodeRecover: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",
-        abstract: "Go on with one node when most of the others are lost for good.",
+        abstract: "Continue with one node after a majority of the nodes is permanently lost.",
         discussion: """
-            Where a majority can still come back, start that instead: this is for disks that are gone. The node must \
-            be stopped. Without --accept-loss nothing is changed, and you are told up to which position the node \
-            knows the ledger; of several survivors take the one that knows most. With it the node becomes the first \
-            of a new cluster, which others join as always; machines of the old cluster that turn up later are \
-            turned away, and must be deleted. The old files stay in the data directory under replaced-by-ID.
+            Use this only if the other nodes' disks are gone. If a majority can still be started, do that instead. \
+            The node must be stopped.
+
+            Without --accept-loss, the command changes nothing and only prints the last position that the node has. \
+            If several nodes survived, choose the one with the highest position. With --accept-loss, the node becomes \
+            the first node of a new cluster, which other nodes join as usual. Nodes of the old cluster that reappear \
+            later are rejected, and their data must be deleted. The old files stay in the data directory, under \
+            replaced-by-ID.
 
             Example: estoque node recover --data /var/lib/estoque --id n1 --peer-address 10.0.0.1:7001
             """
@@ -31,7 +34,7 @@ struct NodeRecover: AsyncParsableCommand {
 
     @OptionGroup var node: BootstrapOptions
 
-    @Flag(help: "You have read what may be missing, and go on without it.")
+    @Flag(help: "Recover the node, and accept that writes after its last position are lost.")
     var acceptLoss = false
 
     func run() async throws {
@@ -45,7 +48,7 @@ struct NodeRecover: AsyncParsableCommand {
                     node: cluster.node,
                     cluster.address
                 )
-                return try report(started, json: [:], "The recovery that was cut off is done.")
+                return try report(started, json: [:], "The interrupted recovery is now complete.")
             }
             let survivor = try SurvivingNode(
                 cluster.node,
@@ -54,12 +57,15 @@ struct NodeRecover: AsyncParsableCommand {
             )
             let known = survivor.lastPosition
             let loss = """
-                \(cluster.node) knows everything up to position \(known). What the others had acknowledged beyond \
-                that without it is lost: at most the last moments, if it kept up with them.
+                \(cluster.node) has everything up to position \(known). Later writes that the other nodes \
+                acknowledged without it are lost. If it was keeping up, those are at most the writes of the last \
+                moments.
                 """
             guard acceptLoss else {
                 try survivor.close()
-                throw CommandFailure("\(loss) Nothing was changed; go on with --accept-loss")
+                throw CommandFailure(
+                    "\(loss) Nothing was changed. To recover, run the command again with --accept-loss"
+                )
             }
             let position = try survivor.found(cluster)
             let note = "\(loss) New positions begin after \(position)."
@@ -67,7 +73,7 @@ struct NodeRecover: AsyncParsableCommand {
         } catch let failure as CommandFailure {
             throw failure
         } catch {
-            throw CommandFailure("\(data) can't be recovered: \(error)")
+            throw CommandFailure("could not recover \(data): \(error)")
         }
     }
 

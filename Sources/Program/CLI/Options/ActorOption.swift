@@ -6,7 +6,7 @@ import Ledger
 struct ActorOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Who asks, for the journal.",
+            "The name that the journal records as the author of the change.",
             discussion: "Default: $USER, or cli.",
             valueName: "name"
         )

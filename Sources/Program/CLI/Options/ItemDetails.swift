@@ -5,21 +5,27 @@ import Ledger
 /// The options that `item upsert` and `item edit` share.
 struct ItemDetails: ParsableArguments {
     @Option(
-        help: ArgumentHelp("A property; may come several times.", valueName: "name=value"),
+        help: ArgumentHelp(
+            "A property of the item; repeat the option for several.",
+            valueName: "name=value"
+        ),
         transform: Arguments.attribute
     )
     var attribute: [Attribute] = []
 
-    @Option(help: "May come several times; replaces all that it has. In an edit, '' leaves none.")
+    @Option(
+        help:
+            "A barcode; repeat the option for several. Replaces all of the item's barcodes. In an edit, '' removes them."
+    )
     var barcode: [String] = []
 
-    @Option(help: "The address of its picture. In an edit, '' takes it away.")
+    @Option(help: "The URL of the item's picture. In an edit, '' removes it.")
     var image: String?
 
     @Option(
         name: .customLong("case"),
         help: ArgumentHelp(
-            "A barcode that means several units; otherwise as --barcode.",
+            "The barcode of a case of several units. Repeat and remove it as with --barcode.",
             valueName: "code=units"
         )
     )

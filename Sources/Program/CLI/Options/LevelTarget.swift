@@ -5,10 +5,10 @@ import ProcessSupport
 
 /// The arguments that name an item at a location: either `SKU@LOCATION`, or the two separately.
 struct LevelTarget: ParsableArguments {
-    @Argument(help: ArgumentHelp("The item, and where.", valueName: "sku@location"))
+    @Argument(help: ArgumentHelp("The item and the location.", valueName: "sku@location"))
     var item: String
 
-    @Argument(help: "Where, if the first argument is the item alone.")
+    @Argument(help: "The location, if the first argument is only a SKU.")
     var location: LocationID?
 
     func validate() throws { _ = try level() }

@@ -9,15 +9,17 @@ import LedgerClient
 struct PageOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
-    @Option(help: ArgumentHelp("Rows at most.", valueName: "rows"))
+    @Option(help: ArgumentHelp("The maximum number of rows, 1 to 1000.", valueName: "rows"))
     var pageSize = 100
 
-    @Option(help: ArgumentHelp("Goes on behind the page that gave it.", valueName: "token"))
+    @Option(
+        help: ArgumentHelp("Continue after the page that printed this token.", valueName: "token")
+    )
     var pageToken: String?
 
     @Option(
         help: ArgumentHelp(
-            "A position that must be included, such as that of your last write.",
+            "The answer must include this position, such as that of your last write.",
             valueName: "position"
         ),
         transform: Arguments.position
@@ -46,7 +48,7 @@ struct PageOptions: ParsableArguments {
         let further = furtherNotes()
         var notes = further + [result.stampText]
         if let token = result.value.nextPageToken {
-            notes.insert("More with --page-token \(token)", at: 0)
+            notes.insert("For the next page, add --page-token \(token)", at: 0)
         }
         Report(
             json: json + ["nextPageToken": .text(result.value.nextPageToken)] + result.stampJSON

@@ -8,12 +8,15 @@ import ProcessSupport
 
 /// The options that read one node's data when no majority is available.
 struct QuorumBypassOptions: ParsableArguments {
-    @Flag(help: "Take what the node has, although no majority confirms that it is everything.")
+    @Flag(help: "Read the node's data even though no majority confirms that it is up to date.")
     var withoutQuorum = false
 
     @Option(
         help: ArgumentHelp(
-            "Ask no node, and read the data directory of one that is stopped; $TMPDIR needs room for a copy.",
+            """
+            Read the data directory of a stopped node instead of contacting a node. $TMPDIR needs free space for a \
+            copy.
+            """,
             valueName: "directory"
         ),
         completion: .directory
@@ -30,7 +33,7 @@ struct QuorumBypassOptions: ParsableArguments {
         } catch {
             if [.unavailable, .deadlineExceeded].contains(error.code) {
                 Terminal.err(
-                    "If most nodes are lost, --without-quorum or --data takes what one of them knows."
+                    "If a majority of the nodes is lost, use --without-quorum or --data to read one node's data."
                 )
             }
             throw error

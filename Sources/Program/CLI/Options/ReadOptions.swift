@@ -21,22 +21,28 @@ struct ReadOptions: ParsableArguments {
         help: ArgumentHelp(
             "How fresh the answer must be.",
             discussion: """
-                stale: any age, which is stated. bounded: at most --max-staleness old. session: \
-                includes --min-position, such as your last write's. linearizable: includes \
-                everything acknowledged before.
+                stale (the default): any age, which the answer states. bounded: at most --max-staleness old. session: \
+                includes --min-position, such as that of your last write. linearizable: includes every write \
+                acknowledged before the read.
                 """
         )
     )
     var consistency: Level?
 
     @Option(
-        help: ArgumentHelp("The greatest age, for bounded reads.", valueName: "duration"),
+        help: ArgumentHelp(
+            "The maximum age of the answer, for bounded reads.",
+            valueName: "duration"
+        ),
         transform: Arguments.duration
     )
     var maxStaleness: Duration?
 
     @Option(
-        help: ArgumentHelp("A position that must be included.", valueName: "position"),
+        help: ArgumentHelp(
+            "The position that the answer must include, for session reads.",
+            valueName: "position"
+        ),
         transform: Arguments.position
     )
     var minPosition: Position?
@@ -51,10 +57,10 @@ struct ReadOptions: ParsableArguments {
             consistency
             ?? (maxStaleness != nil ? .bounded : minPosition != nil ? .session : .stale)
         if maxStaleness != nil, level != .bounded {
-            throw ValidationError("--max-staleness is for --consistency bounded")
+            throw ValidationError("--max-staleness works only with --consistency bounded")
         }
         if minPosition != nil, level != .session {
-            throw ValidationError("--min-position is for --consistency session")
+            throw ValidationError("--min-position works only with --consistency session")
         }
         switch level {
         case .stale: return .stale

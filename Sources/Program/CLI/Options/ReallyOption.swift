@@ -8,7 +8,10 @@ struct ReallyOption: ParsableArguments {
     /// The quantity above which an interactive user must confirm, whatever the location's own limit is.
     private static let absurd: Int32 = 99_999
 
-    @Flag(help: "The quantities are meant, also beyond the location's bound.")
+    @Flag(
+        help:
+            "Confirm that the quantities are intended, even above the location's --quantity-bound."
+    )
     var really = false
 
     /// Asks the user to confirm a huge quantity, and throws if they decline.
@@ -30,7 +33,7 @@ struct ReallyOption: ParsableArguments {
             "The stock of \(sku) at \(location) would change by more than \(Self.absurd). Really? [y/N] "
         FileHandle.standardError.write(Data(prompt.utf8))
         guard ["y", "yes"].contains(readLine()?.lowercased()) else {
-            throw CommandFailure("nothing was changed; --really does it without asking")
+            throw CommandFailure("nothing was changed; use --really to skip the question")
         }
         return command
     }

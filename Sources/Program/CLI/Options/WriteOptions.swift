@@ -14,14 +14,14 @@ struct WriteOptions: ParsableArguments {
     @Option(
         name: .customLong("request-id"),
         help: ArgumentHelp(
-            "Names this attempt, so that asking again changes nothing twice.",
-            discussion: "Default: a new UUID, which is part of the answer.",
+            "An id for this request. Repeating a request with the same id does not apply it twice.",
+            discussion: "Default: a new UUID, which is printed with the answer.",
             valueName: "id"
         )
     )
     var requestID: RequestID?
 
-    @Flag(help: "Ask what the answer would be, and change nothing; refusals end with 1 as ever.")
+    @Flag(help: "Show what the answer would be, and change nothing. A refusal still exits with 1.")
     var validateOnly = false
 
     /// Sends the command and prints its answer.

@@ -10,10 +10,11 @@ import ProcessSupport
 struct AccessCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "access",
-        abstract: "Who may do what, at nodes and agents that are started with --access roles.",
+        abstract: "Manage roles and tokens, for nodes and agents that run with --access roles.",
         discussion: """
-            A caller is known by the common name of its certificate, or by a token. The first admin comes in with \
-            the token that such a node keeps in its data directory, as does one who has lost every other way:
+            A caller is identified by the common name of its certificate, or by a token. Each node that runs with \
+            --access roles keeps an admin token in its data directory. Use it to grant the first admin, or if you \
+            have lost all other access:
 
             estoque access list --token-file /var/lib/estoque/admin.token
             """,
@@ -24,16 +25,17 @@ struct AccessCommand: AsyncParsableCommand {
 struct AccessGrantCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "grant",
-        abstract: "Give a name a role, or another one than it had.",
+        abstract: "Grant a role to a name, replacing any role that it had.",
         discussion: """
-            admin     everything
-            operator  sees everything, changes nothing
-            store     sells, counts, receives and sends at its own locations (--location)
-            channel   reads what customers may see, and takes holds for carts
-            reader    reads what customers may see
+            admin     can do everything
+            operator  can read everything, and change nothing
+            store     can sell, count, receive and ship at its own locations (--location)
+            channel   can read what customers may see, and create holds for carts
+            reader    can read what customers may see
 
-            The name 'anonymous' stands for all who show neither certificate nor token; it can be a channel or a \
-            reader. With --token a new token is printed, once; the one before it stays valid until the next.
+            The name 'anonymous' stands for all callers without a certificate or token. It can be a channel or a \
+            reader. With --token, a new token is created and printed only once. The previous token stays valid until \
+            you create yet another one.
 
             Example: estoque access grant lisbon-till --role store --location lisbon --token
             """
@@ -43,11 +45,11 @@ struct AccessGrantCommand: AsyncParsableCommand {
     var name: Ledger.Actor
 
     @Option(
-        help: ArgumentHelp("What they may do.", valueName: "role"),
+        help: ArgumentHelp("The role to grant.", valueName: "role"),
         transform: { text in
             guard let role = AccessRole.allCases.first(where: { "\($0)" == text }) else {
                 let known = AccessRole.allCases.map { "\($0)" }.joined(separator: ", ")
-                throw ValidationError("'\(Printable.text(text))' is none of \(known)")
+                throw ValidationError("'\(Printable.text(text))' must be one of \(known)")
             }
             return role
         }
@@ -56,11 +58,14 @@ struct AccessGrantCommand: AsyncParsableCommand {
 
     @Option(
         name: .customLong("location"),
-        help: ArgumentHelp("Where a store may act; may come several times.", valueName: "id")
+        help: ArgumentHelp(
+            "A location at which the role store may act; repeat the option for several.",
+            valueName: "id"
+        )
     )
     var locations: [LocationID] = []
 
-    @Flag(name: .customLong("token"), help: "Make a token by which they are known, and print it.")
+    @Flag(name: .customLong("token"), help: "Create a token for this name, and print it.")
     var makesToken = false
 
     @OptionGroup var write: WriteOptions
@@ -79,15 +84,15 @@ struct AccessGrantCommand: AsyncParsableCommand {
 struct AccessRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "revoke",
-        abstract: "Take a name's role and its tokens away, on all nodes.",
+        abstract: "Revoke a name's role and tokens, on all nodes.",
         discussion: """
-            If the name has no access, the command prints a warning and still ends with 0, so it is safe to repeat.
+            If the name has no access, the command prints a warning and still exits with 0, so it is safe to repeat.
 
             Example: estoque access revoke lisbon-till
             """
     )
 
-    @Argument(help: "Whose.")
+    @Argument(help: "The name whose access to revoke.")
     var name: Ledger.Actor
 
     @OptionGroup var write: WriteOptions
@@ -124,7 +129,7 @@ struct AccessRevoke: AsyncParsableCommand {
 struct AccessList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List who may do what.",
+        abstract: "List all names that have access, with their roles.",
         discussion: "Example: estoque access list"
     )
 

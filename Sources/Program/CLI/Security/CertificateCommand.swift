@@ -6,17 +6,17 @@ import Server
 struct CertificateCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "certificate",
-        abstract: "Make certificates for a cluster that has no other authority.",
+        abstract: "Create TLS certificates, if you have no certificate authority of your own.",
         discussion: """
-            One folder for each machine, to be copied there by a way that you trust:
+            Create one folder for each machine, and copy it there over a channel that you trust:
 
             estoque certificate authority ca
             estoque certificate node n1 --host 10.0.0.1 --host n1.example --authority ca --to n1-certificates
             estoque certificate client lisbon --authority ca --to lisbon-certificates
 
-            A process takes its folder with --certificates, and new files in it within ten seconds. Certificates of \
-            your company's own authority do as well: authority.pem, certificate.pem and key.pem. For a new cluster, \
-            'estoque cluster init' makes all folders at once.
+            Pass the folder to a process with --certificates. The process picks up new files in it within ten \
+            seconds. Certificates from your company's own authority work too, if you name them authority.pem, \
+            certificate.pem and key.pem. For a new cluster, 'estoque cluster init' creates all folders at once.
             """,
         subcommands: [
             CertificateForAuthority.self, CertificateForNode.self, CertificateForClient.self,
@@ -27,24 +27,24 @@ struct CertificateCommand: ParsableCommand {
 struct CertificateForAuthority: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "authority",
-        abstract: "Make an authority, whose key.pem belongs in a safe place.",
+        abstract: "Create a certificate authority. Keep its key.pem in a safe place.",
         discussion: """
-            To put a new authority in an old one's place: make it in a new folder; write the authority.pem of both, \
-            one after the other, into each machine's authority.pem; then make new certificates; and last take the \
-            old authority out again.
+            To replace an authority, create the new one in a new folder. Put both authorities' certificates, one \
+            after the other, into each machine's authority.pem. Then issue new certificates, and finally remove the \
+            old authority from each authority.pem.
             """
     )
 
     static let defaultName = "Estoque authority"
     static let defaultDays = 3_650
 
-    @Argument(help: "The folder to make.")
+    @Argument(help: "The folder to create.")
     var folder: String
 
-    @Option(help: "What the authority is called.")
+    @Option(help: "The authority's name.")
     var name = defaultName
 
-    @Option(help: "For how many days it is valid, 1 to 7300.")
+    @Option(help: "The number of days for which the authority is valid, 1 to 7300.")
     var days = defaultDays
 
     func validate() throws { try Days.check(days, max: 7_300) }
@@ -59,7 +59,7 @@ struct CertificateForAuthority: ParsableCommand {
 struct CertificateForNode: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Make the folder of a node."
+        abstract: "Create the certificate folder for a node."
     )
 
     @Argument(help: "The node's name, such as n1.")
@@ -67,7 +67,8 @@ struct CertificateForNode: ParsableCommand {
 
     @Option(
         parsing: .singleValue,
-        help: "A host name or an address by which others reach the node; can be repeated."
+        help:
+            "A host name or IP address at which others reach the node; repeat the option for several."
     )
     var host: [String] = []
 
@@ -76,7 +77,9 @@ struct CertificateForNode: ParsableCommand {
     func validate() throws {
         _ = try NodeConfiguration.nodeID(node, "the node's name")
         guard !host.isEmpty else {
-            throw ValidationError("--host is missing: how do others reach the node?")
+            throw ValidationError(
+                "--host is missing: give a host name or IP address at which others reach the node"
+            )
         }
     }
 
@@ -86,7 +89,8 @@ struct CertificateForNode: ParsableCommand {
 struct CertificateForClient: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "client",
-        abstract: "Make the folder of a store's agent, of an admin, or of a program of yours."
+        abstract:
+            "Create the certificate folder for a store's agent, an admin, or one of your programs."
     )
 
     @Argument(help: "The client's name, such as that of its store.")
@@ -94,7 +98,8 @@ struct CertificateForClient: ParsableCommand {
 
     @Option(
         parsing: .singleValue,
-        help: "A host name or an address by which tills on other machines reach an agent."
+        help:
+            "A host name or IP address at which tills on other machines reach the agent; repeat the option for several."
     )
     var host: [String] = []
 
@@ -115,10 +120,10 @@ package struct CertificateOrder: ParsableArguments {
     @Option(help: "The authority's folder.")
     var authority: String
 
-    @Option(name: .customLong("to"), help: "The folder to make.")
+    @Option(name: .customLong("to"), help: "The folder to create.")
     var folder: String
 
-    @Option(help: "For how many days it is valid, 1 to 3650.")
+    @Option(help: "The number of days for which the certificate is valid, 1 to 3650.")
     var days = defaultDays
 
     package func validate() throws { try Days.check(days, max: 3_650) }
@@ -145,8 +150,10 @@ private enum Days {
             throw CommandFailure("failed: \(error)")
         }
         Terminal.out(
-            "\(folder) has \(CertificateFolder.authority), \(CertificateFolder.certificate) and "
-                + "\(CertificateFolder.key), which is secret."
+            """
+            Created \(folder) with \(CertificateFolder.authority), \(CertificateFolder.certificate) and \
+            \(CertificateFolder.key). Keep the key secret.
+            """
         )
     }
 }

@@ -8,10 +8,10 @@ import LedgerClient
 struct ReservationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reservation",
-        abstract: "Promises of stock: hold, confirm, hand over, give back.",
+        abstract: "Reserve stock, and confirm, fulfil or release reservations.",
         discussion: """
-            A hold expires by itself unless it is confirmed. A line of stock is written \
-            SKU@LOCATION=QUANTITY, such as TEA-250@store-7=3.
+            A hold expires automatically unless it is confirmed. Write a line of stock as SKU@LOCATION=QUANTITY, such \
+            as TEA-250@store-7=3.
             """,
         subcommands: [
             ReservationReserve.self, ReservationGet.self, ReservationExtend.self,
@@ -24,10 +24,11 @@ struct ReservationCommand: AsyncParsableCommand {
 struct ReservationReserve: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reserve",
-        abstract: "Take a hold on all lines, or on none (INSUFFICIENT_STOCK).",
+        abstract:
+            "Put a hold on all of the lines, or on none if stock is short (INSUFFICIENT_STOCK).",
         discussion: """
-            With --place the ledger chooses where, among active locations that sell online, by \
-            their priority.
+            With --place, the ledger chooses the location. It tries the active locations that sell online, in order \
+            of priority.
 
             Example: estoque reservation reserve TEA-250@store-7=2 --owner customer:c-17 --ttl 10m
             """
@@ -38,22 +39,25 @@ struct ReservationReserve: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Units that the ledger finds a location for; may come several times.",
+            "Units for which the ledger chooses the location; repeat the option for several.",
             valueName: "sku=quantity"
         ),
         transform: Arguments.itemLine
     )
     var place: [ItemLine] = []
 
-    @Flag(help: "What is to be placed may come from several locations.")
+    @Flag(help: "Allow the units of --place to come from several locations.")
     var split = false
 
-    @Flag(help: "Only what is sold online, at named locations too: safety stock is kept back.")
+    @Flag(
+        help:
+            "Reserve only stock that is for sale online, even at named locations. Safety stock is excluded."
+    )
     var online = false
 
     @Option(
         help: ArgumentHelp(
-            "Who holds it: customer:REF, store:REF or order:REF.",
+            "The hold's owner: customer:REF, store:REF or order:REF.",
             valueName: "kind:ref"
         ),
         transform: Arguments.owner
@@ -61,15 +65,20 @@ struct ReservationReserve: AsyncParsableCommand {
     var owner: Owner
 
     @Option(
-        help: ArgumentHelp("How long, at most 1d.", valueName: "duration"),
+        help: ArgumentHelp(
+            "How long the hold lasts, at most 1d (default: 10m).",
+            valueName: "duration"
+        ),
         transform: Arguments.ttl
     )
     var ttl = Milliseconds(600_000)
 
-    @Option(help: "The reservation's identity (default: the request's).")
+    @Option(help: "The reservation's id (default: the request id).")
     var id: ReservationID?
 
-    @Option(help: ArgumentHelp("A reservation that is released in the same step.", valueName: "id"))
+    @Option(
+        help: ArgumentHelp("An existing reservation to release in the same step.", valueName: "id")
+    )
     var replaces: ReservationID?
 
     @OptionGroup var write: WriteOptions
@@ -78,7 +87,9 @@ struct ReservationReserve: AsyncParsableCommand {
         guard !lines.isEmpty || !place.isEmpty else {
             throw ValidationError("nothing to reserve: give SKU@LOCATION=QUANTITY or --place")
         }
-        guard !split || !place.isEmpty else { throw ValidationError("--split is for --place") }
+        guard !split || !place.isEmpty else {
+            throw ValidationError("--split works only with --place")
+        }
     }
 
     func run() async throws {
@@ -132,7 +143,7 @@ struct ReservationExtend: AsyncParsableCommand {
     @OptionGroup var target: ReservationTarget
 
     @Option(
-        help: ArgumentHelp("How long from now, at most 1d.", valueName: "duration"),
+        help: ArgumentHelp("How long the hold lasts from now, at most 1d.", valueName: "duration"),
         transform: Arguments.ttl
     )
     var ttl: Milliseconds
@@ -147,13 +158,13 @@ struct ReservationExtend: AsyncParsableCommand {
 struct ReservationConfirm: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "confirm",
-        abstract: "Turn a hold into a promise without an end.",
+        abstract: "Confirm a hold, so that it no longer expires.",
         discussion: "Example: estoque reservation confirm cart-17 --order 2024-0815"
     )
 
     @OptionGroup var target: ReservationTarget
 
-    @Option(help: "The order that it is for.")
+    @Option(help: "The order that the reservation belongs to.")
     var order: Reference?
 
     @OptionGroup var write: WriteOptions
@@ -189,13 +200,14 @@ struct ReservationMarkPaid: AsyncParsableCommand {
 struct ReservationFulfill: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "fulfill",
-        abstract: "The goods left: all that is open, or the lines given.",
+        abstract:
+            "Record that reserved goods were handed over: all open units, or the given lines.",
         discussion: "Example: estoque reservation fulfill cart-17 TEA-250@store-7=1"
     )
 
     @OptionGroup var target: ReservationTarget
 
-    @Argument(help: "SKU@LOCATION=QUANTITY (default: all that is open).", transform: Arguments.line)
+    @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
     var lines: [StockLine] = []
 
     @OptionGroup var write: WriteOptions
@@ -208,16 +220,16 @@ struct ReservationFulfill: AsyncParsableCommand {
 struct ReservationRelease: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "release",
-        abstract: "Give stock back: all that is open, or the lines given.",
+        abstract: "Release reserved stock: all open units, or the given lines.",
         discussion: "Example: estoque reservation release cart-17 --reason abandoned"
     )
 
     @OptionGroup var target: ReservationTarget
 
-    @Argument(help: "SKU@LOCATION=QUANTITY (default: all that is open).", transform: Arguments.line)
+    @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
     var lines: [StockLine] = []
 
-    @Option(help: "Why, as a code.")
+    @Option(help: "A reason code, such as abandoned.")
     var reason: Reference?
 
     @OptionGroup var write: WriteOptions
@@ -230,14 +242,15 @@ struct ReservationRelease: AsyncParsableCommand {
 
 /// The argument that names the reservation on which a command acts.
 struct ReservationTarget: ParsableArguments {
-    @Argument(help: "The reservation.")
+    @Argument(help: "The reservation's id.")
     var id: ReservationID
 }
 
 struct ReservationList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List all reservations, page by page: those in volumes, then the others by age.",
+        abstract:
+            "List all reservations, page by page: first those in volumes, then the others by age.",
         discussion: "Example: estoque reservation list --page-size 50"
     )
 

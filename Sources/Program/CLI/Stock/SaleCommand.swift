@@ -8,23 +8,23 @@ import LedgerClient
 struct SaleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sale",
-        abstract: "What tills sold, and what came back of it.",
+        abstract: "Show sales, and record returns.",
         discussion:
-            "A sale is made by 'estoque stock sell', and is named by --sale or the request.",
+            "'estoque stock sell' records a sale. The sale's id is the value of --sale, or else the request id.",
         subcommands: [SaleGet.self, SaleReturn.self]
     )
 }
 
 /// The argument that names the sale on which a command acts.
 struct SaleTarget: ParsableArguments {
-    @Argument(help: "The sale's identity.")
+    @Argument(help: "The sale's id.")
     var id: SaleID
 }
 
 struct SaleGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
-        abstract: "Show what was sold, and what came back.",
+        abstract: "Show a sale and its returns.",
         discussion: "Example: estoque sale get receipt-881"
     )
 
@@ -43,9 +43,10 @@ struct SaleGet: AsyncParsableCommand {
 struct SaleReturn: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "return",
-        abstract: "What was sold came back, never more than that (EXCEEDS_SOLD_QUANTITY).",
+        abstract: "Record a return of sold units, up to the quantity sold (EXCEEDS_SOLD_QUANTITY).",
         discussion: """
-            A line names where the units had been sold; --to says where they came back, if elsewhere.
+            Each line names the location where the units were sold. Use --to if they were returned to another \
+            location.
 
             Example: estoque sale return receipt-881 TEA-250@store-7=1 --damaged --reason torn
             """
@@ -67,16 +68,16 @@ struct ReturnOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Where it came back (default: where it had been sold).",
+            "The location to which the goods were returned (default: where they were sold).",
             valueName: "location"
         )
     )
     var to: LocationID?
 
-    @Flag(help: "Not fit to be sold again: it becomes unavailable stock.")
+    @Flag(help: "The goods can't be sold again, so add them to unavailable stock.")
     var damaged = false
 
-    @Option(help: "Why, as a code.")
+    @Option(help: "A reason code, such as changed-mind.")
     var reason: Reference?
 
     @OptionGroup var document: DocumentOption
@@ -99,7 +100,8 @@ struct ReturnOptions: ParsableArguments {
 struct ReservationReturn: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "return",
-        abstract: "What was handed over came back, never more (EXCEEDS_SOLD_QUANTITY).",
+        abstract:
+            "Record a return of fulfilled units, up to the quantity handed over (EXCEEDS_SOLD_QUANTITY).",
         discussion:
             "Example: estoque reservation return cart-17 TEA-250@store-7=1 --reason changed-mind"
     )

@@ -8,10 +8,10 @@ import LedgerClient
 struct StockCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stock",
-        abstract: "How much there is, and what comes and goes.",
+        abstract: "Show stock levels, and receive, sell, adjust or count stock.",
         discussion: """
-            A line of stock is written SKU@LOCATION=QUANTITY, such as TEA-250@store-7=3. Several \
-            lines of one command are done together or not at all.
+            Write a line of stock as SKU@LOCATION=QUANTITY, such as TEA-250@store-7=3. The lines of one command are \
+            applied together or not at all.
             """,
         subcommands: [
             StockGet.self, StockList.self, StockAvailability.self, StockReceive.self,
@@ -45,13 +45,13 @@ struct StockGet: AsyncParsableCommand {
 struct StockList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the exact stock of all items, or of those at one location, page by page.",
+        abstract: "List the exact stock levels at all locations or at one, page by page.",
         discussion: "Example: estoque stock list --at store-7"
     )
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Only at this location.", valueName: "location")
+        help: ArgumentHelp("List only this location.", valueName: "location")
     )
     var location: LocationID?
 
@@ -72,17 +72,17 @@ struct StockList: AsyncParsableCommand {
 struct StockAvailability: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "availability",
-        abstract: "Show what the digital channel may sell of up to 100 items.",
+        abstract: "Show how many units the digital channel may sell, for up to 100 items.",
         discussion: "Example: estoque stock availability TEA-250 MUG-1 --at store-7"
     )
 
-    @Argument(help: "The items.")
+    @Argument(help: "The items' SKUs.")
     var skus: [SKU]
 
     @Option(
         name: .customLong("at"),
         help: ArgumentHelp(
-            "Only what is at this location (default: wherever it is sold online).",
+            "Count only this location (default: all locations that sell online).",
             valueName: "location"
         )
     )
@@ -91,7 +91,7 @@ struct StockAvailability: AsyncParsableCommand {
     @OptionGroup var read: ReadOptions
 
     func validate() throws {
-        guard skus.count <= 100 else { throw ValidationError("at most 100 items at a time") }
+        guard skus.count <= 100 else { throw ValidationError("give at most 100 items at a time") }
     }
 
     func run() async throws {
@@ -106,7 +106,7 @@ struct StockAvailability: AsyncParsableCommand {
 struct StockReceive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "receive",
-        abstract: "Goods arrived: stock on hand rises.",
+        abstract: "Record that goods arrived, and add them to the stock on hand.",
         discussion: """
             Example: estoque stock receive TEA-250@store-7=40 MUG-1@store-7=12 --document DN-1007
             """
@@ -143,7 +143,7 @@ struct StockAdjust: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=DIFFERENCE.", transform: Arguments.signedLine)
     var lines: [StockLine]
 
-    @Option(help: "Why, as a code such as damaged, found, stolen.")
+    @Option(help: "A reason code, such as damaged, found or stolen.")
     var reason: Reference
 
     @OptionGroup var document: DocumentOption
@@ -164,14 +164,15 @@ struct StockAdjust: AsyncParsableCommand {
 struct StockSell: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sell",
-        abstract: "Sold at a till: all lines, or none (INSUFFICIENT_STOCK).",
+        abstract:
+            "Record a sale of all of the lines, or of none if stock is short (INSUFFICIENT_STOCK).",
         discussion: "Example: estoque stock sell TEA-250@store-7=1 --document receipt-881"
     )
 
     @Argument(help: "SKU@LOCATION=QUANTITY.", transform: Arguments.line)
     var lines: [StockLine]
 
-    @Option(help: "Names the sale, for what may come back (default: the request's id).")
+    @Option(help: "The sale's id, which a later return refers to (default: the request id).")
     var sale: SaleID?
 
     @OptionGroup var document: DocumentOption
@@ -185,6 +186,6 @@ struct StockSell: AsyncParsableCommand {
 
 /// The `--document` option, which links a stock movement to a document such as a delivery note.
 struct DocumentOption: ParsableArguments {
-    @Option(help: "A document that it belongs to, such as a delivery note or receipt.")
+    @Option(help: "The document that this change belongs to, such as a delivery note or receipt.")
     var document: Reference?
 }

@@ -10,11 +10,12 @@ import ProcessSupport
 struct StockCount: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "count",
-        abstract: "A stock-take: correct stock by what was counted less what the books said.",
+        abstract:
+            "Record a stock count, and correct the stock by the counted minus the expected quantity.",
         discussion: """
-            BOOK is the stock on hand that was shown when counting began, so that sales made \
-            meanwhile stay counted. With VERSION, also shown then, a level that has changed since is \
-            left alone and named.
+            BOOK is the stock on hand that the ledger showed when counting began. Stock changes by COUNTED minus \
+            BOOK, so sales made during the count are preserved. If you also give the level's VERSION from that time, \
+            a level that has changed since is left unchanged and reported.
 
             Example: estoque stock count TEA-250@store-7=12:14 MUG-1@store-7=3:3:8
             """
@@ -23,7 +24,7 @@ struct StockCount: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=COUNTED:BOOK[:VERSION].", transform: Arguments.countLine)
     var lines: [CountLine]
 
-    @Flag(help: "Do it even if less than nothing is left on the books.")
+    @Flag(help: "Apply the count even if it makes the stock on hand negative.")
     var belowZero = false
 
     @OptionGroup var document: DocumentOption
@@ -50,7 +51,7 @@ struct StockCount: AsyncParsableCommand {
             do throws(Rejection) {
                 _ = try present.remaining(of: count)
             } catch {
-                throw CommandFailure("\(error.message); --below-zero does it all the same")
+                throw CommandFailure("\(error.message); use --below-zero to apply the count anyway")
             }
         }
     }
@@ -58,14 +59,15 @@ struct StockCount: AsyncParsableCommand {
 
 /// The `--reason` option, which records why stock changed.
 struct ReasonOption: ParsableArguments {
-    @Option(help: "Why, as a code such as damaged, on-hold, expired.")
+    @Option(help: "A reason code, such as damaged, on-hold or expired.")
     var reason: Reference
 }
 
 struct StockMark: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mark-unavailable",
-        abstract: "Units are there but damaged or on hold; negative: no longer.",
+        abstract:
+            "Mark units as unavailable, such as damaged ones. A negative quantity makes them available again.",
         discussion: """
             Example: estoque stock mark-unavailable TEA-250@store-7=2 --reason damaged
             """
@@ -91,7 +93,8 @@ struct StockMark: AsyncParsableCommand {
 struct StockWriteOff: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "write-off",
-        abstract: "Unavailable units are gone for good (EXCEEDS_UNAVAILABLE).",
+        abstract:
+            "Remove unavailable units from stock, up to the quantity marked (EXCEEDS_UNAVAILABLE).",
         discussion: "Example: estoque stock write-off TEA-250@store-7=2 --reason scrapped"
     )
 
@@ -112,7 +115,7 @@ struct StockPolicy: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "policy",
         abstract:
-            "Set what is kept back from the digital channel, and how much may be backordered.",
+            "Set the safety stock and the backorder limit of an item at a location.",
         discussion: """
             Example: estoque stock policy TEA-250@store-7 --safety-stock 2 --backorder-limit 10
             """
@@ -120,13 +123,13 @@ struct StockPolicy: AsyncParsableCommand {
 
     @OptionGroup var target: LevelTarget
 
-    @Option(help: "Units kept back from the digital channel.")
+    @Option(help: "The number of units that the digital channel may not sell.")
     var safetyStock: Quantity?
 
-    @Option(help: "How far below zero promises may take what is available.")
+    @Option(help: "The number of units by which reservations may exceed the available stock.")
     var backorderLimit: Quantity?
 
-    @Option(help: "Refuse unless this is the level's version.")
+    @Option(help: "Refuse the change unless the level has this version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
@@ -160,25 +163,31 @@ struct StockPolicy: AsyncParsableCommand {
 struct StockAsOf: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "as-of",
-        abstract: "Show what there was of an item at an earlier time or position.",
+        abstract: "Show an item's stock at an earlier time or position.",
         discussion: """
             Example: estoque stock as-of TEA-250 --time 2026-11-24T18:00:00Z --at store-7
             """
     )
 
-    @Argument(help: "The item.")
+    @Argument(help: "The item's SKU.")
     var sku: SKU
 
     @Option(
         name: .customLong("at"),
-        help: ArgumentHelp("Only at this location.", valueName: "location")
+        help: ArgumentHelp("Show only this location.", valueName: "location")
     )
     var location: LocationID?
 
-    @Option(help: "After the last change at or before this time.", transform: TimeArgument.parsed)
+    @Option(
+        help: "Show the stock after the last change at or before this time.",
+        transform: TimeArgument.parsed
+    )
     var time: TimeArgument?
 
-    @Option(help: "After the change at this position.", transform: Arguments.position)
+    @Option(
+        help: "Show the stock after the change at this position.",
+        transform: Arguments.position
+    )
     var position: Position?
 
     @OptionGroup var connection: ConnectionOptions

@@ -8,10 +8,10 @@ import LedgerClient
 struct TransferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer",
-        abstract: "Goods that move from one location to another.",
+        abstract: "Move goods from one location to another.",
         discussion: """
-            A transfer is planned, shipped and received, each in as many steps as it takes. What is \
-            on its way counts as incoming at the destination. A line is written SKU=QUANTITY.
+            A transfer is created, shipped and received. Shipping and receiving can each take several steps. Units in \
+            transit count as incoming at the destination. Write a line as SKU=QUANTITY.
             """,
         subcommands: [
             TransferCreate.self, TransferGet.self, TransferList.self, TransferShip.self,
@@ -22,14 +22,14 @@ struct TransferCommand: AsyncParsableCommand {
 
 /// The argument that names the transfer on which a command acts.
 struct TransferTarget: ParsableArguments {
-    @Argument(help: "The transfer's identity.")
+    @Argument(help: "The transfer's id.")
     var id: TransferID
 }
 
 struct TransferCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
-        abstract: "Plan to move goods; no stock moves yet.",
+        abstract: "Plan a transfer. No stock moves yet.",
         discussion: """
             Example: estoque transfer create TEA-250=40 MUG-1=12 --from depot --to store-7
             """
@@ -38,13 +38,13 @@ struct TransferCreate: AsyncParsableCommand {
     @Argument(help: "SKU=QUANTITY.", transform: Arguments.itemLine)
     var lines: [ItemLine]
 
-    @Option(help: ArgumentHelp("Where the goods are.", valueName: "location"))
+    @Option(help: ArgumentHelp("The source location.", valueName: "location"))
     var from: LocationID
 
-    @Option(help: ArgumentHelp("Where they are to be.", valueName: "location"))
+    @Option(help: ArgumentHelp("The destination location.", valueName: "location"))
     var to: LocationID
 
-    @Option(help: "The transfer's identity (default: the request's).")
+    @Option(help: "The transfer's id (default: the request id).")
     var id: TransferID?
 
     @OptionGroup var document: DocumentOption
@@ -88,7 +88,8 @@ struct TransferGet: AsyncParsableCommand {
 struct TransferList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List all transfers, page by page: those in volumes, then the others by age.",
+        abstract:
+            "List all transfers, page by page: first those in volumes, then the others by age.",
         discussion: "Example: estoque transfer list --page-size 50"
     )
 
@@ -106,14 +107,14 @@ struct TransferList: AsyncParsableCommand {
 struct TransferShip: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ship",
-        abstract: "Goods left the source: all that was planned, or the lines given.",
+        abstract: "Record that goods left the source: all planned units, or the given lines.",
         discussion: "Example: estoque transfer ship t-17 TEA-250=20"
     )
 
     @OptionGroup var target: TransferTarget
 
     @Argument(
-        help: "SKU=QUANTITY (default: all that has not been shipped).",
+        help: "SKU=QUANTITY (default: all units that have not been shipped).",
         transform: Arguments.itemLine
     )
     var lines: [ItemLine] = []
@@ -130,10 +131,10 @@ struct TransferShip: AsyncParsableCommand {
 struct TransferReceive: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "receive",
-        abstract: "Goods arrived: all in transit, or what became of the lines given.",
+        abstract: "Record that goods arrived: all units in transit, or the given lines.",
         discussion: """
-            A line says how many arrived well, how many damaged and how many never will: \
-            SKU=OK:REJECTED:LOST, where what is 0 at the end may be left out.
+            Write a line as SKU=OK:REJECTED:LOST, with the units that arrived in good condition, arrived damaged, and \
+            were lost. You can leave out trailing zeros.
 
             Example: estoque transfer receive t-17 TEA-250=18:1:1 MUG-1=12
             """
@@ -142,7 +143,7 @@ struct TransferReceive: AsyncParsableCommand {
     @OptionGroup var target: TransferTarget
 
     @Argument(
-        help: "SKU=OK:REJECTED:LOST (default: everything in transit arrived well).",
+        help: "SKU=OK:REJECTED:LOST (default: all units in transit arrived in good condition).",
         transform: Arguments.arrivalLine
     )
     var lines: [ArrivalLine] = []
@@ -163,13 +164,13 @@ struct TransferReceive: AsyncParsableCommand {
 struct TransferCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
-        abstract: "End a transfer; what is in transit goes back to the source.",
+        abstract: "Cancel a transfer. Units in transit go back to the source.",
         discussion: "Example: estoque transfer cancel t-17 --reason truck-broke-down"
     )
 
     @OptionGroup var target: TransferTarget
 
-    @Option(help: "Why, as a code.")
+    @Option(help: "A reason code, such as truck-broke-down.")
     var reason: Reference?
 
     @OptionGroup var write: WriteOptions

@@ -9,11 +9,11 @@ import ProcessSupport
 struct ConflictCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "conflict",
-        abstract: "What late facts have left for people to look at.",
+        abstract: "List and resolve the conflicts that stores' late facts have caused.",
         discussion: """
-            OVERSOLD and NEGATIVE_ON_HAND end by themselves as soon as it is so no more: by a receipt, \
-            a count, or promises taken back. FORK ends when an agent takes the store over. The others \
-            wait for a person's word.
+            OVERSOLD and NEGATIVE_ON_HAND close automatically once the shortage is gone, after a receipt, a count or \
+            released reservations. FORK closes when an agent takes over the store. A person must resolve the other \
+            kinds.
             """,
         subcommands: [ConflictList.self, ConflictResolve.self]
     )
@@ -22,7 +22,7 @@ struct ConflictCommand: AsyncParsableCommand {
 struct ConflictList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the conflicts that are open, everywhere or at one store.",
+        abstract: "List the open conflicts of all stores, or of one.",
         discussion: "Example: estoque conflict list --location store-7"
     )
 
@@ -41,11 +41,12 @@ struct ConflictList: AsyncParsableCommand {
 struct ConflictResolve: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resolve",
-        abstract: "Say what is done with what waits in a conflict.",
+        abstract: "Resolve a conflict by applying or dismissing it.",
         discussion: """
-            With --apply the units of an unknown item are booked, now that it is in the catalogue, or \
-            the price that the store wanted is taken. After a count, --apply says that the stock moved \
-            before it was counted, and books the conflict's units. With --dismiss the books stay as they are.
+            The effect of --apply depends on the conflict. For an unknown item that is now in the catalogue, it books \
+            the item's units. For a price, it accepts the price that the store asked for. After a count, it states \
+            that the stock moved before it was counted, and books the conflict's units. --dismiss closes the conflict \
+            without changing stock or prices.
 
             Example: estoque conflict resolve 7-700000003-4d2-0 --apply --reason item-created
             """
@@ -57,11 +58,11 @@ struct ConflictResolve: AsyncParsableCommand {
     }
 
     @Argument(
-        help: "The conflict's name, as the list shows it.",
+        help: "The conflict's name, as 'estoque conflict list' shows it.",
         transform: { text in
             guard let key = StoreRecordKey(text), key.isConflict else {
                 throw ValidationError(
-                    "'\(Printable.text(text))' must be a conflict's name, as the list shows it"
+                    "'\(Printable.text(text))' must be a conflict's name, as 'estoque conflict list' shows it"
                 )
             }
             return key
@@ -69,10 +70,10 @@ struct ConflictResolve: AsyncParsableCommand {
     )
     var conflict: StoreRecordKey
 
-    @Flag(help: "What is done.")
+    @Flag(help: "Whether to apply or dismiss the conflict.")
     var decision: Decision
 
-    @Option(help: "Why, as a code.")
+    @Option(help: "A reason code, such as item-created.")
     var reason: Reference
 
     @OptionGroup var write: WriteOptions

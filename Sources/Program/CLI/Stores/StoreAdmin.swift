@@ -8,7 +8,7 @@ import LedgerClient
 struct StoreSettingsEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
-        abstract: "Change a store's settings; what isn't given stays as it is.",
+        abstract: "Change the given settings of a store, and keep the others.",
         discussion: "Example: estoque store settings store-7 --online-share 20 --no-release-holds"
     )
 
@@ -16,7 +16,10 @@ struct StoreSettingsEdit: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Percent of what is on hand that stays out of allotments; 0: the shelf is the store's.",
+            """
+            The percentage of the stock on hand that is never allotted to the store's agent. With 0, the agent may \
+            get all of it.
+            """,
             valueName: "percent"
         )
     )
@@ -24,7 +27,7 @@ struct StoreSettingsEdit: AsyncParsableCommand {
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Release holds when a late fact has taken what they promised."
+        help: "Whether to release holds when a late fact has used up their stock."
     )
     var releaseHolds: Bool?
 
@@ -59,11 +62,11 @@ struct StoreSettingsEdit: AsyncParsableCommand {
 struct StoreTakeover: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "takeover",
-        abstract: "Let another agent, with a database of its own, take a store over.",
+        abstract: "Let a new agent, with its own database, take over a store.",
         discussion: """
-            The store's epoch is raised: the agent that held it is fenced, and its rights are frozen \
-            until a count settles them, or 'estoque store revoke'. It is also how a store goes on whose \
-            facts forked.
+            This raises the store's epoch. The previous agent is fenced, and its allotments are frozen until a stock \
+            count or 'estoque store revoke' settles them. A takeover is also how a store resumes after its chain of \
+            facts has forked.
 
             Example: estoque store takeover store-7 --instance 0c8e5a1e-5f0d-4a39-9a64-7e4f0c6b1d11
             """
@@ -71,7 +74,7 @@ struct StoreTakeover: AsyncParsableCommand {
 
     @OptionGroup var target: StoreTarget
 
-    @Option(help: ArgumentHelp("The name of the new agent's database.", valueName: "name"))
+    @Option(help: ArgumentHelp("The instance name of the new agent's database.", valueName: "name"))
     var instance: Reference
 
     @OptionGroup var write: WriteOptions
@@ -85,7 +88,7 @@ struct StoreTakeover: AsyncParsableCommand {
 struct StoreRecall: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recall",
-        abstract: "Ask a store's agent to give rights back, when it is heard of next.",
+        abstract: "Ask a store's agent to return allotted units the next time that it connects.",
         discussion: "Example: estoque store recall store-7 TEA-250=20 MUG-1=5"
     )
 
@@ -106,7 +109,7 @@ struct StoreQuarantine: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "quarantine",
         abstract:
-            "Facts that were put aside, since no node could read them, or they were salvaged.",
+            "Manage quarantined facts: those that no node could read, and those that were salvaged.",
         subcommands: [QuarantineList.self, QuarantineReplay.self, QuarantineDrop.self]
     )
 }
@@ -114,7 +117,7 @@ struct StoreQuarantine: AsyncParsableCommand {
 struct QuarantineList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List the facts that were put aside, everywhere or at one store.",
+        abstract: "List the quarantined facts of all stores, or of one.",
         discussion: "Example: estoque store quarantine list --location store-7"
     )
 
@@ -132,7 +135,7 @@ struct QuarantineList: AsyncParsableCommand {
 
 /// The `--location` option, which limits a list to one store.
 struct StoreFilter: ParsableArguments {
-    @Option(help: ArgumentHelp("Only of this store.", valueName: "location"))
+    @Option(help: ArgumentHelp("List only this store.", valueName: "location"))
     var location: LocationID?
 }
 
@@ -141,24 +144,24 @@ struct FactTarget: ParsableArguments {
     @Argument(help: "The store's location.")
     var location: LocationID
 
-    @Argument(help: "The epoch of the fact.")
+    @Argument(help: "The fact's epoch.")
     var epoch: UInt32
 
-    @Argument(help: "Its sequence.")
+    @Argument(help: "The fact's sequence number.")
     var sequence: UInt64
 
-    @Option(help: "Why, as a code.")
+    @Option(help: "A reason code, such as upgraded.")
     var reason: Reference
 
     func validate() throws {
         guard epoch > 0, sequence > 0 else {
-            throw ValidationError("the epoch and the sequence begin with 1")
+            throw ValidationError("the epoch and the sequence number must be at least 1")
         }
     }
 
     func settle(drop: Bool, _ write: WriteOptions) async throws {
         guard !write.validateOnly else {
-            throw ValidationError("--validate-only isn't for facts that were put aside")
+            throw ValidationError("--validate-only can't be used with quarantined facts")
         }
         let id = write.requestID ?? .mint()
         let mark = FactMark(location: location, epoch: epoch, sequence: sequence)
@@ -181,7 +184,7 @@ struct FactTarget: ParsableArguments {
 struct QuarantineReplay: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Book a fact that was put aside, now that the node that is asked can read it.",
+        abstract: "Book a quarantined fact. The node that you contact must be able to read it.",
         discussion: "Example: estoque store quarantine replay store-7 3 1234 --reason upgraded"
     )
 
@@ -194,7 +197,7 @@ struct QuarantineReplay: AsyncParsableCommand {
 struct QuarantineDrop: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drop",
-        abstract: "Throw a fact away that was put aside; the journal keeps that it was.",
+        abstract: "Discard a quarantined fact. The journal records that it was dropped.",
         discussion: "Example: estoque store quarantine drop store-7 3 1234 --reason test-data"
     )
 

@@ -9,10 +9,10 @@ import LedgerClient
 struct StoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "store",
-        abstract: "Stores that sell while they are cut off: their agents, rights and facts.",
+        abstract: "Run and manage store agents, which keep selling while a store is offline.",
         discussion: """
-            A store's agent tells afterwards what happened, as facts, each taken in once; and it \
-            asks beforehand for rights to sell without asking, as allotments.
+            A store's agent requests allotments in advance: units that it may sell without contacting the cluster. It \
+            reports what happened afterwards, as facts, and the ledger books each fact exactly once.
             """,
         subcommands: [
             StoreRun.self, StoreStatus.self, StoreReprovision.self, StoreSalvage.self,
@@ -83,7 +83,7 @@ struct StoreList: AsyncParsableCommand {
 struct StoreShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show a store's agent, and the first of its open conflicts.",
+        abstract: "Show a store's agent, and the first page of its open conflicts.",
         discussion: "Example: estoque store show store-7"
     )
 
@@ -97,7 +97,10 @@ struct StoreShow: AsyncParsableCommand {
         }
         var notes = [found.stamp.stampText]
         if conflicts.nextPageToken != nil {
-            notes.insert("More with estoque conflict list --location \(target.location)", at: 0)
+            notes.insert(
+                "For more conflicts, run: estoque conflict list --location \(target.location)",
+                at: 0
+            )
         }
         Report(
             json: [
@@ -114,10 +117,10 @@ struct StoreShow: AsyncParsableCommand {
 struct StoreAllotmentList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "allotments",
-        abstract: "List the rights of a store's agent, item by item.",
+        abstract: "List the allotments of a store's agent, item by item.",
         discussion: """
-            OPEN is what the agent may still sell without asking; FROZEN are rights of earlier epochs, \
-            which a count frees, or 'estoque store revoke'.
+            OPEN is the number of units that the agent may still sell without contacting the cluster. FROZEN units \
+            were allotted in earlier epochs; a stock count or 'estoque store revoke' frees them.
 
             Example: estoque store allotments store-7
             """

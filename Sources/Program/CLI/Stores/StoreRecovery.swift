@@ -37,12 +37,13 @@ struct StoreDataOptions: ParsableArguments {
 struct StoreReprovision: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reprovision",
-        abstract: "Give a store a new database, which takes the store over with the next epoch.",
+        abstract:
+            "Give a store's agent a new database, which takes over the store in the next epoch.",
         discussion: """
-            For a database that is lost, damaged, forked or an old copy. The old database is kept in the \
-            subdirectory old-N and never deleted; what the old epoch was allotted stays frozen until a count \
-            settles it, or 'estoque store revoke'. Stop the store's agent first, and run this as its user. \
-            If it is interrupted, run it again.
+            Use this if the agent's database is lost, damaged, forked or an outdated copy. The old database moves to \
+            the subdirectory old-N, and is never deleted. The old epoch's allotments stay frozen until a stock count \
+            or 'estoque store revoke' settles them. Stop the store's agent first, and run this command as the agent's \
+            user. If the command is interrupted, run it again.
 
             Example: estoque store reprovision --data /var/lib/estoque-store --location store-7
             """
@@ -74,10 +75,10 @@ struct StoreReprovision: AsyncParsableCommand {
 struct StoreSalvage: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "salvage",
-        abstract: "Tell the ledger what an old database of a store has that was never told.",
+        abstract: "Send the cluster the unreported facts from a store's old database.",
         discussion: """
-            The facts are put aside, and change no stock until an admin looks at them: see \
-            'estoque store quarantine'. The same again does no harm.
+            The facts are quarantined, and change no stock until an admin replays them: see 'estoque store \
+            quarantine'. It is safe to run the command again.
 
             Example: estoque store salvage --data /var/lib/estoque-store/old-1 --location store-7
             """
@@ -104,7 +105,8 @@ struct StoreSalvage: AsyncParsableCommand {
                 "lastSequence": .number(report.last),
             ],
             tables: [table],
-            notes: report.submittedCount == 0 ? ["Everything in it had been told."] : []
+            notes: report.submittedCount == 0
+                ? ["The cluster already had every fact in this database."] : []
         ).print(as: options.connection.output)
     }
 }

@@ -10,14 +10,15 @@ import ProcessSupport
 struct StoreRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "revoke",
-        abstract: "End a store's epoch, and make the rights of ended epochs available to others.",
+        abstract:
+            "End a store's epoch, and free the allotments of ended epochs for others to sell.",
         discussion: """
-            For a store that is gone for good, or for long. The agent may have sold what it had rights \
-            to, without having told yet: so many units may be promised twice. Without --yes it only \
-            says how many.
+            Use this for a store that is gone permanently, or for a long time. Its agent may have sold allotted units \
+            without reporting them yet, so those units could be sold twice. Without --yes, the command only shows how \
+            many units are at risk.
 
-            The rights to the SKUs named are freed at once, or all of them with --all; those to other \
-            items wait for a count.
+            The allotments of the given SKUs, or of all items with --all, are freed at once. The allotments of other \
+            items stay frozen until a stock count.
 
             Example: estoque store revoke store-7 TEA-250 --reason burnt-down --yes
             """
@@ -25,32 +26,37 @@ struct StoreRevoke: AsyncParsableCommand {
 
     @OptionGroup var target: StoreTarget
 
-    @Argument(help: "Whose rights are freed.")
+    @Argument(help: "The items whose allotments to free.")
     var skus: [SKU] = []
 
-    @Flag(help: "The rights to all items are freed.")
+    @Flag(help: "Free the allotments of all items.")
     var all = false
 
-    @Option(help: "The last epoch whose rights are revoked (default: the current one, which ends).")
+    @Option(
+        help:
+            "The last epoch whose allotments are revoked (default: the current epoch, which then ends)."
+    )
     var epoch: UInt32?
 
-    @Option(help: "Why, as a code.")
+    @Option(help: "A reason code, such as burnt-down.")
     var reason: Reference
 
-    @Flag(help: "Do it.")
+    @Flag(help: "Revoke the allotments, instead of only showing the units at risk.")
     var yes = false
 
     @OptionGroup var write: WriteOptions
 
     func validate() throws {
         guard !all || skus.isEmpty else {
-            throw ValidationError("--all is for no SKUs in particular")
+            throw ValidationError("give either --all or SKUs, not both")
         }
         guard Set(skus).count == skus.count, skus.count <= LedgerLimits.linesMax else {
-            throw ValidationError("each SKU once, at most \(LedgerLimits.linesMax)")
+            throw ValidationError(
+                "give each SKU only once, and at most \(LedgerLimits.linesMax) SKUs"
+            )
         }
         guard !all || write.requestID == nil else {
-            throw ValidationError("--all may take several requests: leave --request-id out")
+            throw ValidationError("--all may need several requests, so leave out --request-id")
         }
     }
 
@@ -103,9 +109,11 @@ struct Exposure {
     }
 
     var text: String {
-        "\(agent.location) has rights to \(agent.allottedUnits) units; \(units) of them, of "
-            + "\(lines.count) items, would be available to others, and may be sold already. It was "
-            + "last heard of at \(agent.lastSeen.text)."
+        """
+        \(agent.location) has \(agent.allottedUnits) allotted units. \(units) of them, of \(lines.count) items, would \
+        become available to others, although the store may have sold them already. Its agent was last seen at \
+        \(agent.lastSeen.text).
+        """
     }
 
     /// Returns the report of a revocation with the units at risk added, or a preview if `answer` is nil.

@@ -5,26 +5,26 @@ import Server
 struct StoreRun: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
-        abstract: "Run the agent of a store beside its tills until it is told to stop.",
+        abstract:
+            "Run a store's agent, which serves its tills, until it receives SIGINT or SIGTERM.",
         discussion: """
-            Tills talk to it over the cluster's own gRPC services and a small HTTP API; people find their \
-            till at the HTTP address. It sells what is allotted to the store with the cluster or without, \
-            and tells the cluster everything exactly once.
+            Tills call the agent through the same gRPC services as the cluster has, or through a small HTTP API. \
+            Staff can open a till page at the HTTP address. The agent sells the store's allotments whether or not it \
+            can reach the cluster, and the cluster books each sale exactly once.
 
-            Example: estoque store run --location store-7 --data /var/lib/estoque-store \
-            --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
+            Example: estoque store run --location store-7 --data /var/lib/estoque-store --node \
+            10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
 
-            With --certificates tills on other machines speak TLS, too; those on this one speak plain \
-            text as ever.
+            With --certificates, the ports that other machines can reach use TLS too. Loopback ports stay plaintext.
 
-            With --access roles a till shows a token, or its certificate, and may do what 'estoque access' has \
-            granted for this location; the agent needs the role store there.
+            With --access roles, a till must present a token or a certificate, and may do what 'estoque access' has \
+            granted it for this location. The agent itself needs the role store for this location.
             """
     )
 
     @OptionGroup var options: StoreOptions
 
-    @Flag(help: ArgumentHelp("End when standard input does.", visibility: .hidden))
+    @Flag(help: ArgumentHelp("Exit when standard input is closed.", visibility: .hidden))
     var exitWithParent = false
 
     func validate() throws { _ = try options.resolve() }

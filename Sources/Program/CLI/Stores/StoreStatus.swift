@@ -12,16 +12,16 @@ import Server
 struct StoreStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "Show how it stands with the store's agent that runs here.",
+        abstract: "Show the status of a running store agent, without contacting the cluster.",
         discussion: "Example: estoque store status --http 127.0.0.1:8090"
     )
 
-    @Option(help: ArgumentHelp("Where the agent serves HTTP.", valueName: "host:port"))
+    @Option(help: ArgumentHelp("The agent's HTTP address.", valueName: "host:port"))
     var http = "127.0.0.1:8090"
 
     @OptionGroup var token: TokenOptions
 
-    @Option(help: "table for people, json for programs.")
+    @Option(help: "The output format: table for people, json for programs.")
     var output: OutputFormat = .table
 
     func validate() throws {
@@ -40,7 +40,9 @@ struct StoreStatus: AsyncParsableCommand {
                 .get("/v1/status")
         } catch {
             throw (error as? HTTPExchange.Failure) == .tooLong
-                ? CommandFailure("failed: \(address) says too much")
+                ? CommandFailure(
+                    "failed: the reply from \(address) is too long for an agent's status; check --http"
+                )
                 : CommandFailure(
                     "unavailable: no agent answers at \(address)",
                     isUnavailable: true
@@ -48,19 +50,21 @@ struct StoreStatus: AsyncParsableCommand {
         }
         guard ![401, 403].contains(answer.status) else {
             throw CommandFailure(
-                "refused: the agent at \(address) wants to know who asks: --token-file names an "
-                    + "operator's token, the store's, or admin.token in its own directory"
+                """
+                refused: the agent at \(address) requires a token: pass --token-file with an operator's token, the \
+                store's token, or admin.token from the agent's data directory
+                """
             )
         }
         guard ![400, 404].contains(answer.status) else {
             throw CommandFailure(
-                "unavailable: what answers at \(address) is no agent's --http-address",
+                "unavailable: the server at \(address) is not a store's agent; set --http to the agent's --http-address",
                 isUnavailable: true
             )
         }
         guard answer.status == 200 else {
             throw CommandFailure(
-                "unavailable: the agent at \(address) answered \(answer.status)",
+                "unavailable: the agent at \(address) answered with HTTP status \(answer.status)",
                 isUnavailable: true
             )
         }
@@ -77,7 +81,9 @@ struct StoreStatus: AsyncParsableCommand {
         do {
             status = try JSONDecoder().decode(AgentReport.self, from: Data(body))
         } catch {
-            throw CommandFailure("failed: \(http) doesn't answer as a store's agent does")
+            throw CommandFailure(
+                "failed: the reply from \(http) is not an agent's status; check --http"
+            )
         }
         var table = Table(("STORE", .left), (status.location, .left))
         for (name, value) in status.lines { table.add(.init(name), value) }

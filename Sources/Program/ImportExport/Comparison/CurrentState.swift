@@ -91,9 +91,11 @@ package struct CurrentState: Sendable {
         else { return }
         throw Rejection(
             .belowZero,
-            "counted \(line.counted) of \(line.book) on the books, but the books have \(level.onHand), "
-                + "and would have \(level.onHand + line.counted - line.book): correct what they had, "
-                + "or export the list again"
+            """
+            counted \(line.counted) against a book value of \(line.book), but the stock on hand is \(level.onHand) \
+            and would become \(level.onHand + line.counted - line.book): correct the book value, or export the list \
+            again
+            """
         )
     }
 }

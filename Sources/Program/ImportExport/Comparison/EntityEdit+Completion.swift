@@ -22,7 +22,7 @@ extension EntityEdit {
         for field in Values.fields where field.isRequired && !names(field) {
             throw Rejection(
                 .isNew,
-                "there is no \(Values.noun) \(values.identity) yet, and a new one needs a \(field.name)"
+                "\(Values.noun) \(values.identity) doesn't exist yet, and a new one needs a \(field.name)"
             )
         }
         next.expectedVersion = 0

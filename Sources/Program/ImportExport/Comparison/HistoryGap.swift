@@ -27,9 +27,10 @@ struct HistoryGap: Sendable {
 
     /// The cause and the remedy, for the person who imports.
     var message: String {
-        "this node has dropped its journal\(end.map { " before \($0.text)" } ?? ""), so it can't "
-            + "tell whether this delivery was imported before that. If it wasn't, add "
-            + "--accept-short-history. To avoid this question, keep 60 days of history (estoque "
-            + "retention keep, node start --volumes-days)"
+        """
+        this node has dropped its journal\(end.map { " before \($0.text)" } ?? ""), so it can't check whether this \
+        delivery was imported earlier. If you know that it wasn't, add --accept-short-history. To avoid this error, \
+        keep at least 60 days of history (estoque retention keep, node start --volumes-days)
+        """
     }
 }

@@ -102,14 +102,16 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         guard !own.isEmpty || delivery.isContinued else {
             throw FileError(
                 example.text(alike.count, of: sample.count)
-                    + ". If this is another delivery, name it: --import-id NAME. If it is the same one, "
-                    + "--continue brings what is missing. Nothing was imported"
+                    + """
+                    . If this is a different delivery, name it with --import-id NAME. If it is the same one, add \
+                    --continue to import the missing lines. Nothing was imported
+                    """
             )
         }
         state.withLock { $0.checksEach = true }
         guard !own.isEmpty else { return nil }
         return example.text(own.count, of: sample.count)
-            + ", and aren't added again. If this is another delivery, name it: --import-id NAME."
+            + ", and are not added again. If this is a different delivery, name it with --import-id NAME."
     }
 
     /// Returns the gap in the journal that could hide an earlier import of the batch's lines, or nil if there is none.
@@ -138,10 +140,11 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         for (code, others) in whole.sorted(by: { $0.key < $1.key }) where !there.contains(code) {
             guard let other = others.first(where: there.contains) else { continue }
             throw FileError(
-                "there is no item \(code), but there is \(other): spreadsheets take zeros off that a "
-                    + "code begins with. Format the column as text, enter the codes once more and save "
-                    + "the file again, or use a workbook (.xlsx). If they are other items, say "
-                    + "--new-codes. Nothing was imported"
+                """
+                there is no item \(code), but there is \(other): spreadsheets remove leading zeros from codes. Format \
+                the column as text, enter the codes again and save the file, or use a workbook (.xlsx). If these \
+                really are new items, add --new-codes. Nothing was imported
+                """
             )
         }
     }
@@ -239,7 +242,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             guard case .refused(var rejection) = outcomes[index],
                 let sku = alike.first(where: { found?[$0] != nil })
             else { continue }
-            rejection.message += "; there is \(sku)"
+            rejection.message += "; did you mean \(sku)?"
             outcomes[index] = .refused(rejection)
         }
         return outcomes
@@ -337,7 +340,9 @@ private struct KnownLine {
         let who = last?.actor.map { " by \($0)" } ?? ""
         let when = last.map { ", on \($0.time.text)\(who)" } ?? ""
         return
-            "\(count) of \(all) lines without a document came in before, such as \(line.change) of "
-            + "\(line.sku) at \(line.location)\(when)"
+            """
+            \(count) of \(all) lines without a document were imported before, such as \(line.change) of \(line.sku) \
+            at \(line.location)\(when)
+            """
     }
 }

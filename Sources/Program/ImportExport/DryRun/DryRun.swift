@@ -53,7 +53,7 @@ package struct DryRun<Reader: LedgerReader> {
             case .settled(let outcome):
                 if outcome == .alreadyThere, entry.isEdit { effects.noteSame() }
                 return outcome
-            case .parsed: preconditionFailure("a batch has no lines without a name")
+            case .parsed: preconditionFailure("every entry of a batch must have a request id")
             case .command(let command, _):
                 do throws(Rejection) {
                     if let denial = denial(of: command) { throw denial }

@@ -117,14 +117,17 @@ extension DryRunEffects {
     package var notes: [String] {
         let created = changes.count { $0.isNew }
         var notes = [
-            "Nothing was changed. The import would create \(created), change "
-                + "\(changes.count - created) and leave \(same) as they are, and move the stock "
-                + "of \(levels.count) items at locations."
+            """
+            Nothing was changed. The import would create \(created), change \(changes.count - created) and leave \
+            \(same) as they are, and would change \(levels.count) stock levels.
+            """
         ]
         if changes.count > Self.rowsMax || levels.count > Self.rowsMax {
             notes.append(
-                "Shown are the first \(Self.rowsMax) changes and the greatest \(Self.rowsMax) "
-                    + "movements; --output json has all."
+                """
+                Only the first \(Self.rowsMax) changes and the \(Self.rowsMax) largest movements are shown; --output \
+                json has all of them.
+                """
             )
         }
         return notes

@@ -117,7 +117,7 @@ struct DryRunLedger {
         ids = ids.filter { queriedLocations.insert($0).inserted }
         guard max(queriedItems.count + skus.count, queriedLocations.count) <= Self.knownMax else {
             throw FileError(
-                "a dry run keeps at most \(Self.knownMax) items in mind; split the file"
+                "a dry run can handle at most \(Self.knownMax) items; split the file"
             )
         }
         let unread = skus.subtracting(read?.skus ?? [])

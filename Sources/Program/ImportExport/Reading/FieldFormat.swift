@@ -60,8 +60,8 @@ package struct LocationNames: Sendable {
         guard found.count < 2 else {
             throw Rejection(
                 .invalidLocation,
-                "'\(Printable.shortened(text))' may be any of "
-                    + found.map(\.text).joined(separator: ", ") + "; write which"
+                "'\(Printable.shortened(text))' could mean any of "
+                    + found.map(\.text).joined(separator: ", ") + "; use the location's id"
             )
         }
         if let id = found.first ?? withZeros(text) { return id }

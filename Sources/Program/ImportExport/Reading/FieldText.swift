@@ -35,9 +35,10 @@ enum FieldText {
         guard !isRounded(text) else {
             throw Rejection(
                 reason,
-                "\(name) '\(Printable.shortened(text))' is a code that a spreadsheet has rounded, so that several "
-                    + "codes became one: format the column as text, enter the codes once more, and "
-                    + "save the file again"
+                """
+                \(name) '\(Printable.shortened(text))' is a code that a spreadsheet has rounded, which loses digits: \
+                format the column as text, enter the codes again, and save the file
+                """
             )
         }
     }
@@ -91,7 +92,7 @@ enum FieldText {
             throw Rejection(
                 .invalidQuantity,
                 "\(name) '\(Printable.shortened(row.trimmed(index)))' must be a whole number, "
-                    + (isSigned ? "not 0, at most \(max) up or down" : "1 to \(max)")
+                    + (isSigned ? "between -\(max) and \(max), and not 0" : "1 to \(max)")
             )
         }
         return quantity
@@ -163,7 +164,10 @@ enum FieldText {
             guard currency.isEmpty || CurrencyMark.fits(number.mark, currency) else {
                 throw Rejection(
                     .invalidPrice,
-                    "price '\(Printable.shortened(text))' isn't in \(Printable.shortened(currency)), as the line says"
+                    """
+                    price '\(Printable.shortened(text))' is not in the line's currency, \
+                    \(Printable.shortened(currency))
+                    """
                 )
             }
         }
@@ -183,8 +187,7 @@ enum FieldText {
             throw Rejection(
                 .invalidPrice,
                 isMissing
-                    ? "the price has no currency: add a column currency, or say --currency, such as "
-                        + "--currency EUR"
+                    ? "the price has no currency: add a column currency, or use --currency, such as --currency EUR"
                     : error == .notACurrency
                         ? "currency '\(Printable.shortened(currency))' \(error)"
                         : "price '\(Printable.shortened(text))' \(error)"

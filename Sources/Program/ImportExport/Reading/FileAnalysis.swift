@@ -108,8 +108,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         let name = rows.subject.map(row.trimmed).joined(separator: " at ")
         throw Rejection(
             .repeated,
-            "\(Printable.shortened(name)) is also on line \(others.joined(separator: ", ")): "
-                + "put into one line what is right"
+            "\(Printable.shortened(name)) is also on line \(others.joined(separator: ", ")): keep only one line for it"
         )
     }
 
@@ -175,10 +174,11 @@ private struct MojibakeDetector {
     func check() throws(FileError) {
         guard !isSound, let misread else { return }
         throw FileError(
-            "'\(Printable.shortened(misread.text))' on line \(misread.line) was "
-                + "'\(Printable.shortened(misread.original))' until a program read the file as "
-                + "Windows-1252 and saved it. Open the original as UTF-8 there, or use a workbook "
-                + "(.xlsx); nothing was imported"
+            """
+            '\(Printable.shortened(misread.text))' on line \(misread.line) was \
+            '\(Printable.shortened(misread.original))' before a program misread the file as Windows-1252 and saved \
+            it. Open the original file as UTF-8, or use a workbook (.xlsx); nothing was imported
+            """
         )
     }
 }
@@ -214,9 +214,11 @@ private struct DecimalSignDetector {
         switch (point, comma) {
         case (let point?, let comma?):
             throw FileError(
-                "line \(point.line) has '\(Printable.shortened(point.text))' and line \(comma.line) "
-                    + "'\(Printable.shortened(comma.text))': say with --decimal point or --decimal "
-                    + "comma which is right; nothing was imported"
+                """
+                line \(point.line) has '\(Printable.shortened(point.text))' but line \(comma.line) has \
+                '\(Printable.shortened(comma.text))': choose the decimal separator with --decimal point or --decimal \
+                comma; nothing was imported
+                """
             )
         case (nil, _?): return .comma
         case (_?, nil): return .point
@@ -224,9 +226,10 @@ private struct DecimalSignDetector {
         }
         guard let open else { return .point }
         throw FileError(
-            "'\(Printable.shortened(open.text))' on line \(open.line) may mean thousands or "
-                + "decimals: say --decimal comma if decimals stand behind a comma, or --decimal "
-                + "point; nothing was imported"
+            """
+            '\(Printable.shortened(open.text))' on line \(open.line) may mean thousands or decimals: choose the \
+            decimal separator with --decimal comma or --decimal point; nothing was imported
+            """
         )
     }
 }

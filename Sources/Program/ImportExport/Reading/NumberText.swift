@@ -13,10 +13,9 @@ struct NumberText: Equatable {
 
         var description: String {
             switch self {
-            case .notANumber: "is no number"
+            case .notANumber: "is not a number"
             case .otherSign(let sign):
-                "is no number where decimals stand behind a \(sign); say --decimal \(sign.other) "
-                    + "if they don't in this file"
+                "is not a number with a decimal \(sign); use --decimal \(sign.other) if that is this file's separator"
             case .rounded:
                 "was rounded by a spreadsheet: format the column as a number, not as scientific, "
                     + "and save the file again"

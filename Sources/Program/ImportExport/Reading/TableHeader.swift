@@ -27,8 +27,10 @@ package struct TableHeader: Sendable {
             }
             let hint = alike.count == 1 ? Printable.text(alike[0]) : "COLUMN"
             throw FileError(
-                "the column \(column.name) is missing; the file has \(Self.list(texts)). If one of "
-                    + "them is it, say so: --map \"\(hint)=\(column.name)\""
+                """
+                the column \(column.name) is missing; the file has \(Self.list(texts)). If it has another name there, \
+                add: --map "\(hint)=\(column.name)"
+                """
             )
         }
     }
@@ -41,7 +43,7 @@ package struct TableHeader: Sendable {
     /// Returns the index of a required column, whose presence the initializer has checked.
     package func required(_ name: String) -> Int {
         guard let index = index(of: name) else {
-            preconditionFailure("a header without \(name) is refused")
+            preconditionFailure("a header without \(name) should have been refused")
         }
         return index
     }
@@ -77,7 +79,7 @@ package struct TableHeader: Sendable {
         var names = texts.map { text in map.meaning(of: text) }
         for name in names.compactMap(\.self) where !rows.hasColumn(name) {
             throw FileError(
-                "'\(Printable.text(name))' is no column of \(rows.kind); known are "
+                "'\(Printable.text(name))' is not a column of \(rows.kind); the known ones are "
                     + list(rows.columns.map(\.name) + (rows.prefix.map { ["\($0)NAME"] } ?? []))
             )
         }
@@ -92,7 +94,7 @@ package struct TableHeader: Sendable {
                 }.first { !$0.isEmpty } ?? [] : own
             guard found.count < 2 else {
                 throw FileError(
-                    "the column \(column.name) comes twice: \(list(found.map { texts[$0] }))"
+                    "the column \(column.name) appears twice: \(list(found.map { texts[$0] }))"
                 )
             }
             if let index = found.first { names[index] = column.name }
@@ -104,7 +106,7 @@ package struct TableHeader: Sendable {
         }
         for (index, name) in names.enumerated() {
             guard let name, names[..<index].contains(name) else { continue }
-            throw FileError("the column \(Printable.text(name)) comes twice")
+            throw FileError("the column \(Printable.text(name)) appears twice")
         }
         return names
     }

@@ -47,24 +47,27 @@ package struct ImportSummary {
         where tally.unanswered == 0 || tally.total > read {
             guard tally.total == read else {
                 return CommandFailure(
-                    "the books don't balance: \(read) lines were read and \(tally.total) accounted "
-                        + "for; this is a bug"
+                    "the totals don't match: \(read) lines were read, but \(tally.total) have an outcome; this is a bug"
                 )
             }
         }
         let unanswered = lines.unanswered + (catalogue?.unanswered ?? 0)
         if unanswered > 0 {
             return CommandFailure(
-                "unavailable: \(lines.unansweredReason ?? catalogue?.unansweredReason ?? "no answer"); run the same "
-                    + "import again to finish it: what was imported is not imported twice",
+                """
+                unavailable: \(lines.unansweredReason ?? catalogue?.unansweredReason ?? "no answer"); run the same \
+                import again to finish it: no line is imported twice
+                """,
                 isUnavailable: true
             )
         }
         let refused = lines.refused + (catalogue?.refused ?? 0)
         guard refused > 0, !acceptRefused else { return nil }
         return CommandFailure(
-            "\(refused) \(refused == 1 ? "line was" : "lines were") refused and named "
-                + "\(rejects.map { "in \($0)" } ?? "above"); --accept-refused takes that for done"
+            """
+            \(refused) \(refused == 1 ? "line was" : "lines were") refused and listed \
+            \(rejects.map { "in \($0)" } ?? "above"); use --accept-refused to exit with 0 anyway
+            """
         )
     }
 

@@ -31,9 +31,11 @@ package struct ImportTally: Equatable, Sendable {
         guard alreadyThere > 0 else { return nil }
         let (lines, document, them) =
             alreadyThere == 1
-            ? ("1 line says", "its", "it") : ("\(alreadyThere) lines say", "their", "them")
-        return "\(lines) what is there already, or came in before under \(document) document; "
-            + "--import-id NAME makes \(them) another delivery."
+            ? ("1 line was", "its", "it") : ("\(alreadyThere) lines were", "their", "them")
+        return """
+            \(lines) already up to date, or imported before under \(document) document; use --import-id NAME to \
+            import \(them) as a new delivery.
+            """
     }
 
     /// The total number of lines, whatever their outcome.

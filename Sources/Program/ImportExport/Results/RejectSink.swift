@@ -53,7 +53,7 @@ package struct RejectSink {
         do {
             _ = try file?.writeAll(text.utf8)
         } catch {
-            throw FileError("the file of rejects can't be written: \(error)")
+            throw FileError("could not write the --rejects file: \(error)")
         }
     }
 
@@ -61,7 +61,7 @@ package struct RejectSink {
         do {
             try file?.close()
         } catch {
-            throw FileError("the file of rejects can't be closed: \(error)")
+            throw FileError("could not close the --rejects file: \(error)")
         }
     }
 

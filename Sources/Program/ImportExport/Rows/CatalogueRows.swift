@@ -84,7 +84,8 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
         guard !cells.fields.isEmpty else {
             let names = Thing.fields.map { $0.columns.first ?? "attribute:NAME" }
             throw FileError(
-                "there is nothing to change: no column " + names.joined(separator: ", ")
+                "there is nothing to change: the file has none of the columns "
+                    + names.joined(separator: ", ")
             )
         }
     }

@@ -28,10 +28,14 @@ package struct OfferRows: RowMapping {
         location = header.required("location")
         cells = FieldColumns(header, format, clearsEmpty: true)
         guard header.index(of: "price") != nil || header.index(of: "currency") == nil else {
-            throw FileError("the column price is missing: a currency alone says nothing")
+            throw FileError(
+                "the column price is missing: the column currency can't be used without it"
+            )
         }
         guard !cells.fields.isEmpty else {
-            throw FileError("there is nothing to change: no column price or attribute:NAME")
+            throw FileError(
+                "there is nothing to change: the file has no column price or attribute:NAME"
+            )
         }
     }
 

@@ -75,8 +75,7 @@ package struct ReservationRows: RowMapping {
         guard stateText.isEmpty || Reservation.State(word: stateText.uppercased()) != nil else {
             throw Rejection(
                 .invalidWord,
-                "state '\(Printable.shortened(stateText))' must be HELD, or what became of it: "
-                    + "CONFIRMED, FULFILLED, RELEASED or EXPIRED"
+                "state '\(Printable.shortened(stateText))' must be HELD, CONFIRMED, FULFILLED, RELEASED or EXPIRED"
             )
         }
         let ttl = try ttl(of: row)

@@ -88,15 +88,15 @@ package struct StockRows: RowMapping {
         really = header.index(of: "really")
         switch meaning {
         case .adjust where reason == nil:
-            throw FileError("the column reason is missing: corrections need one")
+            throw FileError("the column reason is missing: a file with the column adjust needs it")
         case .receive where reason != nil, .counted where reason != nil:
-            throw FileError("the column reason is for corrections (adjust)")
+            throw FileError("the column reason is allowed only together with the column adjust")
         case .counted where book == nil:
             throw FileError(
-                "the column book is missing: the stock on hand that was shown when counting began"
+                "the column book is missing: it must have the stock on hand when counting began"
             )
         case .receive where book != nil, .adjust where book != nil:
-            throw FileError("the column book is for stock-takes (counted)")
+            throw FileError("the column book is allowed only together with the column counted")
         default: break
         }
     }
@@ -107,16 +107,17 @@ package struct StockRows: RowMapping {
         }
         guard let vague else {
             return FileError(
-                "a file of stock has one of the columns "
+                "a stock file must have exactly one of the columns "
                     + Meaning.allCases.map(\.rawValue).joined(separator: ", ")
                     + ", which says what its numbers mean"
             )
         }
         let vagueName = Printable.text(vague)
         return FileError(
-            "the column \(vagueName) doesn't say what its numbers mean; say it: "
-                + "--map \"\(vagueName)=receive\" for goods that arrived, =counted for a stock-take, "
-                + "=adjust for differences"
+            """
+            the column \(vagueName) doesn't say what its numbers mean: add --map "\(vagueName)=receive" for goods \
+            that arrived, =counted for a stock count, or =adjust for differences
+            """
         )
     }
 

@@ -43,7 +43,7 @@ enum MachineSamples {
                 "estoque_disk_free_bytes",
                 .gauge,
                 Double(status.f_bavail) * block,
-                help: "Room left for the data directory."
+                help: "Free space on the data directory's file system."
             ),
             .init(
                 "estoque_disk_size_bytes",

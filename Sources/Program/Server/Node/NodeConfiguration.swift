@@ -62,13 +62,19 @@ package struct NodeConfiguration {
         guard isNamed != node.isJoining else {
             throw ValidationError(
                 isNamed
-                    ? "--id \(id) is among --members: a node that joins is none of them yet"
-                    : "--id \(id) is not among --members (a new node joins with --join)"
+                    ? """
+                    --id \(id) is in --members, but a node with --join is not a member yet: remove it from \
+                    --members
+                    """
+                    : """
+                    --id \(id) is not among --members: add it there, or use --join for a node that joins a \
+                    running cluster
+                    """
             )
         }
         guard !node.isJoining || settings.text("clusterID") != nil else {
             throw ValidationError(
-                "--join needs --cluster-id: `estoque cluster status` of the cluster prints it"
+                "--join needs --cluster-id, which 'estoque cluster status' prints"
             )
         }
         guard NodeID(node.clusterName) != nil else {
@@ -108,7 +114,7 @@ package struct NodeConfiguration {
         switch settings.text("access") ?? "open" {
         case "open": hasRoles = false
         case "roles": hasRoles = true
-        case let other: throw ValidationError("--access '\(other)' is neither open nor roles")
+        case let other: throw ValidationError("--access '\(other)' must be open or roles")
         }
         httpLimits.visitors = try Self.visitors(settings, hasRoles: hasRoles)
         if let proxies = settings.text("trustedProxies") {
@@ -196,7 +202,7 @@ package struct NodeConfiguration {
         let file = URL(fileURLWithPath: path).absoluteURL
         guard let json = try? Data(contentsOf: file) else {
             throw ValidationError(
-                "--storefront \(path): there is no such file, or it can't be read"
+                "--storefront \(path): the file doesn't exist or can't be read"
             )
         }
         do {
@@ -232,9 +238,9 @@ package struct NodeConfiguration {
 
     private static func text(_ limits: VisitorLimits) -> String {
         let parts = [
-            limits.holdsPerClientMax.map { "\($0) holds an address" },
+            limits.holdsPerClientMax.map { "\($0) holds per address" },
             limits.sharePercentMax.map { "\($0) % of an item" },
-            limits.holdsMax.map { "\($0) holds in all" },
+            limits.holdsMax.map { "\($0) holds in total" },
         ]
         .compactMap { $0 }
         return parts.isEmpty ? "no limits" : parts.joined(separator: ", ")
@@ -247,7 +253,8 @@ package struct NodeConfiguration {
         case (let directory?, nil): destination = .directory(directory)
         case (nil, let command?): destination = .command(command)
         case (nil, nil) where seconds == nil: return nil
-        default: throw ValidationError("an archive needs one of --archive and --archive-command")
+        default:
+            throw ValidationError("an archive needs exactly one of --archive and --archive-command")
         }
         return ArchiveSettings(destination: destination, seconds: seconds ?? 1)
     }
@@ -256,7 +263,7 @@ package struct NodeConfiguration {
         let allowsPlaintext = try settings.flag("allowPlaintext")
         guard let folder = settings.text("certificates") else {
             guard !allowsPlaintext else {
-                throw ValidationError("--allow-plaintext is for nodes with --certificates")
+                throw ValidationError("--allow-plaintext works only with --certificates")
             }
             return nil
         }
@@ -313,7 +320,7 @@ package struct NodeConfiguration {
             members.append((id, address))
         }
         guard members.count <= 5 else {
-            throw ValidationError("--members: at most five voters")
+            throw ValidationError("--members: a cluster can have at most five voters")
         }
         return members
     }

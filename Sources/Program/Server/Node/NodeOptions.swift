@@ -11,30 +11,30 @@ package struct NodeOptions: ParsableArguments {
     @Option(help: "This node's name, such as n1.")
     var id: String?
 
-    @Option(help: "The directory for log and database; made if it isn't there.")
+    @Option(help: "The directory for the log and the database. It is created if it doesn't exist.")
     var data: String?
 
-    @Option(help: "HOST:PORT on which the other nodes reach this one.")
+    @Option(help: "The HOST:PORT at which the other nodes reach this one.")
     var peerAddress: String?
 
     @Option(
         help: """
-            HOST:PORT on which it listens for them, such as 0.0.0.0:7001 behind NAT or in a container (default: \
-            --peer-address).
+            The HOST:PORT on which to listen for other nodes, such as 0.0.0.0:7001 behind NAT or in a container \
+            (default: --peer-address).
             """
     )
     var peerListen: String?
 
-    @Option(help: "HOST:PORT for gRPC.")
+    @Option(help: "The HOST:PORT for gRPC.")
     var rpcAddress: String?
 
-    @Option(help: "HOST:PORT for HTTP; may be the same as for gRPC.")
+    @Option(help: "The HOST:PORT for HTTP. It may be the same as --rpc-address.")
     var httpAddress: String?
 
     @Option(
         help: """
-            HOST:PORT of a page on which staff import files, and of writes over HTTP; without --access roles \
-            whoever reaches it may write (default: there is none).
+            The HOST:PORT for the staff's import page and for writes over HTTP. Without --access roles, anyone who \
+            can reach it may write (default: disabled).
             """
     )
     var staffAddress: String?
@@ -47,32 +47,39 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         name: .customLong("cluster-id"),
-        help: "The cluster's identity, 32 hexadecimal digits, if addresses have changed since."
+        help: """
+            The cluster id, 32 hexadecimal digits. Needed with --join, after a restore, or if the addresses in \
+            --members have changed.
+            """
     )
     var clusterID: String?
 
-    @Flag(help: "Join a cluster that runs: wait to be added by `estoque cluster add`.")
+    @Flag(help: "Join a running cluster: wait to be added with 'estoque cluster add'.")
     var join = false
 
-    @Option(help: "Streams and polls of changes at once over HTTP, 1 to 100000 (default: 8192).")
+    @Option(
+        help:
+            "The maximum number of concurrent change streams and polls over HTTP, 1 to 100000 (default: 8192)."
+    )
     var watchersMax: String?
 
     @Option(
         help:
-            "Connections at once for gRPC, of which each store's agent has one; 8 to 30000 (default: 4096)."
+            "The maximum number of gRPC connections, 8 to 30000 (default: 4096). Each store's agent uses one."
     )
     var connectionsMax: String?
 
     @Option(
-        help: "Changes kept in memory for those who come back, 16 to 10000000 (default: 131072)."
+        help:
+            "The number of changes kept in memory for clients that reconnect, 16 to 10000000 (default: 131072)."
     )
     var changesKept: String?
 
     @Option(
         help: ArgumentHelp(
             """
-            Memory for the items that readers ask for, 16 to 65536 MiB (default: an eighth of what the node \
-            may have, 128 to 4096).
+            Memory for the read cache of items, 16 to 65536 MiB (default: an eighth of the node's memory limit, but \
+            128 to 4096).
             """,
             valueName: "MiB"
         )
@@ -82,8 +89,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Memory for answers that clients haven't taken and requests that they haven't finished, once for \
-            HTTP and once for gRPC, 1 to 65536 MiB (default: a sixteenth of what the node may have, 128 to 4096).
+            Memory for buffering unsent answers and incomplete requests, 1 to 65536 MiB. HTTP and gRPC each get this \
+            much (default: a sixteenth of the node's memory limit, but 128 to 4096).
             """,
             valueName: "MiB"
         )
@@ -93,8 +100,9 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            The share of the time that stores' facts, imports and long batches get while others write, 1 to \
-            100 percent (default: 50). With more, stores catch up sooner after an outage, and sales wait longer.
+            The share of time that bulk work (stores' facts, imports and long batches) gets while other clients \
+            write, 1 to 100 percent (default: 50). With a higher share, stores catch up sooner after an outage, but \
+            sales wait longer.
             """
         )
     )
@@ -102,20 +110,21 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: """
-            A folder with authority.pem, certificate.pem and key.pem: each port speaks TLS then (default: plain \
-            text). 'estoque certificate' makes such folders.
+            A folder with authority.pem, certificate.pem and key.pem, which turns on TLS for all ports (default: no \
+            TLS). 'estoque certificate' creates such folders.
             """
     )
     var certificates: String?
 
     @Flag(
-        help: "Speak plain text, too, with those who know no TLS yet, while a cluster changes over."
+        help: "Also accept connections without TLS, while you move a running cluster to TLS."
     )
     var allowPlaintext = false
 
     @Option(
         help: """
-            open: whoever reaches a port may do everything; roles: what 'estoque access' has granted (default: open).
+            open: anyone who can reach a port may do everything. roles: callers may do only what 'estoque access' has \
+            granted (default: open).
             """
     )
     var access: String?
@@ -123,8 +132,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Holds that callers without a name may have open from one address, 1 to 100000 or none \
-            (default: 20 with --access roles, else none).
+            The maximum number of open holds for anonymous callers from one IP address, 1 to 100000 or none (default: \
+            20 with --access roles, otherwise none).
             """,
             valueName: "number"
         )
@@ -134,8 +143,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            The most of an item that they may hold through this node together, 1 to 100 percent or none (default: \
-            50 with --access roles, else none).
+            The maximum share of an item's stock that all anonymous callers may hold through this node, 1 to 100 \
+            percent or none (default: 50 with --access roles, otherwise none).
             """,
             valueName: "percent"
         )
@@ -145,8 +154,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Holds that they may have open through this node together, 1 to 100000 or none (default: 10000 with \
-            --access roles, else none).
+            The maximum number of open holds for all anonymous callers through this node, 1 to 100000 or none \
+            (default: 10000 with --access roles, otherwise none).
             """,
             valueName: "number"
         )
@@ -156,8 +165,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Proxies whose X-Forwarded-For is believed: addresses and networks, such as \
-            127.0.0.1,10.0.0.0/8,::1 (default: nobody's).
+            The addresses and networks of proxies whose X-Forwarded-For header is trusted, such as \
+            127.0.0.1,10.0.0.0/8,::1 (default: none).
             """,
             valueName: "addresses"
         )
@@ -166,7 +175,7 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "A JSON file with the shop's own name, logo, colours, texts and hosts of pictures.",
+            "A JSON file with the storefront's name, logo, colours, texts and image hosts.",
             valueName: "file"
         )
     )
@@ -174,7 +183,10 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Where committed entries are kept for 'estoque restore', beside the backups and on another machine's disk.",
+            """
+            The directory in which to archive committed log entries for 'estoque restore'. Use the backup directory, \
+            on another machine's disk.
+            """,
             valueName: "directory"
         )
     )
@@ -182,7 +194,7 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "In place of that: a shell command that keeps the file \"$1\", and ends with 0 once it is safe.",
+            "Instead of --archive: a shell command that stores the file \"$1\", and exits with 0 once it is safe.",
             valueName: "command"
         )
     )
@@ -190,7 +202,7 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The interval at which this node archives, 1 to 60 (default: 1).",
+            "The interval at which this node archives, 1 to 60 seconds (default: 1).",
             valueName: "seconds"
         )
     )
@@ -199,8 +211,8 @@ package struct NodeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Where old rows are kept once 'estoque retention' lets them leave the database; it must be there, and nodes \
-            may share it (default: volumes, in the data directory).
+            The directory for volumes, the files of old rows that 'estoque retention' moves out of the database. It \
+            must exist, and nodes may share it (default: volumes, in the data directory).
             """,
             valueName: "directory"
         )
@@ -209,7 +221,7 @@ package struct NodeOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "So many days later they are dropped for good, 0 to 36500 (default: never).",
+            "Delete volumes permanently this many days after their rows left the database, 0 to 36500 (default: never).",
             valueName: "days"
         )
     )
@@ -218,10 +230,10 @@ package struct NodeOptions: ParsableArguments {
     @Flag(help: "Log every HTTP request and gRPC call, with its caller, status and trace ids.")
     var accessLog = false
 
-    @Option(help: "trace, debug, info, notice, warning, error or critical.")
+    @Option(help: "trace, debug, info, notice, warning, error or critical (default: notice).")
     var logLevel: String?
 
-    @Option(help: "text or json.")
+    @Option(help: "text or json (default: text).")
     var logFormat: String?
 
     /// The value of each flag, keyed by the setting's name in the settings file.

@@ -148,7 +148,7 @@ package struct NodeProcess {
                         "estoque_rpc_connections",
                         .gauge,
                         Double(acceptor.connectionCount),
-                        help: "Connections that this node holds for gRPC."
+                        help: "Open gRPC connections to this node."
                     )
                     let shared =
                         acceptor.limiter.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
@@ -223,13 +223,16 @@ package struct NodeProcess {
     private func warn(of ports: PortStatus, _ logger: Logger) {
         if !ports.plaintext.isEmpty {
             logger.warning(
-                "no certificates: whoever is on the way to these ports reads and changes what passes",
+                """
+                no certificates: anyone on the network can read and change the traffic on these ports; use \
+                --certificates
+                """,
                 metadata: ["addresses": "\(ports.plaintext.joined(separator: ", "))"]
             )
         }
         if !ports.unguarded.isEmpty {
             logger.warning(
-                "no roles: whoever reaches these ports reads and changes everything",
+                "no roles: anyone who can reach these ports can read and change everything; use --access roles",
                 metadata: ["addresses": "\(ports.unguarded.joined(separator: ", "))"]
             )
         }
@@ -243,7 +246,7 @@ extension Authorizer {
     convenience init(of node: ReplicaNode, admin token: BearerToken, _ logger: Logger) {
         node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
         self.init(node.access, logger: logger) {
-            node.status.isReady ? nil : "the node has no state yet, and so knows nobody"
+            node.status.isReady ? nil : "the node has no state yet, so it can't check access"
         } certificateName: { channel in
             SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
         }
@@ -292,7 +295,7 @@ private struct HaltService: Service {
         // deadline. Acknowledged writes are safe without a clean shutdown.
         let seconds = Self.stopSeconds
         DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(seconds)) { [logger] in
-            logger.warning("files did not close in \(seconds) s: ends without that")
+            logger.warning("files did not close in \(seconds) s: exiting anyway")
             _exit(0)
         }
     }

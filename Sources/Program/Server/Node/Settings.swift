@@ -60,7 +60,10 @@ struct Settings {
     func required(_ name: String) throws -> String {
         guard let value = text(name) else {
             throw ValidationError(
-                "\(Self.flagName(of: name)) is missing (or '\(name)' in the file, or its variable in the environment)"
+                """
+                \(Self.flagName(of: name)) is missing: give the flag, its ESTOQUE_ environment variable, or '\(name)' \
+                in the --config file
+                """
             )
         }
         return value
@@ -79,7 +82,7 @@ extension Settings {
         where variable.hasPrefix("ESTOQUE_") && !ofClients.contains(variable) {
             guard let name = known[variable] else {
                 throw ValidationError(
-                    "the environment has \(variable), which is no setting; known are "
+                    "the environment variable \(variable) is not a known setting; the known ones are "
                         + known.keys.sorted().joined(separator: ", ")
                 )
             }
@@ -103,7 +106,7 @@ extension Settings {
         for (key, value) in settings.sorted(by: { $0.key < $1.key }) {
             guard names.contains(key) else {
                 throw ValidationError(
-                    "--config \(path): '\(key)' is no setting; known are "
+                    "--config \(path): '\(key)' is not a known setting; the known ones are "
                         + names.sorted().joined(separator: ", ")
                 )
             }

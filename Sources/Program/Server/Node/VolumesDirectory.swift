@@ -22,7 +22,7 @@ struct VolumesDirectory {
             .call { FileManager.default.isWritableFile(atPath: path + "/.") }
         guard isWritable != false || wasUsed else {
             throw ValidationError(
-                "--volumes \(path): there is no such directory, or this user may not write into it"
+                "--volumes \(path): the directory doesn't exist, or this user has no permission to write to it"
             )
         }
     }
@@ -37,7 +37,7 @@ struct VolumesDirectory {
     func noteStart(_ logger: Logger) {
         guard isWritable == true else {
             return logger.warning(
-                "the directory of volumes is out of reach: old history is missing until it is back",
+                "the volumes directory is unreachable: old history is unavailable until it is back",
                 metadata: ["directory": "\(path)"]
             )
         }

@@ -19,7 +19,9 @@ package enum AdminToken {
         do {
             return try TokenOptions.token(try String(contentsOfFile: path, encoding: .utf8), path)
         } catch {
-            throw CommandFailure("failed: \(path): \(error); remove it, and a new one is made")
+            throw CommandFailure(
+                "failed: \(path): \(error); delete the file, and the next start creates a new one"
+            )
         }
     }
 
@@ -31,6 +33,6 @@ package enum AdminToken {
             contents: Data((token.text + "\n").utf8),
             attributes: [.posixPermissions: 0o600]
         )
-        guard made else { throw CommandFailure("failed: \(path) can't be written") }
+        guard made else { throw CommandFailure("failed: could not write \(path)") }
     }
 }

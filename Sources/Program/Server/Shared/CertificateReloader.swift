@@ -44,7 +44,7 @@ package struct CertificateReloader: Service {
                 if try wire.refresh(as: role()) {
                     testedRole = nil
                     logger.notice(
-                        "new certificates",
+                        "new certificates loaded",
                         metadata: ["valid.until": "\(wire.validUntil.formatted(.iso8601))"]
                     )
                 }
@@ -83,7 +83,7 @@ package struct CertificateReloader: Service {
         }
         let days = Int(wire.validUntil.timeIntervalSince(now) / 86_400)
         guard days < daysToAct else { return nil }
-        return "the certificates end \(end(inDays: days)): put new ones into their folder"
+        return "the certificates expire \(end(inDays: days)): put new ones into their folder"
     }
 
     /// Phrases a number of whole days until expiry, such as `in 3 days`.
@@ -113,7 +113,7 @@ extension SecureWire {
             "estoque_certificate_expiry_timestamp_seconds",
             .gauge,
             validUntil.timeIntervalSince1970,
-            help: "When this node has no valid certificate any more, in seconds since 1970."
+            help: "The time at which this node's certificates expire, in seconds since 1970."
         )
     }
 }

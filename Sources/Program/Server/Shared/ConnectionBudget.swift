@@ -43,7 +43,7 @@ struct ConnectionBudget {
             rpc.connectionsMax < before || http.connectionsMax < http.feed.watchersMax
         logger.log(
             level: affectsClients ? .warning : .info,
-            "few files may be open, so fewer connections are taken: raise `ulimit -n` or LimitNOFILE",
+            "the limit on open files is low, so fewer connections are accepted: raise `ulimit -n` or LimitNOFILE",
             metadata: [
                 "files.limit": "\(files)", "files.wanted": "\(wanted)",
                 "http.connections": "\(http.connectionsMax + staffOrTills.connectionsMax)",

@@ -21,17 +21,17 @@ enum ListenAddressCheck {
                 )
             else {
                 throw CommandFailure(
-                    "\(beginning): no name server knows that name, or none answers; say \(remedy), which needs none"
+                    "\(beginning): the host name can't be resolved; use \(remedy), which needs no name server"
                 )
             }
             switch failure(at: resolved) {
             case EADDRINUSE:
                 throw CommandFailure(
-                    "\(beginning), where another process does; give another address with \(flag)"
+                    "\(beginning): another process is listening there; choose another address with \(flag)"
                 )
             case EADDRNOTAVAIL:
                 throw CommandFailure(
-                    "\(beginning), which is no address of this machine; behind NAT or in a container say \(remedy)"
+                    "\(beginning): it is not an address of this machine; behind NAT or in a container, use \(remedy)"
                 )
             // The real listener reports any other error when it binds.
             default: continue

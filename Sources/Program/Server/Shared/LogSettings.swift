@@ -16,7 +16,7 @@ struct LogSettings {
             )
         }
         guard ["text", "json"].contains(format) else {
-            throw ValidationError("--log-format '\(format)' is neither text nor json")
+            throw ValidationError("--log-format '\(format)' must be text or json")
         }
         self.level = known
         isJSON = format == "json"

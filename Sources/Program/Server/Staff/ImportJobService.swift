@@ -78,7 +78,7 @@ actor ImportJobService: ImportService {
         var order = order
         if order.phase == .checking {
             order.phase = .needsInput
-            writeError("the node ended during the check; check the file again", of: order)
+            writeError("the node stopped during the check; check the file again", of: order)
         } else {
             order.phase = .stopped
         }
@@ -101,10 +101,10 @@ actor ImportJobService: ImportService {
         by caller: ImportCaller?
     ) async throws(ImportRefusal) -> any ImportUpload {
         guard StaffImportJob.kinds.contains(kind) else {
-            throw .malformed("kind is one of \(StaffImportJob.kinds.joined(separator: ", "))")
+            throw .malformed("kind must be one of \(StaffImportJob.kinds.joined(separator: ", "))")
         }
         guard !name.isEmpty, name.utf8.count <= 255 else {
-            throw .malformed("name is 1 to 255 bytes long")
+            throw .malformed("name must be 1 to 255 bytes long")
         }
         try checkCapacity()
         let order = StaffImportJob(
@@ -120,7 +120,7 @@ actor ImportJobService: ImportService {
             let file = "\(path)/\(order.file)"
             guard FileManager.default.createFile(atPath: file, contents: nil),
                 let handle = FileHandle(forWritingAtPath: file)
-            else { throw ImportRefusal.failed("\(file) can't be made") }
+            else { throw ImportRefusal.failed("could not create \(file)") }
             return Upload(order: order, caller: caller, service: self, handle: handle)
         } catch {
             throw (error as? ImportRefusal) ?? .failed("\(error.localizedDescription)")
@@ -156,7 +156,7 @@ actor ImportJobService: ImportService {
                 try handle.write(contentsOf: Data(chunk.readableBytesView))
                 Writeback.begin(handle.fileDescriptor)
             } catch {
-                throw .failed("the file can't be kept here: \(error.localizedDescription)")
+                throw .failed("could not save the file: \(error.localizedDescription)")
             }
         }
 
@@ -195,7 +195,7 @@ actor ImportJobService: ImportService {
             try JSONEncoder().encode(order)
                 .write(to: URL(filePath: "\(path(order.id))/order.json"), options: .atomic)
         } catch {
-            throw .failed("the import can't be kept: \(error.localizedDescription)")
+            throw .failed("could not save the import: \(error.localizedDescription)")
         }
     }
 
@@ -210,7 +210,7 @@ actor ImportJobService: ImportService {
     ) throws(ImportRefusal) -> String {
         if let problem = StaffImportJob.problem(about: options) { throw .malformed(problem) }
         var order = try idle(id, for: caller)
-        guard order.phase != .imported else { throw .busy("the file is imported already") }
+        guard order.phase != .imported else { throw .busy("the file has already been imported") }
         order.phase = .checking
         order.options = options
         return try start(order, isResumed: false, by: caller)
@@ -242,13 +242,15 @@ actor ImportJobService: ImportService {
         for caller: ImportCaller?
     ) throws(ImportRefusal) -> StaffImportJob {
         let order = try order(id, for: caller)
-        guard running[id] == nil else { throw .busy("the file is being worked on") }
+        guard running[id] == nil else { throw .busy("the file is still being checked or imported") }
         return order
     }
 
     private func checkCapacity() throws(ImportRefusal) {
         guard running.count < Self.runningMax, !isStopping else {
-            throw .busy("\(Self.runningMax) files are being worked on; wait for one of them")
+            throw .busy(
+                "\(Self.runningMax) files are being checked or imported; wait for one of them to finish"
+            )
         }
     }
 

@@ -88,9 +88,9 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     static func problem(about options: [String: String]) -> String? {
         for (name, value) in options.sorted(by: { $0.key < $1.key }) {
             if flags[name] != nil {
-                guard value == "true" else { return "\(name) is true, or left out" }
+                guard value == "true" else { return "\(name) must be true, or left out" }
             } else if Self.valueOptions[name] == nil {
-                return "\(name.prefix(64)) is nothing that can be said about a file"
+                return "\(name.prefix(64)) is not a known import option"
             } else if value.utf8.count > 4_096 || value.contains("\0") {
                 return "\(name) is too long"
             }

@@ -51,12 +51,14 @@ struct AccessFile {
             guard version == Self.version else {
                 throw Unusable(
                     description:
-                        "\(path) has version \(version), and only \(Self.version) is known here"
+                        "\(path) has version \(version), but this program reads only version \(Self.version)"
                 )
             }
             let contents = try JSONDecoder().decode(Contents.self, from: data)
             guard contents.location == location.text else {
-                throw Unusable(description: "\(path) is of another store, \(contents.location)")
+                throw Unusable(
+                    description: "\(path) belongs to another store, \(contents.location)"
+                )
             }
             return try contents.grants.map(grant)
         } catch let problem as Unusable {

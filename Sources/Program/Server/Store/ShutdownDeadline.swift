@@ -22,7 +22,7 @@ struct ShutdownDeadline: Service {
         }
         // Use a Dispatch thread, which a blocked task or event loop can't delay.
         DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(Self.limit)) { [logger] in
-            logger.warning("stopped without waiting any longer for what is still under way")
+            logger.warning("shutdown timed out: exiting without waiting for the work in flight")
             _exit(code)
         }
     }

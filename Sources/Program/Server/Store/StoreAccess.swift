@@ -43,7 +43,7 @@ final class StoreAccess: Service {
             if let saved = try file.read() { take(saved) }
         } catch {
             logger.error(
-                "nobody is known here before the cluster answers",
+                "the cached grants are unusable: only admin.token is accepted until the cluster answers",
                 metadata: ["reason": "\(error)"]
             )
         }
@@ -54,8 +54,10 @@ final class StoreAccess: Service {
         Authorizer(book, logger: logger) { [self] in
             isKnown.load(ordering: .acquiring)
                 ? nil
-                : "this store hasn't heard yet who may do what; until the cluster can be reached, only the "
-                    + "token in admin.token of the agent's directory is known"
+                : """
+                this store has not received its access grants yet; until it can reach the cluster, it accepts \
+                only the token in admin.token of the agent's directory
+                """
         } certificateName: { channel in
             SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
         }
@@ -82,7 +84,7 @@ final class StoreAccess: Service {
             }
             if !problem.isEmpty, problem != lastProblem {
                 logger.error(
-                    "who may do what here can't be brought up to date",
+                    "could not update the store's access grants",
                     metadata: ["reason": "\(problem)"]
                 )
             }

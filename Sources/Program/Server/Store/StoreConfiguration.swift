@@ -43,13 +43,13 @@ package struct StoreOptions: ParsableArguments {
     @Option(help: "The store's location.")
     var location: LocationID
 
-    @Option(help: "The directory for the agent's database; made if it isn't there.")
+    @Option(help: "The directory for the agent's database. It is created if it doesn't exist.")
     var data: String
 
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "A node's gRPC address; several with commas between, or the flag several times.",
+            "A node's gRPC address. For several, separate them with commas or repeat the option.",
             valueName: "host:port"
         ),
         transform: NodeList.init
@@ -59,7 +59,10 @@ package struct StoreOptions: ParsableArguments {
     @Option(
         name: .customLong("rpc-address"),
         help: ArgumentHelp(
-            "Where tills speak gRPC; others than this machine need its address in the shop's network.",
+            """
+            The address on which to serve tills by gRPC. For tills on other machines, use this machine's address in \
+            the shop's network.
+            """,
             valueName: "host:port"
         )
     )
@@ -67,20 +70,28 @@ package struct StoreOptions: ParsableArguments {
 
     @Option(
         name: .customLong("http-address"),
-        help: ArgumentHelp("Where tills speak HTTP, and find their page.", valueName: "host:port")
+        help: ArgumentHelp(
+            "The address on which to serve tills by HTTP, and the till page.",
+            valueName: "host:port"
+        )
     )
     var httpAddress = "127.0.0.1:8090"
 
     @Option(
-        help: "Cut off, a sale beyond what is allotted is refused (block), or marked (overdraw)."
+        help: """
+            What to do with a sale beyond the allotment while offline: refuse it (block), or accept and flag it \
+            (overdraw).
+            """
     )
     var policy: Policy = .block
 
     @Option(
         name: .customLong("on-shortage"),
         help: ArgumentHelp(
-            "Units of an item at which more are asked for, and to which; for those that aren't sold. "
-                + "Others by the hours that they last: 2 and 8.",
+            """
+            When an item's allotment falls to LOW units, request enough to reach HIGH. These are minimums: for items \
+            that sell, the agent uses 2 and 8 hours of sales.
+            """,
             valueName: "low/high"
         )
     )
@@ -88,12 +99,13 @@ package struct StoreOptions: ParsableArguments {
 
     @Option(
         name: .customLong("patience"),
-        help: "After so long without an answer the cluster counts as out of reach."
+        help: "How long to wait for an answer before the cluster counts as unreachable, 1s to 60s."
     )
     var callTimeout = DurationArgument(.seconds(10))
 
     @Option(
-        help: "open: whoever reaches a port may sell; roles: what 'estoque access' has granted."
+        help:
+            "open: anyone who can reach a port may sell. roles: callers may do only what 'estoque access' has granted."
     )
     var access: Access = .open
 
@@ -103,7 +115,8 @@ package struct StoreOptions: ParsableArguments {
 
     @Flag(
         name: .customLong("take-over"),
-        help: "Take the store over from another agent, if this database is new: it is fenced then."
+        help:
+            "If this database is new, take over the store from another agent. The other agent is then fenced."
     )
     var takeOver = false
 

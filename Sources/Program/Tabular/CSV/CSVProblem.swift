@@ -18,7 +18,7 @@ package enum CSVProblem: Equatable, Sendable, CustomStringConvertible {
         switch self {
         case .textAfterQuote: "text after a closing quote"
         case .quoteInField: "a quote inside a field that doesn't begin with one"
-        case .strayCarriageReturn: "a carriage return that ends no line"
+        case .strayCarriageReturn: "a carriage return without a line feed"
         case .unclosedQuote: "a quoted field that is never closed"
         case .recordTooLong(let max): "longer than \(max) bytes"
         case .fieldTooLong(let max): "a field longer than \(max) bytes"

@@ -127,8 +127,10 @@ package struct CSVReader<Source: ByteSource>: Sendable {
             bytesConsumed = 3
         } else if let compression = Compression(beginning: buffer) {
             throw ByteSourceError(
-                description: "what comes through the pipe is packed; unpack it on the way: "
-                    + "\(compression.rawValue) -dc FILE | estoque import … -"
+                description: """
+                    the piped input is compressed; decompress it first: \(compression.rawValue) -dc FILE | estoque \
+                    import … -
+                    """
             )
         }
     }

@@ -18,7 +18,9 @@ final class AnonymousFile: Sendable {
                 permissions: .ownerReadWrite
             )
         } catch {
-            throw ByteSourceError(description: "a copy can't be kept in \(path): \(error)")
+            throw ByteSourceError(
+                description: "could not create the temporary file \(path): \(error)"
+            )
         }
         unlink(path)
     }
@@ -28,7 +30,7 @@ final class AnonymousFile: Sendable {
 
     func append(_ bytes: [UInt8]) throws(ByteSourceError) {
         do { try descriptor.writeAll(bytes) } catch {
-            throw ByteSourceError(description: "a copy can't be kept: \(error)")
+            throw ByteSourceError(description: "could not write a temporary file: \(error)")
         }
     }
 

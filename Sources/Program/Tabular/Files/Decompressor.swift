@@ -42,7 +42,7 @@ final class Decompressor: Sendable {
             try? output.close()
             throw ByteSourceError(
                 description: error == ENOENT
-                    ? "\(name) is packed by \(compression.rawValue), which is not installed here"
+                    ? "\(name) is compressed with \(compression.rawValue), which is not installed here"
                     : "\(compression.rawValue) can't be started: \(String(cString: strerror(error)))"
             )
         }
@@ -59,8 +59,8 @@ final class Decompressor: Sendable {
         // Both programs exit with 2 after printing a warning, and their output is then complete.
         guard let status = reap(), ![0, 2 << 8].contains(status) else { return }
         throw ByteSourceError(
-            description: "\(name) can't be unpacked to its end: it is damaged or cut off, "
-                + "\(compression.rawValue) says"
+            description:
+                "\(name) can't be fully decompressed: \(compression.rawValue) reports that it is damaged or truncated"
         )
     }
 

@@ -31,7 +31,7 @@ struct SheetInput: TableInput {
         var notes: [String] = []
         if workbook.sheets.count > 1 {
             notes.append(
-                "sheet \(sheet.name) of \(workbook.sheets.count), --sheet NAME takes another"
+                "sheet \(sheet.name) of \(workbook.sheets.count), use --sheet NAME for another"
             )
         }
         if hidden > 0 { notes.append("\(hidden) hidden rows were read too") }

@@ -24,7 +24,9 @@ struct WorkbookWriter {
     mutating func write(_ fields: [String], isNumber: [Bool]) throws {
         row += 1
         guard row <= Self.rowsMax else {
-            throw FileError("a sheet has at most \(Self.rowsMax) rows; export CSV")
+            throw FileError(
+                "a sheet can have at most \(Self.rowsMax) rows; export to a .csv file instead"
+            )
         }
         buffer += "<row r=\"\(row)\">".utf8
         for (index, field) in fields.enumerated() {

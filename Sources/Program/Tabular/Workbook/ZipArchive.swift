@@ -83,7 +83,9 @@ struct ZipArchive {
         let method = header.half(at: 10)
         let isLocked = header.half(at: 8) & 1 == 1
         guard !isLocked, method == 0 || method == 8 else {
-            throw ByteSourceError(description: "\(name) has a password or an unknown packing")
+            throw ByteSourceError(
+                description: "\(name) is password-protected, or uses an unknown compression method"
+            )
         }
         // A field with all bits set has its real value in the zip64 field, in this order.
         var numbers = [24, 20, 42].map(header.word)
@@ -158,7 +160,7 @@ struct ZipArchive {
         // Negative window bits mean raw deflate, without a zlib header.
         guard
             inflateInit2_(&stream, -15, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK
-        else { throw ByteSourceError(description: "\(name) can't be unpacked: no memory") }
+        else { throw ByteSourceError(description: "\(name) can't be unpacked: not enough memory") }
         defer { inflateEnd(&stream) }
         var outputBuffer = [UInt8](repeating: 0, count: Self.chunkBytes)
         let end = start + entry.compressedBytes
@@ -224,14 +226,13 @@ struct ZipArchive {
             } catch {
                 throw ByteSourceError(description: "\(name) can't be read: \(error)")
             }
-            guard got > 0 else { throw damaged("it breaks off") }
+            guard got > 0 else { throw damaged("it is truncated") }
             filled += got
         }
         return bytes
     }
 
-    private func damaged(_ why: String = "its parts aren't where they should be") -> ByteSourceError
-    {
+    private func damaged(_ why: String = "its ZIP structure is invalid") -> ByteSourceError {
         .damagedWorkbook(name, why)
     }
 }
@@ -240,8 +241,10 @@ extension ByteSourceError {
     /// The error for a workbook that can't be trusted, with the cause and the remedy.
     static func damagedWorkbook(_ name: String, _ cause: String) -> ByteSourceError {
         ByteSourceError(
-            description: "\(name) is no workbook, or damaged: \(cause). Get the file again, or "
-                + "save it again as .xlsx. Nothing was imported"
+            description: """
+                \(name) is not a workbook, or is damaged: \(cause). Get the file again, or save it again as .xlsx. \
+                Nothing was imported
+                """
         )
     }
 }

@@ -56,7 +56,7 @@ struct ZipWriter {
                 ZLIB_VERSION,
                 Int32(MemoryLayout<z_stream>.size)
             ) == Z_OK
-        else { throw FileError("there is no memory to pack the workbook") }
+        else { throw FileError("not enough memory to compress the workbook") }
         defer { deflateEnd(&stream) }
         var outputBuffer = [UInt8](repeating: 0, count: Self.chunkBytes)
         var isAtEnd = false

@@ -7,7 +7,7 @@ struct AdminOptions: ParsableArguments {
 
     @Flag(
         name: .customLong("no-wait"),
-        help: "Begin it and return; 'estoque cluster status' shows how it goes on."
+        help: "Start the change and return at once. 'estoque cluster status' shows its progress."
     )
     var isNotAwaited = false
 

@@ -73,7 +73,7 @@ struct AdminRun<Admin: ClusterAdmin> {
         guard isWaiting else {
             return result(
                 .accepted,
-                "begun at position \(accepted); 'estoque cluster status' shows how it goes on",
+                "started at position \(accepted); 'estoque cluster status' shows its progress",
                 seen,
                 accepted: accepted
             )
@@ -125,16 +125,17 @@ struct AdminRun<Admin: ClusterAdmin> {
         case .over(_, let report):
             return result(
                 .undone,
-                "the cluster shows nothing of the change any more: its leader ended before it was "
-                    + "committed, or another change took it back; look at 'estoque cluster status', "
-                    + "and begin again",
+                """
+                the cluster no longer shows the change: the leader stepped down before it was committed, or another \
+                change reverted it. Check 'estoque cluster status', then run the command again
+                """,
                 report,
                 accepted: accepted
             )
         case .outOfTime(let phase, let report):
             return result(
                 .timedOut,
-                "\(phase.text), and goes on without this command; 'estoque cluster status' shows it",
+                "\(phase.text). The change continues without this command; 'estoque cluster status' shows its progress",
                 report,
                 accepted: accepted
             )
@@ -145,7 +146,7 @@ struct AdminRun<Admin: ClusterAdmin> {
 
     private mutating func transfer(to wanted: String?, seen: NodeReport?) async -> AdminResult {
         if let wanted, seen?.node == wanted, seen?.role == "leader" {
-            return result(.done, "\(wanted) leads already.", seen)
+            return result(.done, "\(wanted) is already the leader.", seen)
         }
         let target: String
         do throws(EstoqueError) {
@@ -158,7 +159,7 @@ struct AdminRun<Admin: ClusterAdmin> {
         }
         progress.show(.transferring(to: target), after: elapsed)
         guard isWaiting else {
-            return result(.accepted, "leadership is on its way to \(target)", seen)
+            return result(.accepted, "transferring leadership to \(target)", seen)
         }
         let end = await follow { reports in
             if let report = reports.first(where: { $0.leader == target }) {
@@ -173,13 +174,14 @@ struct AdminRun<Admin: ClusterAdmin> {
             return .inProgress(reports.isEmpty ? .silence : .transferring(to: target))
         }
         switch end {
-        case .over(.done, let report): return result(.done, "\(target) leads.", report)
+        case .over(.done, let report): return result(.done, "\(target) is the leader.", report)
         case .over(_, let report):
             return result(
                 .givenUp,
-                "\(target) did not take over within an election timeout; \(report.node) leads, and "
-                    + "takes writes. 'estoque cluster status' shows whether \(target) is reached and "
-                    + "has everything",
+                """
+                \(target) did not take over within an election timeout; \(report.node) is the leader and accepts \
+                writes. 'estoque cluster status' shows whether \(target) is reachable and up to date
+                """,
                 report,
                 reason: "no_progress"
             )

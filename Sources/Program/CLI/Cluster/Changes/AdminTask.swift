@@ -70,12 +70,12 @@ struct AdminResult: Equatable, Sendable {
     var failure: CommandFailure? {
         switch outcome {
         case .done, .accepted: nil
-        case .givenUp: CommandFailure("given up: \(message)")
+        case .givenUp: CommandFailure("gave up: \(message)")
         case .undone: CommandFailure("not done: \(message)")
         case .refused: CommandFailure("refused: \(reason ?? ""): \(message)")
         case .unknown, .unavailable:
             CommandFailure("unavailable: \(reason ?? ""): \(message)", isUnavailable: true)
-        case .timedOut: CommandFailure("the time is over: \(message)", isUnavailable: true)
+        case .timedOut: CommandFailure("timed out: \(message)", isUnavailable: true)
         }
     }
 

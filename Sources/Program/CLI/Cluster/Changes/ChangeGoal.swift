@@ -57,9 +57,9 @@ enum ChangeGoal: Equatable, Sendable {
         switch self {
         case .voter(let node): "\(node) is a voter."
         case .learner(let node): "\(node) is a learner."
-        case .gone(let node): "\(node) is no member any more. Stop it, and delete its data."
+        case .gone(let node): "\(node) is no longer a member. Stop it, and delete its data."
         case .replaced(let old, let new):
-            "\(new) is a voter in the place of \(old). Stop that, and delete its data."
+            "\(new) has replaced \(old) as a voter. Stop \(old), and delete its data."
         }
     }
 }

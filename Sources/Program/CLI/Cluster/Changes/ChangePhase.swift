@@ -45,7 +45,7 @@ enum ChangePhase: Equatable, Sendable {
 
     /// Returns progress text such as `n4 is receiving a snapshot, 120 of 280 MB`.
     static func snapshotText(to node: String, _ state: NodeReport.SnapshotProgress?) -> String {
-        let text = "\(node) is brought a copy of the state"
+        let text = "\(node) is receiving a snapshot"
         guard let state else { return text }
         return text + ", \(state.sentBytes / 1_000_000) of \(state.bytes / 1_000_000) MB"
     }
@@ -66,30 +66,32 @@ enum ChangePhase: Equatable, Sendable {
 
     var text: String {
         switch self {
-        case .begun(let position): return "begun at position \(position)"
+        case .begun(let position): return "started at position \(position)"
         case .catchingUp(let progress): return progress.text
         case .deciding(let old, let new):
             return
-                "the old voters (\(old.joined(separator: ", "))) and the new ones "
-                + "(\(new.joined(separator: ", "))) decide together"
-        case .handingOver(let node): return "\(node) hands leadership over"
-        case .transferring(let node): return "leadership is on its way to \(node)"
-        case .unseen(let node): return "\(node) can't tell: it was removed"
-        case .silence: return "nobody says how things stand"
+                """
+                in joint consensus between the old voters (\(old.joined(separator: ", "))) and the new ones \
+                (\(new.joined(separator: ", ")))
+                """
+        case .handingOver(let node): return "\(node) is handing over leadership"
+        case .transferring(let node): return "transferring leadership to \(node)"
+        case .unseen(let node): return "\(node) was removed, and can't see the progress"
+        case .silence: return "no node reports its status"
         }
     }
 }
 
 extension ChangePhase.CatchingUp {
     var text: String {
-        var text = "\(node) catches up"
+        var text = "\(node) is catching up"
         if isReceivingSnapshot {
             text = ChangePhase.snapshotText(to: node, state)
         } else {
             if let round { text += ", round \(round)" }
             if let match, let target { text += ", at \(match) of \(target)" }
         }
-        if let connectionError { text += "; it isn't reached at \(connectionError)" }
+        if let connectionError { text += "; it is unreachable at \(connectionError)" }
         return text
     }
 }

@@ -4,23 +4,23 @@ import LedgerClient
 struct ClusterAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Add a node, which becomes a voter by itself once it has caught up.",
+        abstract: "Add a node, which becomes a voter automatically once it has caught up.",
         discussion: """
-            Start the new node first. It names members that it can reach, and the cluster's id, which \
-            'estoque cluster status' shows:
+            Start the new node first. Give it some members that it can reach, and the cluster id that 'estoque \
+            cluster status' shows:
 
               estoque node start --join --cluster-id ID \\
                 --members n1=10.0.0.1:7001,n2=10.0.0.2:7001 \\
                 --id n4 --data /var/lib/estoque --peer-address 10.0.0.4:7001 \\
                 --rpc-address 10.0.0.4:7011 --http-address 10.0.0.4:7021
 
-            Then add it, with its peer address. It gets everything as a learner, while the others serve \
-            on; once it keeps up with them it becomes a voter, unless it is to stay a learner. A node \
-            that makes no progress is given up and stays a learner: see to it, then 'estoque cluster \
-            promote'. A name that was a member's once is never used again.
+            Then add the node, with its peer address. It joins as a learner and copies the ledger while the cluster \
+            keeps serving. Once it has caught up it becomes a voter, unless you pass --learner. If it makes no \
+            progress, the leader gives up and it stays a learner: fix the cause, then run 'estoque cluster promote'. \
+            The name of a former member can't be reused.
 
-            If the address was wrong, run the command again with the right one: a learner that does \
-            not answer gets the new address.
+            If the address was wrong, run the command again with the right one: a learner that does not answer gets \
+            the new address.
 
             Example: estoque cluster add n4=10.0.0.4:7001
             """
@@ -28,14 +28,14 @@ struct ClusterAdd: AsyncParsableCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "The new node and where the others reach it.",
+            "The new node's name, and the address at which the other nodes reach it.",
             valueName: "id=host:port"
         ),
         transform: MemberArgument.withAddress
     )
     var member: MemberArgument
 
-    @Flag(help: "It stays a learner: it has everything and serves reads, and has no vote.")
+    @Flag(help: "Keep the node as a learner, which has all data and serves reads but has no vote.")
     var learner = false
 
     @OptionGroup var options: AdminOptions
@@ -50,14 +50,14 @@ struct ClusterAdd: AsyncParsableCommand {
 struct ClusterRemove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "Remove a node, for good; a leader hands over first.",
+        abstract: "Remove a node permanently. If it is the leader, it hands over leadership.",
         discussion: """
-            A voter goes by joint consensus, so that nothing acknowledged is lost. Refused where too few \
-            of the remaining voters live. Stop the node afterwards, and delete its data: its name \
-            is never used again. A node that is still joining is called back. If it never connected, and \
-            the leader has not changed since it was added, its name stays free.
+            A voter is removed by joint consensus, so no acknowledged write is lost. The change is refused if too few \
+            of the remaining voters are up. Afterwards, stop the node and delete its data; its name can't be reused. \
+            Removing a node that is still joining cancels the join. If that node never connected, and the leader has \
+            not changed since it was added, its name stays free.
 
-            For a node that is dead and to be replaced, 'estoque cluster replace' does both in one step.
+            To replace a dead node, use 'estoque cluster replace', which adds and removes in one step.
 
             Example: estoque cluster remove n2
             """
@@ -74,23 +74,23 @@ struct ClusterRemove: AsyncParsableCommand {
 struct ClusterReplace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replace",
-        abstract: "Put a new node in a voter's place, in one step; the old one may be dead.",
+        abstract: "Replace a voter with a new node in one step. The old voter may be down.",
         discussion: """
-            Start the new node with --join first, as for 'estoque cluster add'. It gets everything as a \
-            learner; once it keeps up, it comes in and the old one goes, together: at no time \
-            are there more or fewer voters. A learner takes the place without an address. If the \
-            address was wrong, run the command again with the right one.
+            Start the new node with --join first, as for 'estoque cluster add'. It joins as a learner and copies the \
+            ledger. Once it has caught up, it replaces the old voter in a single change, so the number of voters \
+            stays the same throughout. If the new node is already a learner, you can omit its address. If the address \
+            was wrong, run the command again with the right one.
 
             Example: estoque cluster replace n2 n4=10.0.0.4:7001
             """
     )
 
-    @Argument(help: "The voter that goes, for good.", transform: MemberArgument.name)
+    @Argument(help: "The voter to remove permanently.", transform: MemberArgument.name)
     var old: String
 
     @Argument(
         help: ArgumentHelp(
-            "The new node and where the others reach it; a learner's name alone will do.",
+            "The new node's name, and the address at which the other nodes reach it. For a learner, the name is enough.",
             valueName: "id=host:port"
         ),
         transform: MemberArgument.init
@@ -101,7 +101,9 @@ struct ClusterReplace: AsyncParsableCommand {
 
     func validate() throws {
         guard old != new.node else {
-            throw ValidationError("a node can't take its own place; names are never used twice")
+            throw ValidationError(
+                "a node can't replace itself: give the new node a name that has not been used before"
+            )
         }
     }
 
@@ -115,13 +117,13 @@ struct ClusterPromote: AsyncParsableCommand {
         commandName: "promote",
         abstract: "Make a learner a voter, as soon as it has caught up.",
         discussion: """
-            For learners added with --learner, and for those that were given up before.
+            Use this for a learner that was added with --learner, or that did not catch up when it was added.
 
             Example: estoque cluster promote n4
             """
     )
 
-    @Argument(help: "The learner.", transform: MemberArgument.name)
+    @Argument(help: "The learner to promote.", transform: MemberArgument.name)
     var node: String
 
     @OptionGroup var options: AdminOptions
@@ -133,15 +135,16 @@ struct ClusterDemote: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demote",
         abstract:
-            "Make a voter a learner: it has everything and serves reads, and decides nothing.",
+            "Make a voter a learner, which has all data and serves reads but has no vote.",
         discussion: """
-            Refused where too few of the remaining voters live. A leader hands over.
+            The change is refused if too few of the remaining voters are up. If the node is the leader, it hands over \
+            leadership.
 
             Example: estoque cluster demote n2
             """
     )
 
-    @Argument(help: "The voter.", transform: MemberArgument.name)
+    @Argument(help: "The voter to demote.", transform: MemberArgument.name)
     var node: String
 
     @OptionGroup var options: AdminOptions
@@ -152,17 +155,18 @@ struct ClusterDemote: AsyncParsableCommand {
 struct ClusterTransferLeader: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer-leader",
-        abstract: "Have another voter lead, such as before its machine is stopped.",
+        abstract:
+            "Make another voter the leader, for example before you stop the leader's machine.",
         discussion: """
-            The leader stops taking writes, sees that the other has everything, and has it take over. \
-            Writes wait meanwhile, for an election timeout at most: if the other hasn't taken over \
-            by then, the leader goes on. Without a name, the voter that has the most.
+            The leader pauses writes, brings the other voter up to date, and asks it to take over. Writes wait for at \
+            most one election timeout: if the other voter hasn't taken over by then, the old leader continues. \
+            Without a name, the most up-to-date voter is chosen.
 
             Example: estoque cluster transfer-leader n3
             """
     )
 
-    @Argument(help: "The voter that is to lead.", transform: MemberArgument.name)
+    @Argument(help: "The voter that should become the leader.", transform: MemberArgument.name)
     var node: String?
 
     @OptionGroup var options: AdminOptions

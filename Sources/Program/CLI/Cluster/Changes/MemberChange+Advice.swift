@@ -38,7 +38,7 @@ extension MemberChange {
         else { return nil }
         let cause =
             member.connection == "connected"
-            ? "a node that answers keeps its address. Stop it first if it is to move."
+            ? "a node that answers keeps its address. To move it, stop it first."
             : "the leader runs an earlier version, or its --members names \(node). Run 'estoque "
                 + "cluster transfer-leader' to another node, then this command again."
         return "Its address was not changed to \(address): \(cause)"

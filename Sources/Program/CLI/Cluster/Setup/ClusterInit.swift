@@ -26,7 +26,12 @@ struct ClusterInit: ParsableCommand {
     )
     var nodes: [String]
 
-    @Option(help: ArgumentHelp("The first admin, whose certificate is made.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "The name of the first admin, who gets a client certificate.",
+            valueName: "name"
+        )
+    )
     var admin: String
 
     @Option(help: "The directory to create.", completion: .directory)

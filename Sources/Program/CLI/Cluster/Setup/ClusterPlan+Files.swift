@@ -11,8 +11,8 @@ extension ClusterPlan {
             let code = errno
             throw CommandFailure(
                 code == EEXIST
-                    ? "\(directory) exists already, and nothing is overwritten: name a new directory"
-                    : "\(directory) can't be created: \(String(cString: strerror(code)))"
+                    ? "\(directory) already exists, and nothing is overwritten: name a new directory with --directory"
+                    : "could not create \(directory): \(String(cString: strerror(code)))"
             )
         }
         do {
@@ -21,7 +21,7 @@ extension ClusterPlan {
             try writeSettings(in: root)
         } catch {
             try? FileManager.default.removeItem(atPath: directory)
-            throw CommandFailure("\(directory) can't be written: \(error)")
+            throw CommandFailure("could not write \(directory): \(error)")
         }
     }
 

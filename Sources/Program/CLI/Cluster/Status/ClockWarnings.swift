@@ -30,21 +30,27 @@ extension NodeReport.Clocks {
             let side = clock.aheadMilliseconds < 0 ? "behind" : "ahead of"
             let distance = Self.span(clock.aheadMilliseconds.magnitude)
             return
-                "The clock of \(clock.node) is \(distance) \(side) the others: set it right, and "
-                + "have it kept right ('timedatectl')."
+                """
+                The clock of \(clock.node) is \(distance) \(side) the others: correct it, and turn on time \
+                synchronization ('timedatectl').
+                """
         }
         if isDisputed {
             warnings.append(
-                "No majority of clocks agrees, so that nobody knows which are right: the ledger's "
-                    + "time runs on without them."
+                """
+                No majority of the clocks agree, so the cluster can't tell which are right. The ledger's time \
+                advances without them.
+                """
             )
         }
         if ledgerAheadMilliseconds > 0 {
             let distance = Self.span(ledgerAheadMilliseconds)
             let rest = Self.span(ledgerAheadMilliseconds.multipliedReportingOverflow(by: 10).0)
             warnings.append(
-                "The ledger's time is \(distance) ahead, since clocks were wrong: it will be right "
-                    + "in \(rest). Holds last a ninth longer until then."
+                """
+                The ledger's time is \(distance) ahead because clocks were wrong. It will be correct in \(rest). \
+                Until then, holds last a ninth longer.
+                """
             )
         }
         return warnings

@@ -124,7 +124,7 @@ package final class ClusterProbe: Sendable {
             )
             if status.hasLeaderID || !needsLeader { lastLed = .now }
             guard lastLed.duration(to: .now) < timeout else {
-                throw CommandFailure("it knows no leader", isUnavailable: true)
+                throw CommandFailure("the node knows no leader", isUnavailable: true)
             }
             try await Task.sleep(for: min(timeout / 4, .seconds(1)))
         }

@@ -7,13 +7,12 @@ struct ClusterStatus: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
         abstract:
-            "Show the members: role, term, position, lag, staleness, connection; and what goes on.",
+            "Show each member's role, term, position, lag, staleness and connection, and any change in progress.",
         discussion: """
-            Every node given with --node is asked what it knows of itself, and the leader (through \
-            any of them) what it knows of the others; what only a node itself can know (its term and \
-            staleness) is left out for those that are not asked. Below the table: the cluster's \
-            id, which a new node needs to join, and any change of members that is going on. JSON has \
-            all of it. Exit code 69 when none answers.
+            The command queries every node given with --node about itself, and the leader (through any of them) about \
+            the other members. Term and staleness are known only to the node itself, so they are missing for nodes \
+            that are not in --node. Below the table are the cluster id, which a new node needs to join, and any \
+            membership change in progress. The JSON output has all details. The exit code is 69 if no node answers.
 
             Example: estoque cluster status --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
             """

@@ -36,8 +36,10 @@ extension ClusterView {
         let failures =
             survives == 0 ? "no failure" : survives == 1 ? "one failure" : "\(survives) failures"
         return [
-            "An even number of voters: \(count) survive \(failures), no more than \(count - 1) do. "
-                + "Add or remove one."
+            """
+            The number of voters is even: \(count) voters survive \(failures), the same as \(count - 1). Add or \
+            remove a voter.
+            """
         ]
     }
 
@@ -46,9 +48,11 @@ extension ClusterView {
         var notes: [String] = []
         if best.isJoint {
             notes.append(
-                "A change of voters is half-way: it takes a majority of the old ones "
-                    + "(\(best.outgoingVoters.joined(separator: ", "))) and one of the new ones "
-                    + "(\(best.voters.joined(separator: ", ")))."
+                """
+                A change of voters is in progress: decisions need a majority of the old voters \
+                (\(best.outgoingVoters.joined(separator: ", "))) and a majority of the new voters \
+                (\(best.voters.joined(separator: ", "))).
+                """
             )
         }
         if let joining = best.joining {
@@ -58,12 +62,12 @@ extension ClusterView {
             notes.append(ChangePhase.snapshotText(to: member.node, member.state) + ".")
         }
         if let target = best.transferTarget {
-            notes.append("Leadership is on its way to \(target).")
+            notes.append("Leadership is being transferred to \(target).")
         }
         if let givenUp = best.givenUp, best.part(of: givenUp.node) == .learner,
             best.joining == nil, !best.isJoint
         {
-            notes.append("Given up: " + givenUp.explanation(in: best))
+            notes.append("The leader gave up: " + givenUp.explanation(in: best))
         }
         return notes
     }
@@ -88,13 +92,17 @@ extension ClusterView {
             } else if let best, let ledger = best.ledger, let other = report.ledger, other != ledger
             {
                 notes.append(
-                    "\(report.node) at \(node.address) holds another ledger (\(other)) than "
-                        + "\(best.node) (\(ledger)). One of them was started on an empty data directory."
+                    """
+                    \(report.node) at \(node.address) holds a different ledger (\(other)) from \(best.node) \
+                    (\(ledger)). One of them was started on an empty data directory.
+                    """
                 )
             } else if let best, best.part(of: report.node) == nil {
                 notes.append(
-                    "\(report.node) at \(node.address), of cluster \(report.cluster), waits to be "
-                        + "added: 'estoque cluster add'."
+                    """
+                    \(report.node) at \(node.address), of cluster \(report.cluster), is waiting to be added. Run \
+                    'estoque cluster add'.
+                    """
                 )
             }
         }
@@ -114,20 +122,21 @@ extension NodeReport.GivenUp {
         var text = "\(node) stays a learner: "
         switch reason {
         case .noProgress:
-            text += "it was silent for ten election timeouts, or made no progress for many more."
+            text +=
+                "it did not respond for ten election timeouts, or made no progress for much longer."
             if let peer {
-                text += " Does it run, started with --join, and do the others reach it at "
                 text +=
-                    "\(peer.address) (connection: \(peer.connection))? If that address is wrong, "
-                text += "repeat the command with the right one. If not, fix the cause."
+                    " Check that it is running with --join, and that the other nodes can reach it at "
+                text +=
+                    "\(peer.address) (connection: \(peer.connection)). If that address is wrong, "
+                text += "repeat the command with the right one. Otherwise, fix the cause."
             }
         case .tooSlow:
             text +=
-                "in ten rounds it never caught up within an election timeout: it can't follow "
-                + "the load as it is now."
-        case .unknown: text += "its leader's log says why."
+                "in ten rounds it never caught up within an election timeout, so it is too slow for the current load."
+        case .unknown: text += "the leader's log messages say why."
         }
         return text
-            + " Then 'estoque cluster promote \(node)', or 'estoque cluster remove \(node)'."
+            + " Then run 'estoque cluster promote \(node)' or 'estoque cluster remove \(node)'."
     }
 }

@@ -33,22 +33,29 @@ extension NodeReport.Ports {
     func warnings(of node: String, at now: Date) -> [String] {
         var warnings: [String] = []
         if let days = days(at: now), days < CertificateReloader.daysToAct {
-            let end = days < 0 ? "have expired" : "end \(CertificateReloader.end(inDays: days))"
+            let end = days < 0 ? "have expired" : "expire \(CertificateReloader.end(inDays: days))"
             warnings.append(
-                "The certificates of \(node) \(end): put new ones into its folder; it takes them "
-                    + "without a restart."
+                """
+                The certificates of \(node) \(end). Put new ones into its --certificates folder; the node loads them \
+                without a restart.
+                """
             )
         }
         if !plaintext.isEmpty {
             warnings.append(
-                "\(node) speaks plain text at \(plaintext.joined(separator: ", ")): whoever is on the "
-                    + "way reads and changes what passes. 'estoque certificate' and --certificates."
+                """
+                \(node) uses no TLS at \(plaintext.joined(separator: ", ")), so anyone on the network can read and \
+                change its traffic. Create certificates with 'estoque certificate', and start the node with \
+                --certificates.
+                """
             )
         }
         if !unguarded.isEmpty {
             warnings.append(
-                "\(node) lets everybody do everything at \(unguarded.joined(separator: ", ")): "
-                    + "'estoque access' and --access roles."
+                """
+                \(node) has no access control at \(unguarded.joined(separator: ", ")), so anyone can do everything. \
+                Grant roles with 'estoque access', and start the node with --access roles.
+                """
             )
         }
         return warnings
@@ -68,7 +75,7 @@ extension ClusterView {
             report.ports?.days(at: now).map { "\(report.node) \($0)" }
         }
         guard !entries.isEmpty else { return nil }
-        return "Days left of the certificates: \(entries.joined(separator: ", "))."
+        return "Days until the certificates expire: \(entries.joined(separator: ", "))."
     }
 
     var portWarnings: [String] {

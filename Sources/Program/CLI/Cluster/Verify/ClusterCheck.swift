@@ -67,7 +67,7 @@ struct ClusterCheck {
         } catch {
             if !CommandFailure.isUnavailability(error) { result.hasLastingFailure = true }
             result.problems.append(
-                "\(nodes[first]) gave no digest to compare with: \(Self.reason(error))"
+                "\(nodes[first]) returned no digest to compare with: \(Self.reason(error))"
             )
         }
     }
@@ -107,7 +107,7 @@ struct ClusterCheckResult {
     /// The error with which the command exits, or nil if every check passed.
     var failure: CommandFailure? {
         guard violationCount == 0, !digestsDiffer else {
-            return CommandFailure("the books are wrong, as named above")
+            return CommandFailure("verification failed: the ledger has the problems listed above")
         }
         let missing = nodes.indices.filter { reports[$0] == nil }
         let reasons = missing.map { "\(nodes[$0]): \(errors[$0] ?? "no report")" } + problems
@@ -187,9 +187,9 @@ struct ClusterCheckResult {
             if let errors = errors[index] { notes.append("\(node): \(errors)") }
         }
         if violationCount == 0, problems.isEmpty, let digestPosition {
-            let who = reports.contains { $0 == nil } ? "those that answer" : "all nodes"
+            let who = reports.contains { $0 == nil } ? "the nodes that answered" : "all nodes"
             notes.append(
-                "All invariants hold, and \(who) hold the same at position \(digestPosition)."
+                "All invariants hold, and \(who) have the same state at position \(digestPosition)."
             )
         }
         let unchecked = Set(reports.flatMap { $0?.unchecked ?? [] })

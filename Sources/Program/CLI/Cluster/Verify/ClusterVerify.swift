@@ -8,16 +8,16 @@ import ProcessSupport
 struct ClusterVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Check each node's whole ledger, and that all hold the same.",
+        abstract: "Check each node's whole ledger, and that all nodes have the same state.",
         discussion: """
-            Every node given with --node checks its own database against the ledger's invariants: \
-            each bucket is the sum of its journal, each promise is covered, nothing came back twice, \
-            and so on. Then all are asked for a digest at one position of the log. What is wrong is \
-            named with the node, the invariant and the place. A big ledger takes minutes; nodes go on \
-            serving. A node that is silent for --timeout is named and left out; the others are checked.
+            Every node given with --node checks its own database against the ledger's invariants: each stock figure \
+            equals the sum of its journal movements, each reservation is covered, nothing was returned twice, and so \
+            on. Then the nodes' digests are compared at one log position. Each violation is listed with its node, its \
+            invariant and the affected record. A big ledger takes minutes, and the nodes keep serving meanwhile. A \
+            node that does not respond within --timeout is reported and skipped.
 
-            Exit codes: 0 all is well, 1 something is wrong or access was denied, 69 a node did not answer \
-            or knows no leader.
+            Exit codes: 0 all checks passed, 1 a check failed or access was denied, 69 a node did not answer or knows \
+            no leader.
 
             Example: estoque cluster verify --node 10.0.0.1:7011,10.0.0.2:7011,10.0.0.3:7011
             """

@@ -81,12 +81,16 @@ package struct DigestComparison: Sendable {
                 digests[index] = other.digest
                 if other.digest != answer.digest {
                     problems.append(
-                        "at position \(position), \(addresses[first]) has digest "
-                            + "\(answer.digest) and \(addresses[index]) \(other.digest)"
+                        """
+                        at position \(position), \(addresses[first]) has digest \(answer.digest) but \
+                        \(addresses[index]) has \(other.digest)
+                        """
                     )
                 }
             } catch {
-                problems.append("\(addresses[index]) gave no digest at \(position): \(error)")
+                problems.append(
+                    "\(addresses[index]) returned no digest at position \(position): \(error)"
+                )
                 if !CommandFailure.isUnavailability(error) { hasLastingFailure = true }
                 if Self.isLack(error) { lacking = index }
             }
