@@ -34,7 +34,7 @@ extension DatabaseReader {
         case .body(let reservation): return reservation
         case .journal(let carrier):
             guard let reservation = try journalRow(carrier)?.reservation else {
-                throw DatabaseError(.corrupt, "journal row \(carrier) carries no reservation")
+                throw DatabaseError(.corrupt, "journal row \(carrier) contains no reservation")
             }
             return reservation
         }
@@ -61,8 +61,7 @@ extension DatabaseReader {
             guard let sku, let location = try locationID(key.location, fresh: locations) else {
                 throw DatabaseError(
                     .corrupt,
-                    "the journal's row \(row.sequence) moves a level of an item or location "
-                        + "that is not there"
+                    "journal row \(row.sequence) moves stock of an item or location that doesn't exist"
                 )
             }
             movements.append(NamedMovement(sku: sku, location: location, movement: movement))

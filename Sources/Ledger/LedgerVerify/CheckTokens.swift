@@ -89,7 +89,7 @@ struct LevelSettings {
         else { return nil }
         let known = rows[movement.key] ?? (0, 0)
         guard known != (after.safetyStock, after.backorderLimit) else { return nil }
-        return "safety stock and backorder limit are not those last set"
+        return "the safety stock or backorder limit differs from the one last set"
     }
 
     /// Returns the levels whose stored settings differ from those that the journal last set.

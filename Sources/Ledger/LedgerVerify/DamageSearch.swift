@@ -154,8 +154,10 @@ struct DamageSearch: VerifyVisitor {
         if !before.hasSameBuckets(as: movement.before), broken.insert(key).inserted {
             report(
                 2,
-                "\(describe(key)): journal row \(sequence) begins with \(movement.before.buckets), "
-                    + "the row before it left \(before.buckets)"
+                """
+                \(describe(key)): journal row \(sequence) starts from \(movement.before.buckets), but the previous \
+                row left \(before.buckets)
+                """
             )
         }
         moved[key] = movement.after
@@ -172,8 +174,7 @@ struct DamageSearch: VerifyVisitor {
         if name.version != before + 1, row.kind != .reopen {
             report(
                 10,
-                "\(name.text): journal row \(row.sequence) makes version \(name.version) of "
-                    + "version \(before)"
+                "\(name.text): journal row \(row.sequence) goes from version \(before) to version \(name.version)"
             )
         }
         known[name.hash] = (name.version, name.text)
@@ -183,7 +184,7 @@ struct DamageSearch: VerifyVisitor {
         guard versions.contains(hash << 1) else { return }
         let last = known.removeValue(forKey: hash)?.version ?? 0
         if last != version {
-            report(10, "\(text) is at version \(version), the journal made \(last)")
+            report(10, "\(text) is at version \(version), but the journal ends at version \(last)")
         }
     }
 
@@ -255,7 +256,7 @@ struct DamageSearch: VerifyVisitor {
         guard identities.contains(SlotHash.of(identity.hash)) else { return }
         let key = IdentityKey(hash: identity.hash, sequence: identity.sequence)
         if wantedIdentities.remove(key) == nil {
-            report(8, "the index of identities names row \(identity.sequence) for what it is not")
+            report(8, "the identity index has a wrong entry for row \(identity.sequence)")
         }
     }
 
@@ -263,7 +264,7 @@ struct DamageSearch: VerifyVisitor {
         guard indexEntries.contains(SlotHash.of(entry.term.rawValue)) else { return }
         if expectedIndexEntries.remove(IndexKey(term: entry.term, sequence: entry.sequence)) == nil
         {
-            report(10, "the journal's index names row \(entry.sequence) for what it is not about")
+            report(10, "the journal index has a wrong entry for row \(entry.sequence)")
         }
     }
 
@@ -277,7 +278,7 @@ struct DamageSearch: VerifyVisitor {
             guard !level.hasSameBuckets(as: sum) else { continue }
             report(
                 level.version == sum.version ? 2 : 10,
-                "\(describe(key)): stored are \(level.buckets), the journal left \(sum.buckets)"
+                "\(describe(key)): the database has \(level.buckets), but the journal gives \(sum.buckets)"
             )
         }
         let promises = promises.values.sorted { ($0.name, $0.bucket) < ($1.name, $1.bucket) }
@@ -285,28 +286,34 @@ struct DamageSearch: VerifyVisitor {
             let bucket = ["reserved", "allotted", "incoming"][Int(promise.bucket) - 1]
             report(
                 promise.bucket == Bucket.incoming ? 5 : 1,
-                "\(promise.name): \(bucket) are \(promise.level), open are \(promise.open)"
+                "\(promise.name): \(bucket) is \(promise.level), but the open quantities add up to \(promise.open)"
             )
         }
         for (hash, version, text) in settled { settle(hash, version, text) }
         for (_, left) in known.sorted(by: { $0.key < $1.key }) {
-            report(10, "\(left.name) is in the journal at version \(left.version) only")
+            report(
+                10,
+                "\(left.name) is in the journal at version \(left.version), but has no current state"
+            )
         }
         for (_, edit) in edited.sorted(by: { $0.value.name < $1.value.name })
         where edit.count != edit.version {
-            report(10, "\(edit.name) has version \(edit.version), and \(edit.count) edits")
+            report(
+                10,
+                "\(edit.name) has version \(edit.version), but \(edit.count) edits in the journal"
+            )
         }
         for key in wantedIdentities.sorted(by: { $0.sequence < $1.sequence }) {
-            report(8, "the index of identities lacks a name of row \(key.sequence)")
+            report(8, "the identity index lacks an entry for row \(key.sequence)")
         }
         for key in expectedIndexEntries.sorted(by: { $0.sequence < $1.sequence }) {
-            report(10, "the journal's index lacks row \(key.sequence) under what it is about")
+            report(10, "the journal index lacks an entry for row \(key.sequence)")
         }
         for (kind, parts) in [
             ("levels", chain), ("promises", promised), ("versions", versions), ("edits", edits),
             ("identities", identities), ("traces", indexEntries),
         ] where parts.skipped > 0 {
-            report(10, "\(parts.skipped) more parts of the \(kind) differ, not looked into")
+            report(10, "\(parts.skipped) more groups of \(kind) differ, and were not examined")
         }
         return faults
     }

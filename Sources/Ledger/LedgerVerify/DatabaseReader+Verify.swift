@@ -48,12 +48,15 @@ extension DatabaseReader {
             var report = check.finish()
             if walk.cut > 0 {
                 report.unchecked.append(
-                    "rows 1 to \(walk.cut), which are in volumes: the books are checked from what those left"
+                    """
+                    rows 1 to \(walk.cut), which are in volumes: the ledger is checked from the balances after those \
+                    rows
+                    """
                 )
             }
             var search = DamageSearch(check)
             guard search.isNeeded else { return report }
-            try walk.walk(header, "journal, for what differs", &search)
+            try walk.walk(header, "journal, second pass", &search)
             try index.identities(&search)
             try index.journalIndex(&search)
             for fault in search.finish() { report.add(fault.invariant, fault.detail) }

@@ -39,12 +39,12 @@ struct IndexCheck {
         let first = leaves.unsigned(0)
         let entries = try identities(
             in: leaves,
-            "the leaf \(first) of the index of identities",
+            "leaf \(first) of the identity index",
             &check
         )
         for (index, entry) in entries.enumerated()
         where entry.hash < first || index > 0 && entries[index - 1] >= entry {
-            check.fault(8, "the leaf \(first) of the index of identities is out of order")
+            check.fault(8, "leaf \(first) of the identity index is out of order")
             return entries.sorted()
         }
         return entries
@@ -77,7 +77,7 @@ struct IndexCheck {
         while try rows.step() {
             pending += try identities(
                 in: rows,
-                "identities that wait, row \(rows.unsigned(0))",
+                "row \(rows.unsigned(0)) of the pending identity entries",
                 &check
             )
         }
@@ -120,11 +120,11 @@ struct IndexCheck {
                 )
             }
         } else if let id = first.reservation?.id, id == second.reservation?.id {
-            check.fault(8, "reservation \(id) was made twice")
+            check.fault(8, "reservation \(id) was created twice")
         } else if let id = first.saleID, id == second.saleID {
-            check.fault(8, "sale \(id) was made twice")
+            check.fault(8, "sale \(id) was created twice")
         } else if let id = first.transfer?.id, id == second.transfer?.id {
-            check.fault(8, "transfer \(id) was made twice")
+            check.fault(8, "transfer \(id) was created twice")
         }
     }
 
@@ -151,7 +151,7 @@ struct IndexCheck {
             if expected.map({ base != $0 }) ?? (base > walk.cut + 1) {
                 check.fault(
                     10,
-                    "no segment of the journal's index covers row \(expected ?? walk.cut + 1)"
+                    "no segment of the journal index covers row \(expected ?? walk.cut + 1)"
                 )
             }
             expected = segments.unsigned(1) + 1
@@ -171,7 +171,7 @@ struct IndexCheck {
         leaves.bind(1, number << IndexTerm.prefixBits)
         leaves.bind(2, (number + 1) << IndexTerm.prefixBits - 1)
         while try leaves.step() {
-            try walk.step("journal's index", of: 0)
+            try walk.step("journal index", of: 0)
             let prefix = leaves.unsigned(0) & (1 << IndexTerm.prefixBits - 1)
             var found: [JournalIndexEntry] = []
             do throws(DatabaseError) {
@@ -179,11 +179,14 @@ struct IndexCheck {
                     try JournalIndexLeaf.forEach(bytes, base: base) { found.append($0) }
                 }
             } catch {
-                let what = "leaf \(prefix) of segment \(number) of the journal's index"
+                let what = "leaf \(prefix) of segment \(number) of the journal index"
                 try walk.survive(error, what, &check)
             }
             if let first = found.first, first.term.prefix != prefix {
-                check.fault(10, "leaf \(prefix) of segment \(number) begins elsewhere")
+                check.fault(
+                    10,
+                    "leaf \(prefix) of segment \(number) starts with a term that doesn't match its key"
+                )
             }
             for entry in found where entry.sequence > walk.cut { check.visit(entry) }
         }
@@ -207,7 +210,11 @@ struct IndexCheck {
                     }
                 }
             } catch {
-                try walk.survive(error, "traces that wait, from row \(first)", &check)
+                try walk.survive(
+                    error,
+                    "the pending journal index entries from row \(first)",
+                    &check
+                )
             }
             waiting += found
         }

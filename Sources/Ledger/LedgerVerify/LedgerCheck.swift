@@ -71,7 +71,7 @@ struct LedgerCheck: VerifyVisitor {
         for key in settings.differences() {
             fault(
                 10,
-                "\(describe(key)): its safety stock or backorder limit is not the one last set"
+                "\(describe(key)): its safety stock or backorder limit differs from the one last set"
             )
         }
         if settings.isOverfull {
@@ -86,7 +86,10 @@ struct LedgerCheck: VerifyVisitor {
             )
         }
         if goods != 0 {
-            fault(6, "\(goods) units are there or on their way beyond those that the journal knows")
+            fault(
+                6,
+                "the stock on hand and in transit differs from the journal's total by \(goods) units"
+            )
         }
         if let last, last.position > header.position || last.logTime > header.logTime {
             fault(9, "the journal ends after the header")
@@ -157,7 +160,9 @@ struct LedgerCheck: VerifyVisitor {
     }
 
     mutating func visit(retained row: JournalRow) {
-        if row.carried == nil { fault(10, "journal row \(row.sequence) is kept for no document") }
+        if row.carried == nil {
+            fault(10, "journal row \(row.sequence) was retained for a document, but contains none")
+        }
         followDocuments(row)
         noteIdentities(of: row)
     }
@@ -202,7 +207,7 @@ struct LedgerCheck: VerifyVisitor {
             let isSame = row.position == last.position && row.logTime == last.logTime
             let isLater = row.position > last.position && row.logTime > last.logTime
             if !isSame, !isLater {
-                fault(9, "journal row \(row.sequence): log time or position did not rise")
+                fault(9, "journal row \(row.sequence): the log time or position did not increase")
             }
         }
         overdue.follow(row)
@@ -215,14 +220,17 @@ struct LedgerCheck: VerifyVisitor {
         case .part where row.kind == .reopen: break
         case .part(of: let id, let index, actor: _, outcome: _):
             if index != (batch?.count ?? 0) || batch.map({ $0.id != id }) ?? false {
-                fault(10, "journal row \(row.sequence): a part of batch \(id) out of its order")
+                fault(10, "journal row \(row.sequence): a command of batch \(id) is out of order")
             }
             batch = (id, index + 1)
         case .request(let id, digest: _, actor: _, let outcome):
             var count = 0
             if case .batch(let outcomes) = outcome { count = outcomes.count }
             if batch?.count ?? 0 != count || batch.map({ $0.id != id }) ?? false {
-                fault(10, "journal row \(row.sequence): batch \(id) and its parts don't agree")
+                fault(
+                    10,
+                    "journal row \(row.sequence): batch \(id) doesn't match the rows of its commands"
+                )
             }
             batch = nil
         }
@@ -323,7 +331,7 @@ struct LedgerCheck: VerifyVisitor {
     mutating func checkUncarried(_ reservation: Reservation) {
         guard !replaced.mayContain(hasher.hash(reservation.id)) || reservation.isOpen
         else { return }
-        fault(10, "\(reservation.id) changed, and no row of the journal says how")
+        fault(10, "\(reservation.id) changed, but no journal row records the change")
     }
 
     private mutating func check(_ sale: Sale) {

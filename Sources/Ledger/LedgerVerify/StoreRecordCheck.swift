@@ -33,19 +33,19 @@ struct StoreRecordCheck {
         case (.allotment(let allotment), .allotment): visit(allotment, key, name)
         case (.conflict, _) where key.isConflict:
             if key.kind == .fork, stores[key.location]?.agent.state != .frozen {
-                report(8, "\(name): its chain has forked, and it is not frozen")
+                report(8, "\(name): its chain has forked, but it is not frozen")
             }
         case (.fact(hash: let hash, fate: _), .fact): visitFact(hash, key, name)
         case (.quarantined(let aside), .quarantined):
             let mark = aside.mark
             if mark.epoch != UInt32(truncatingIfNeeded: key.place) || mark.sequence != key.sequence
             {
-                report(10, "\(name): the fact put aside as \(key) is another")
+                report(10, "\(name): the quarantined fact \(key) doesn't match its key")
             }
         case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention),
             (.lastCount, .lastCount):
             break
-        default: report(10, "\(name): a record of another kind is kept as \(key)")
+        default: report(10, "\(name): the record stored under \(key) has the wrong kind")
         }
     }
 
@@ -53,16 +53,18 @@ struct StoreRecordCheck {
         if allotment.open < 0 || allotment.frozen < 0 || allotment.recalled < 0 {
             report(
                 1,
-                "\(name): rights of \(allotment.open) open, \(allotment.frozen) frozen and "
-                    + "\(allotment.recalled) recalled units"
+                """
+                \(name): invalid allotment of \(allotment.open) open, \(allotment.frozen) frozen and \
+                \(allotment.recalled) recalled units
+                """
             )
         }
         guard stores[key.location] != nil else {
-            return report(1, "\(name): rights of a store that has no agent")
+            return report(1, "\(name): the store has an allotment, but no agent")
         }
         stores[key.location]?.allotted += allotment.allotted
         if allotment.epoch > stores[key.location]?.agent.epoch ?? 0 {
-            report(8, "\(name): rights of epoch \(allotment.epoch), which is to come")
+            report(8, "\(name): the allotment belongs to the future epoch \(allotment.epoch)")
         }
     }
 
@@ -72,7 +74,10 @@ struct StoreRecordCheck {
         else { return }
         stores[key.location]?.hasLastFate = true
         if hash != agent.lastHash {
-            report(8, "\(name): fact \(key.sequence) of epoch \(agent.epoch) has another link")
+            report(
+                8,
+                "\(name): fact \(key.sequence) of epoch \(agent.epoch) has a different hash than its agent's record"
+            )
         }
     }
 
@@ -98,8 +103,10 @@ struct StoreRecordCheck {
         if trace.mark.sequence != last.sequence + 1 {
             report(
                 8,
-                "\(epoch.location): journal row \(row.sequence) tells of fact "
-                    + "\(trace.mark.sequence) after fact \(last.sequence)"
+                """
+                \(epoch.location): journal row \(row.sequence) has fact \(trace.mark.sequence) directly after fact \
+                \(last.sequence)
+                """
             )
         }
         lastFacts[epoch] = (trace.mark.sequence, trace.hash)
@@ -112,8 +119,10 @@ struct StoreRecordCheck {
             if store.allotted != agent.allottedUnits {
                 report(
                     1,
-                    "\(agent.location): \(agent.allottedUnits) units are allotted, its rights say "
-                        + "\(store.allotted)"
+                    """
+                    \(agent.location): the agent has \(agent.allottedUnits) allotted units, but its allotments add up \
+                    to \(store.allotted)
+                    """
                 )
             }
             let epoch = Epoch(location: agent.location, epoch: agent.epoch)
@@ -122,11 +131,13 @@ struct StoreRecordCheck {
             if last.sequence != agent.lastSequence || last.hash != agent.lastHash {
                 report(
                     8,
-                    "\(agent.location): its agent is at fact \(agent.lastSequence) of epoch "
-                        + "\(agent.epoch), the journal at \(last.sequence)"
+                    """
+                    \(agent.location): its agent is at fact \(agent.lastSequence) of epoch \(agent.epoch), but the \
+                    journal is at fact \(last.sequence)
+                    """
                 )
             } else if !store.hasLastFate {
-                report(8, "\(agent.location): what became of fact \(last.sequence) is missing")
+                report(8, "\(agent.location): the record of fact \(last.sequence) is missing")
             }
         }
         return faults

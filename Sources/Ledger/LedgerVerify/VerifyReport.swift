@@ -29,7 +29,7 @@ package struct VerifyReport: Equatable, Sendable {
     /// Descriptions of the data that was not verified.
     ///
     /// It always includes the full-text index, which SQLite can check only on a writable connection.
-    package var unchecked = ["the full-text index of titles, which nothing but the search reads"]
+    package var unchecked = ["the full-text index of titles, which only search uses"]
 
     /// The maximum number of violations that a report lists; further ones are only counted.
     package static let violationsMax = 1_000

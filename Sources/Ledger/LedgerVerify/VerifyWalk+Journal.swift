@@ -27,7 +27,10 @@ extension VerifyWalk {
         ) throws(DatabaseError) -> Row? {
             while let first, first.key < key {
                 self.first = try next()
-                visitor.fault(10, "\(noun) under \(first.key), a row that made none")
+                visitor.fault(
+                    10,
+                    "\(noun) is stored under journal row \(first.key), which didn't create one"
+                )
             }
             guard let first, first.key == key else { return nil }
             self.first = try next()
@@ -76,7 +79,7 @@ extension VerifyWalk {
                     || row.logTime.microseconds != statement.unsigned(2)
                     || Int64(row.kind.rawValue) != statement.integer(3)
                 {
-                    visitor.fault(10, "journal row \(sequence): its columns say other than it does")
+                    visitor.fault(10, "journal row \(sequence): its columns don't match its body")
                 }
                 if sequence > cut {
                     let bytes = statement.bytes(4)
@@ -92,8 +95,7 @@ extension VerifyWalk {
         if expected != header.journalSequence + 1 {
             visitor.fault(
                 10,
-                "the journal ends with row \(expected - 1), the header counts "
-                    + "\(header.journalSequence)"
+                "the journal ends with row \(expected - 1), but the header counts \(header.journalSequence)"
             )
         }
         let end = UInt64(Int64.max)
@@ -140,7 +142,10 @@ extension VerifyWalk {
             last = (nil, reservation.takenAt)
         case .success(.journal(let carrier)):
             guard let later = try rows.journalRow(carrier), let carried = later.reservation else {
-                visitor.fault(10, "\(created.id): row \(carrier) should carry it, and doesn't")
+                visitor.fault(
+                    10,
+                    "\(created.id): journal row \(carrier) should contain it, but doesn't"
+                )
                 return
             }
             newest = carried
@@ -150,7 +155,7 @@ extension VerifyWalk {
             return
         }
         guard newest.id == created.id else {
-            visitor.fault(10, "\(created.id) is filed as \(newest.id)")
+            visitor.fault(10, "\(created.id) is stored as \(newest.id)")
             return
         }
         check(newest, hold, &visitor)
@@ -171,18 +176,27 @@ extension VerifyWalk {
     ) {
         guard reservation.isOpen else {
             if hold != nil {
-                visitor.fault(1, "\(reservation.id) is \(reservation.state), but an open hold")
+                visitor.fault(
+                    1,
+                    "\(reservation.id) is \(reservation.state), but is listed among the open holds"
+                )
             }
             return
         }
         let expireTime =
             reservation.state == .held ? reservation.expireTime : HoldChunk.never
         guard let hold else {
-            visitor.fault(1, "\(reservation.id) is \(reservation.state), but no open hold")
+            visitor.fault(
+                1,
+                "\(reservation.id) is \(reservation.state), but is missing from the open holds"
+            )
             return
         }
         if hold.expireTime != expireTime || hold.owner != reservation.owner {
-            visitor.fault(9, "\(reservation.id): its open hold has another expiry or owner")
+            visitor.fault(
+                9,
+                "\(reservation.id): its open hold has a different expiry time or owner"
+            )
         }
     }
 
@@ -202,7 +216,10 @@ extension VerifyWalk {
             guard let later = try rows.journalRow(carrier), let content = later.carried,
                 content.name == made.name
             else {
-                visitor.fault(10, "row \(carrier) should carry \(made.name.text), and doesn't")
+                visitor.fault(
+                    10,
+                    "journal row \(carrier) should contain \(made.name.text), but doesn't"
+                )
                 return
             }
             (now.document, now.carrier, now.changedAt) = (content, carrier, later.logTime)

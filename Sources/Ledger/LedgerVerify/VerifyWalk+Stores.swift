@@ -14,7 +14,7 @@ extension VerifyWalk {
         )
         while try statement.step() {
             try step("store records", of: 0)
-            var name = "a store record"
+            var name = "an unknown key"
             do throws(DatabaseError) {
                 let key = try StoreRecordColumns.key(statement)
                 name = describe(key)
@@ -25,7 +25,7 @@ extension VerifyWalk {
                 let names = names(of: key, &visitor)
                 visitor.visit(record, key: key, names: names, name: name)
             } catch {
-                try survive(error, "\(name), which is kept beside the stock,", &visitor)
+                try survive(error, "the store record for \(name)", &visitor)
             }
         }
     }
@@ -39,11 +39,14 @@ extension VerifyWalk {
         if level.shortfall > 0, try !isThere(.oversold(key)) {
             visitor.fault(
                 4,
-                "\(describe(key)): \(level.shortfall) units too many are promised, no conflict says so"
+                "\(describe(key)): oversold by \(level.shortfall) units, but no conflict is open"
             )
         }
         if level.onHand < 0, try !isThere(.negativeOnHand(key)) {
-            visitor.fault(4, "\(describe(key)): on hand are \(level.onHand), no conflict says so")
+            visitor.fault(
+                4,
+                "\(describe(key)): on hand is \(level.onHand), but no conflict is open"
+            )
         }
     }
 
@@ -61,15 +64,14 @@ extension VerifyWalk {
             guard shortfall != conflict.quantity else { return }
             visitor.fault(
                 4,
-                "\(name): \(shortfall) units too many are promised, its conflict says "
-                    + "\(conflict.quantity)"
+                "\(name): oversold by \(shortfall) units, but its conflict says \(conflict.quantity)"
             )
         case .negativeOnHand:
             let onHand = try self.level(level)?.onHand ?? 0
             guard max(0, -onHand) != conflict.quantity else { return }
             visitor.fault(
                 4,
-                "\(name): on hand are \(onHand), its conflict says that \(conflict.quantity) are missing"
+                "\(name): on hand is \(onHand), but its conflict says that \(conflict.quantity) are missing"
             )
         default: return
         }
@@ -87,7 +89,7 @@ extension VerifyWalk {
 
     private func describe(_ key: StoreRecordKey) -> String {
         if key.kind == .access { return "a list of grants" }
-        if key.kind == .retention { return "the retention" }
+        if key.kind == .retention { return "the retention setting" }
         if key.kind.isOfLevel { return describe(LevelKey(rawValue: key.place)) }
         let id = try? rows.location(key.location)?.id.text
         return id ?? "location \(key.location.rawValue)"
@@ -101,13 +103,13 @@ extension VerifyWalk {
         if key.kind == .access || key.kind == .retention { return 0 }
         let location = Int(key.location.rawValue)
         guard locationHashes.indices.contains(location), location > 0 else {
-            visitor.fault(10, "the store record \(key) is of a location unknown")
+            visitor.fault(10, "the store record \(key) refers to an unknown location")
             return 0
         }
         guard key.kind.isOfLevel else { return 0 }
         let item = Int(truncatingIfNeeded: key.place & 0xFFFF_FFFF)
         guard skuHashes.indices.contains(item), item > 0 else {
-            visitor.fault(10, "the store record \(key) is of an item unknown")
+            visitor.fault(10, "the store record \(key) refers to an unknown item")
             return 0
         }
         return Self.names(skuHashes[item], locationHashes[location])

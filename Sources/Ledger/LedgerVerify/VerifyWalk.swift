@@ -180,7 +180,7 @@ final class VerifyWalk {
         let first = hashes.count
         let count = Int(key) - first
         hashes.append(contentsOf: repeatElement(0, count: count))
-        visitor.fault(10, "\(kind) \(first) is missing, and \(count - 1) behind it")
+        visitor.fault(10, "\(kind) \(first) is missing, as are the \(count - 1) after it")
     }
 
     private func visitLevels(_ visitor: inout some VerifyVisitor) throws(DatabaseError) {
@@ -196,11 +196,11 @@ final class VerifyWalk {
             guard skuHashes.indices.contains(item), item > 0,
                 locationHashes.indices.contains(location), location > 0
             else {
-                visitor.fault(10, "level \(describe(key)) is of an item or location unknown")
+                visitor.fault(10, "level \(describe(key)) refers to an unknown item or location")
                 continue
             }
             if statement.integer(LevelColumns.count + 1) != Int64(item) {
-                visitor.fault(10, "level \(describe(key)) is filed under another item")
+                visitor.fault(10, "level \(describe(key)) is indexed under the wrong item")
             }
             let level = overlay.newest(key) ?? LevelColumns.level(statement)
             visitor.visit(
@@ -220,7 +220,7 @@ final class VerifyWalk {
         for key in overlay.keys {
             let own = try rows.level(key)
             if own != nil { continue }
-            visitor.fault(10, "level \(describe(key)) has changed, and has no row of its own")
+            visitor.fault(10, "level \(describe(key)) has a pending change, but no row of its own")
         }
     }
 

@@ -200,13 +200,13 @@ struct HistoryTests {
         #expect(reason(HistoryQuery(.all, pageSize: 9, pageToken: token)) == nil)
         #expect(
             reason(HistoryQuery(.all, order: .oldestFirst, pageToken: token))?
-                .hasPrefix("page_token belongs to another question") == true
+                .hasPrefix("page_token belongs to another query") == true
         )
         let flipped = String(token.dropLast()) + (token.hasSuffix("A") ? "Q" : "A")
         #expect(reason(HistoryQuery(.all, pageToken: flipped))?.hasPrefix("page_token is") == true)
         #expect(
             reason(HistoryQuery(.all, pageToken: ""))
-                == "page_token is no page token of this service"
+                == "page_token is not a page token of this service"
         )
         #expect(
             reason(HistoryQuery(.all, pageSize: 0))

@@ -63,12 +63,22 @@ struct StoreVerifyTests {
     private static let damages = conflictDamages + agentDamages + rightDamages + keyDamages
 
     private static let conflictDamages: [Damage] = [
-        .sql("DELETE FROM store_record WHERE kind = 5", 4, "too many are promised, no conflict"),
-        .sql("DELETE FROM store_record WHERE kind = 6", 4, "on hand are -", "no conflict says so"),
+        .sql(
+            "DELETE FROM store_record WHERE kind = 5",
+            4,
+            "oversold by",
+            "units, but no conflict is open"
+        ),
+        .sql(
+            "DELETE FROM store_record WHERE kind = 6",
+            4,
+            "on hand is -",
+            "but no conflict is open"
+        ),
         Damage(
             "a wrong oversold quantity",
             4,
-            ["sku-", "too many are promised, its conflict says"]
+            ["sku-", "oversold by", "units, but its conflict says"]
         ) {
             try $0.changeConflict(.oversold, $1) { $0.quantity += 1 }
         },
@@ -78,13 +88,13 @@ struct StoreVerifyTests {
         Damage(
             "a conflict about a level that is not oversold",
             4,
-            ["0 units too many", "its conflict says"]
+            ["oversold by 0 units", "its conflict says"]
         ) {
             let known = try #require($1.storeRecords(.oversold).first)
             let sound = try #require($1.soundLevel)
             try $0.put(known.record, .oversold(sound))
         },
-        Damage("a fork conflict for an active store", 8, ["its chain has forked, and it is not"]) {
+        Damage("a fork conflict for an active store", 8, ["its chain has forked, but it is not"]) {
             let fork = try #require($1.storeRecords(.fork).first)
             let speaking = try #require($1.speaking)
             try $0.put(fork.record, .fork(speaking.key.location))
@@ -95,17 +105,21 @@ struct StoreVerifyTests {
         Damage(
             "a wrong total of allotted units",
             1,
-            ["store-", "units are allotted, its rights say"]
+            ["store-", "allotted units, but its allotments add up to"]
         ) {
             try $0.changeAgent($1) { $0.allottedUnits += 1 }
         },
-        Damage("an agent at an earlier fact", 8, ["its agent is at fact", "the journal at"]) {
+        Damage(
+            "an agent at an earlier fact",
+            8,
+            ["its agent is at fact", "the journal is at fact"]
+        ) {
             try $0.changeAgent($1) { $0.lastSequence -= 1 }
         },
-        Damage("an agent on another chain", 8, ["its agent is at fact", "the journal at"]) {
+        Damage("an agent on another chain", 8, ["its agent is at fact", "the journal is at fact"]) {
             try $0.changeAgent($1) { $0.lastHash = .start }
         },
-        Damage("no record of the last fact", 8, ["what became of fact", "is missing"]) {
+        Damage("no record of the last fact", 8, ["the record of fact", "is missing"]) {
             let agent = try #require($1.speaking)
             let fact = StoreRecordKey.fact(
                 agent.key.location,
@@ -114,7 +128,7 @@ struct StoreVerifyTests {
             )
             try $0.put(nil, fact)
         },
-        Damage("a wrong hash of the last fact", 8, ["has another link"]) {
+        Damage("a wrong hash of the last fact", 8, ["has a different hash"]) {
             let agent = try #require($1.speaking)
             let fact = StoreRecordKey.fact(
                 agent.key.location,
@@ -123,48 +137,64 @@ struct StoreVerifyTests {
             )
             try $0.put(.fact(hash: .start, fate: []), fact)
         },
-        Damage("a fact missing from the journal", 8, ["tells of fact", "after fact"]) {
+        Damage("a fact missing from the journal", 8, ["has fact", "directly after fact"]) {
             let row = try #require($1.repeatedFact)
             try $0.execute("DELETE FROM journal WHERE sequence = \(row)")
         },
-        .sql("DELETE FROM store_record WHERE kind = 1", 1, "rights of a store that has no agent"),
+        .sql(
+            "DELETE FROM store_record WHERE kind = 1",
+            1,
+            "the store has an allotment, but no agent"
+        ),
     ]
 
     private static let rightDamages: [Damage] = [
-        Damage("an allotment that is too large", 1, ["sku-", "allotted are", "open are"]) {
+        Damage(
+            "an allotment that is too large",
+            1,
+            ["sku-", "allotted is", "the open quantities add up to"]
+        ) {
             try $0.changeAllotment($1) { $0.granted += 1 }
         },
-        Damage("a negative allotment", 1, ["sku-", "rights of -"]) {
+        Damage("a negative allotment", 1, ["sku-", "invalid allotment of -"]) {
             try $0.changeAllotment($1) { $0.used = $0.granted + 1 }
         },
-        Damage("an allotment of a future epoch", 8, ["sku-", "which is to come"]) {
+        Damage("an allotment of a future epoch", 8, ["sku-", "belongs to the future epoch"]) {
             try $0.changeAllotment($1) { $0.epoch += 1_000 }
         },
     ]
 
     private static let keyDamages: [Damage] = [
-        Damage("a record of another kind", 10, ["a record of another kind is kept as 3-"]) {
+        Damage(
+            "a record of another kind",
+            10,
+            ["the record stored under 3-", "has the wrong kind"]
+        ) {
             let fork = try #require($1.storeRecords(.fork).first)
             let allotments = try #require($1.openAllotment)
             try $0.put(fork.record, allotments.key)
         },
         .sql("UPDATE store_record SET body = x'01' WHERE kind = 3", 10, "sku-", "can't be read"),
-        .sql("UPDATE store_record SET kind = 99 WHERE kind = 9", 10, "a store record of kind 99"),
+        .sql(
+            "UPDATE store_record SET kind = 99 WHERE kind = 9",
+            10,
+            "a store record has an invalid key, with kind 99"
+        ),
         .sql(
             "UPDATE store_record SET sequence = sequence + 5000 WHERE kind = 10",
             10,
-            "the fact put aside as a-",
-            "is another"
+            "the quarantined fact a-",
+            "doesn't match its key"
         ),
         .sql(
             "UPDATE store_record SET place = place + (77 << 32) WHERE kind = 9",
             10,
-            "is of a location unknown"
+            "refers to an unknown location"
         ),
         .sql(
             "UPDATE store_record SET place = place + 77000 WHERE kind = 3",
             10,
-            "is of an item unknown"
+            "refers to an unknown item"
         ),
     ]
 

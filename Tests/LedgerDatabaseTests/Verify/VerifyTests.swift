@@ -85,17 +85,17 @@ struct VerifyTests {
         Damage(
             sql: "UPDATE level SET on_hand = on_hand + 1 WHERE key = 4294967297",
             invariant: 2,
-            words: ["sku-1 at store-1", "stored are on hand", "the journal left"]
+            words: ["sku-1 at store-1", "the database has on hand", "the journal gives"]
         ),
         Damage(
             sql: "UPDATE level SET reserved = reserved + 1 WHERE key = 4294967297",
             invariant: 1,
-            words: ["sku-1 at store-1: reserved are", "open are"]
+            words: ["sku-1 at store-1: reserved is", "the open quantities add up to"]
         ),
         Damage(
             sql: "UPDATE level SET incoming = incoming + 1 WHERE key = 4294967297",
             invariant: 5,
-            words: ["sku-1 at store-1: incoming are"]
+            words: ["sku-1 at store-1: incoming is"]
         ),
         Damage(
             sql: "UPDATE level SET version = version + 1 WHERE key = 4294967297",
@@ -110,12 +110,12 @@ struct VerifyTests {
         Damage(
             sql: "UPDATE level SET item = 3 WHERE key = 4294967297",
             invariant: 10,
-            words: ["sku-1 at store-1 is filed under another item"]
+            words: ["sku-1 at store-1 is indexed under the wrong item"]
         ),
         Damage(
             sql: "DELETE FROM level WHERE key = 4294967297",
             invariant: 10,
-            words: ["sku-1 at store-1", "stored are on hand 0"]
+            words: ["sku-1 at store-1", "the database has on hand 0"]
         ),
         Damage(
             sql: "DELETE FROM journal WHERE sequence = 20",
@@ -125,7 +125,7 @@ struct VerifyTests {
         Damage(
             sql: "DELETE FROM journal WHERE sequence > 400",
             invariant: 10,
-            words: ["the journal ends with row 400, the header counts"]
+            words: ["the journal ends with row 400, but the header counts"]
         ),
         Damage(
             sql: "UPDATE journal SET body = x'0102' WHERE sequence = 30",
@@ -135,7 +135,7 @@ struct VerifyTests {
         Damage(
             sql: "UPDATE journal SET position = position + 1 WHERE sequence = 30",
             invariant: 10,
-            words: ["journal row 30: its columns say other than it does"]
+            words: ["journal row 30: its columns don't match its body"]
         ),
         Damage(
             sql: """
@@ -143,17 +143,17 @@ struct VerifyTests {
                 WHERE sequence = 30
                 """,
             invariant: 10,
-            words: ["journal row 30 can't be read", "says it is 31"]
+            words: ["journal row 30 can't be read", "contains the sequence number 31"]
         ),
         Damage(
             sql: "DELETE FROM reservation WHERE key = (SELECT min(key) FROM reservation)",
             invariant: 10,
-            words: ["reservation", "is at version 1, the journal made"]
+            words: ["reservation", "is at version 1, but the journal ends at version"]
         ),
         Damage(
             sql: "INSERT INTO reservation VALUES (1, 1, 2, NULL)",
             invariant: 10,
-            words: ["a changed reservation under 1, a row that made none"]
+            words: ["a changed reservation is stored under journal row 1, which didn't create one"]
         ),
         Damage(
             sql: """
@@ -161,7 +161,7 @@ struct VerifyTests {
                 WHERE key = (SELECT min(key) FROM reservation WHERE carrier IS NOT NULL)
                 """,
             invariant: 10,
-            words: ["should carry it, and doesn't"]
+            words: ["should contain it, but doesn't"]
         ),
         Damage(
             sql: """
@@ -171,7 +171,11 @@ struct VerifyTests {
             invariant: 10,
             words: ["reservation", "can't be read"]
         ),
-        Damage(sql: "DELETE FROM hold", invariant: 1, words: ["but no open hold"]),
+        Damage(
+            sql: "DELETE FROM hold",
+            invariant: 1,
+            words: ["but is missing from the open holds"]
+        ),
         Damage(
             sql: "UPDATE hold SET entries = x'01' WHERE chunk = (SELECT max(chunk) FROM hold)",
             invariant: 10,
@@ -180,17 +184,17 @@ struct VerifyTests {
         Damage(
             sql: "INSERT INTO hold VALUES (1000000, x'03FFFFFFFFFFFFFFFF010161')",
             invariant: 10,
-            words: ["an open hold under 64000003, a row that made none"]
+            words: ["an open hold is stored under journal row 64000003, which didn't create one"]
         ),
         Damage(
             sql: "DELETE FROM document WHERE key = (SELECT min(key) FROM document)",
             invariant: 10,
-            words: ["is at version 1, the journal made"]
+            words: ["is at version 1, but the journal ends at version"]
         ),
         Damage(
             sql: "UPDATE document SET carrier = 1 WHERE key = (SELECT min(key) FROM document)",
             invariant: 10,
-            words: ["row 1 should carry", "and doesn't"]
+            words: ["row 1 should contain", "but doesn't"]
         ),
         Damage(
             sql: "UPDATE item SET version = version + 1 WHERE key = 2",
@@ -211,7 +215,7 @@ struct VerifyTests {
         Damage(
             sql: "DELETE FROM offer WHERE key = (SELECT min(key) FROM offer)",
             invariant: 10,
-            words: ["the offer of", "has version 0, and"]
+            words: ["the offer of", "has version 0, but"]
         ),
         Damage(
             sql: "UPDATE offer SET body = x'01' WHERE key = (SELECT min(key) FROM offer)",
@@ -221,7 +225,7 @@ struct VerifyTests {
         Damage(
             sql: "UPDATE identity SET entries = substr(entries, 15) WHERE first = 0",
             invariant: 8,
-            words: ["the index of identities lacks a name of row"]
+            words: ["the identity index lacks an entry for row"]
         ),
         Damage(
             sql: """
@@ -229,27 +233,27 @@ struct VerifyTests {
                     || substr(entries, 1, 14) || substr(entries, 29) AS BLOB) WHERE first = 0
                 """,
             invariant: 8,
-            words: ["the leaf 0 of the index of identities is out of order"]
+            words: ["leaf 0 of the identity index is out of order"]
         ),
         Damage(
             sql: "DELETE FROM trace WHERE key = (SELECT min(key) FROM trace)",
             invariant: 10,
-            words: ["the journal's index lacks row"]
+            words: ["the journal index lacks an entry for row"]
         ),
         Damage(
             sql: "DELETE FROM trace_pending",
             invariant: 10,
-            words: ["the journal's index lacks row"]
+            words: ["the journal index lacks an entry for row"]
         ),
         Damage(
             sql: "DELETE FROM trace_segment WHERE first = 1",
             invariant: 10,
-            words: ["no segment of the journal's index covers row 1"]
+            words: ["no segment of the journal index covers row 1"]
         ),
         Damage(
             sql: "UPDATE trace SET entries = x'80' WHERE key = (SELECT min(key) FROM trace)",
             invariant: 10,
-            words: ["of the journal's index can't be read"]
+            words: ["of the journal index can't be read"]
         ),
     ]
 
@@ -271,7 +275,7 @@ struct VerifyTests {
                     (SELECT max(number) FROM level_pending WHERE key = 4294967297)
                 """,
             invariant: 2,
-            words: ["sku-1 at store-1", "stored are on hand", "the journal left"]
+            words: ["sku-1 at store-1", "the database has on hand", "the journal gives"]
         ),
         Damage(
             sql: """
@@ -279,7 +283,7 @@ struct VerifyTests {
                     (SELECT max(number) FROM level_pending WHERE key = 4294967297)
                 """,
             invariant: 1,
-            words: ["sku-1 at store-1: reserved are", "open are"]
+            words: ["sku-1 at store-1: reserved is", "the open quantities add up to"]
         ),
         Damage(
             sql: "DELETE FROM level_pending",
@@ -289,7 +293,7 @@ struct VerifyTests {
         Damage(
             sql: "DELETE FROM level WHERE key = 4294967297",
             invariant: 10,
-            words: ["level sku-1 at store-1 has changed, and has no row of its own"]
+            words: ["level sku-1 at store-1 has a pending change, but no row of its own"]
         ),
     ]
 

@@ -86,7 +86,10 @@ package final class Field<Owner: FieldOwner>: Sendable {
         case .text(let path): !entity[path].isEmpty
         case .codes(let path): !entity[path].isEmpty
         case .number(let path): entity[path] != 0
-        default: preconditionFailure("later fields are texts, codes or numbers")
+        default:
+            preconditionFailure(
+                "a field added after the first feature version must be a text, a list of codes or a number"
+            )
         }
     }
 

@@ -57,31 +57,31 @@ extension Item: Entity {
             "title",
             .title,
             .text(.init(get: { $0.title }, set: { $0.title = $1 })),
-            "What people call it."
+            "The item's display name."
         ),
         Field(
             "attributes",
             .attributes,
             .attributes(.init(get: { $0.attributes }, set: { $0.attributes = $1 })),
-            "Named properties."
+            "The item's properties, as names with values."
         ),
         Field(
             "price",
             .price,
             .price(.init(get: { $0.listPrice }, set: { $0.listPrice = $1 })),
-            "Where no offer says otherwise."
+            "The default price. An offer overrides it at one location."
         ),
         Field(
             "state",
             .state,
             .choice(.init(get: { $0.state.ordinal }, set: { $0.state.ordinal = $1 }), State.words),
-            "ARCHIVED: no longer sold."
+            "An ARCHIVED item can't be sold."
         ),
         Field(
             "barcodes",
             .barcodes,
             .codes(.init(get: { $0.barcodes }, set: { $0.barcodes = $1 })),
-            "Each finds this item and no other.",
+            "The item's barcodes. No other item may have the same barcode.",
             since: .barcodes
         ),
         // The column is `image_url` so that files whose `image` column holds something other than URLs still import.
@@ -89,7 +89,7 @@ extension Item: Entity {
             "image",
             .image,
             .text(.init(get: { $0.image }, set: { $0.image = $1 })),
-            "The address of its picture.",
+            "The URL of the item's picture.",
             since: .images,
             column: "image_url"
         ),
@@ -97,7 +97,7 @@ extension Item: Entity {
             "cases",
             .cases,
             .codes(.init(get: { $0.cases }, set: { $0.cases = $1 })),
-            "Barcodes that mean several units, each as CODE=UNITS.",
+            "Barcodes of packs that contain several units, each written as CODE=UNITS.",
             since: .shops,
             column: "case_codes"
         ),

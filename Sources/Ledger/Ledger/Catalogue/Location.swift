@@ -58,38 +58,38 @@ extension Location: Entity {
             "name",
             .name,
             .text(.init(get: { $0.name }, set: { $0.name = $1 })),
-            "What people call it."
+            "The location's display name."
         ),
         Field(
             "kind",
             .kind,
             .choice(.init(get: { $0.kind.ordinal }, set: { $0.kind.ordinal = $1 }), Kind.words),
-            "STORE unless it is said."
+            "The kind of location. The default is STORE."
         ),
         Field(
             "priority",
             .priority,
             .number(.init(get: { $0.priority }, set: { $0.priority = $1 })),
-            "Lower is tried first when an order is placed."
+            "The rank used when the ledger chooses a location for an order. Lower values are tried first."
         ),
         Field(
             "sells_online",
             .sellsOnline,
             .flag(.init(get: { $0.sellsOnline }, set: { $0.sellsOnline = $1 })),
-            "Whether the digital channel may sell its stock.",
+            "Whether the digital channel may sell this location's stock.",
             label: "online"
         ),
         Field(
             "state",
             .state,
             .choice(.init(get: { $0.state.ordinal }, set: { $0.state.ordinal = $1 }), State.words),
-            "DRAINING takes no goods or holds."
+            "A DRAINING location accepts no new goods or holds."
         ),
         Field(
             "quantity_bound",
             .quantityBound,
             .number(.init(get: { $0.quantityBound }, set: { $0.quantityBound = $1 })),
-            "A line that changes stock by more must say `really`; 0: no bound.",
+            "The largest stock change that one line may make unless the command sets `really`. 0 means no limit.",
             since: .shops,
             label: "bound"
         ),

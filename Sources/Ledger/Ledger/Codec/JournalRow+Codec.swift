@@ -31,7 +31,7 @@ extension JournalRow: LedgerRecord {
         bytes.append(identifierIfAny: document)
         switch cause {
         case .request(let id, let digest, let actor, let outcome):
-            precondition(kind != .expire, "no request expires a hold")
+            precondition(kind != .expire, "an expiry row is never caused by a request")
             bytes.append(addingCapacity: 2 * FieldBytes.identifier + FieldBytes.fixed64) {
                 [id, digest, actor] in
                 $0.append(identifier: id)
@@ -43,7 +43,10 @@ extension JournalRow: LedgerRecord {
                 in: OutcomeContext(time: logTime, movements: movements)
             )
         case .part(of: let id, let index, let actor, let outcome):
-            precondition(kind != .expire && kind != .batch, "only commands are parts of a batch")
+            precondition(
+                kind != .expire && kind != .batch,
+                "a part of a batch is neither an expiry nor another batch"
+            )
             bytes.append(identifier: id)
             bytes.append(count: index)
             bytes.append(identifier: actor)
@@ -52,7 +55,7 @@ extension JournalRow: LedgerRecord {
                 in: OutcomeContext(time: logTime, movements: movements)
             )
         case .expiry(let reservation):
-            precondition(kind == .expire, "an expiry is journaled as one")
+            precondition(kind == .expire, "a row caused by an expiry must have the kind expire")
             bytes.append(reservation: reservation, at: logTime)
         case .fact(let trace, let actor, let outcome):
             bytes.append(trace: trace)
@@ -62,7 +65,7 @@ extension JournalRow: LedgerRecord {
                 in: OutcomeContext(time: logTime, movements: movements)
             )
         case .cure(let reservation, let mark):
-            precondition(kind == .release, "a cure is journaled as a release")
+            precondition(kind == .release, "a row caused by a cure must have the kind release")
             bytes.append(reservation: reservation, at: logTime)
             bytes.append(mark: mark)
         }

@@ -130,7 +130,10 @@ extension LedgerEntry {
         pacingExpiry: Bool = false,
         usingStoreLinks: Bool = false
     ) {
-        precondition(bytes.count - start >= Layout.headBytes, "an encoded entry has a head")
+        precondition(
+            bytes.count - start >= Layout.headBytes,
+            "an encoded entry starts with a complete header"
+        )
         if pacingExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
         if usingStoreLinks { bytes[start + Layout.kindOffset] |= Layout.linking }
         for index in 0..<8 {

@@ -58,7 +58,10 @@ public struct PackedUUID: Hashable, Sendable {
 
     /// Writes the canonical text to the first `textBytes` bytes of the buffer.
     public func write(to bytes: UnsafeMutableRawBufferPointer) {
-        precondition(bytes.count >= Self.textBytes, "there is room for the text")
+        precondition(
+            bytes.count >= Self.textBytes,
+            "the buffer must be large enough for a UUID's text"
+        )
         let second = HexDigits(number: UInt32(truncatingIfNeeded: high)).word
         let third = HexDigits(number: UInt32(truncatingIfNeeded: low >> 32)).word
         Self.store(HexDigits(number: UInt32(truncatingIfNeeded: high >> 32)).word, bytes, at: 0)

@@ -215,7 +215,7 @@ extension LedgerRules {
         case .cancelTransfer(let command): try cancelTransfer(command, &state, &pending)
         case .setOffer(let command): try setOffer(command, &state, &changes)
         case .batch, .returnAllotment:
-            preconditionFailure("validation refuses what is no command of its own")
+            preconditionFailure("a batch or a return of an allotment must not reach this point")
         }
     }
 }

@@ -43,13 +43,13 @@ extension Offer: FieldOwner {
             "price",
             .price,
             .ownPrice(.init(get: { $0.price }, set: { $0.price = $1 })),
-            "Instead of the item's own."
+            "The price at this location, which overrides the item's own price."
         ),
         Field(
             "attributes",
             .attributes,
             .attributes(.init(get: { $0.attributes }, set: { $0.attributes = $1 })),
-            "Over the item's own."
+            "Attributes at this location, which override the item's own."
         ),
     ]
 

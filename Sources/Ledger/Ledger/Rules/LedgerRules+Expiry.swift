@@ -68,7 +68,7 @@ extension LedgerRules {
         for line in reservation.lines where line.open > 0 {
             let slot = try pending.slot(of: levelKey(line, &state), &state)
             let done = pending.add(-line.open, to: reservation.owner.bucket, slot)
-            precondition(done, "what is open is counted in its bucket")
+            precondition(done, "a reservation's open units must be counted in its owner's bucket")
         }
     }
 }

@@ -70,7 +70,7 @@ extension LedgerRules {
         }
         precondition(
             lines.count == command.lines.count,
-            "validation refuses a line that comes twice"
+            "validation must have rejected a count with duplicate lines"
         )
         var applied: [LevelView] = []
         var outdated: [LevelView] = []

@@ -186,7 +186,7 @@ extension LedgerRules {
                 return .refused(.quantityOverflow(line.sku, line.location))
             }
             let done = pending.add(-line.quantity, to: .incoming, to)
-            precondition(done, "what is in transit is counted as incoming")
+            precondition(done, "units in transit must be counted as incoming at the destination")
         }
         for index in transfer.lines.indices {
             transfer.lines[index].shipped -= transfer.lines[index].inTransit

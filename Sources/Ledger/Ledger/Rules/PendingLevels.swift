@@ -62,7 +62,7 @@ struct PendingLevels {
 
     /// Changes the stock policy of the only buffered level, which gets a new version although no bucket moves.
     mutating func setPolicy(safetyStock: Quantity?, backorderLimit: Quantity?, _ slot: Int) {
-        precondition(movements.count == 1, "settings change alone")
+        precondition(movements.count == 1, "a stock policy is changed for exactly one level")
         if let safetyStock { movements[slot].after.safetyStock = safetyStock }
         if let backorderLimit { movements[slot].after.backorderLimit = backorderLimit }
         countAllAsChanged()

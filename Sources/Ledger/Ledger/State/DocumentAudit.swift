@@ -21,7 +21,10 @@ struct DocumentAudit {
             let returned = reservation.sum(\.returned) - (before?.sum(\.returned) ?? 0)
             if row.sum(\.onHand) != returned - handedOver {
                 found.append(
-                    LedgerViolation(invariant: 6, detail: "goods are not as its lines say")
+                    LedgerViolation(
+                        invariant: 6,
+                        detail: "the stock movements don't match the reservation's lines"
+                    )
                 )
             }
         }
@@ -34,7 +37,7 @@ struct DocumentAudit {
             let name = OfferName(sku: offer.sku, location: offer.location)
             let before = offers.updateValue(offer, forKey: name)
             if offer.version != (before?.version ?? 0) + 1 {
-                found.append(LedgerViolation(invariant: 10, detail: "a version was skipped"))
+                found.append(LedgerViolation(invariant: 10, detail: "the offer skipped a version"))
             }
         }
         return found
@@ -50,7 +53,9 @@ struct DocumentAudit {
     private mutating func followSale(_ row: JournalRow) -> [LedgerViolation] {
         if row.kind == .sell {
             guard let sale = row.madeSale else {
-                return [LedgerViolation(invariant: 10, detail: "its sale is unclear")]
+                return [
+                    LedgerViolation(invariant: 10, detail: "the sale can't be rebuilt from the row")
+                ]
             }
             guard sales.updateValue(sale, forKey: sale.id) != nil else { return [] }
             return [LedgerViolation(invariant: 10, detail: "\(sale.id) was sold twice")]
@@ -59,7 +64,14 @@ struct DocumentAudit {
         let before = sales.updateValue(sale, forKey: sale.id)
         let returned = sale.returned - (before?.returned ?? 0)
         guard let before, row.sum(\.onHand) == returned, before.version + 1 == sale.version
-        else { return [LedgerViolation(invariant: 7, detail: "\(sale.id) is not what came back")] }
+        else {
+            return [
+                LedgerViolation(
+                    invariant: 7,
+                    detail: "the movements don't match the goods returned to sale \(sale.id)"
+                )
+            ]
+        }
         return []
     }
 
@@ -77,13 +89,23 @@ struct DocumentAudit {
             && (row.kind == .createTransfer) == (before == nil)
         var found: [LedgerViolation] = []
         if !isBooked {
-            found.append(LedgerViolation(invariant: 5, detail: "\(transfer.id) is not what moved"))
+            found.append(
+                LedgerViolation(
+                    invariant: 5,
+                    detail: "the movements don't match transfer \(transfer.id)"
+                )
+            )
         }
         if delta(\.lost) > 0, row.reason != .lostInTransit {
-            found.append(LedgerViolation(invariant: 10, detail: "a loss without its reason"))
+            found.append(
+                LedgerViolation(
+                    invariant: 10,
+                    detail: "goods were lost in transit, but the row lacks that reason"
+                )
+            )
         }
         if transfer.version != (before?.version ?? 0) + 1 {
-            found.append(LedgerViolation(invariant: 10, detail: "a version was skipped"))
+            found.append(LedgerViolation(invariant: 10, detail: "the transfer skipped a version"))
         }
         return found
     }

@@ -53,7 +53,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     public mutating func setItem(_ item: Item, key: ItemKey) {
         for code in item.codes { holders[ItemCode(code)] = key }
         let index = Int(key.rawValue) - 1
-        precondition((0...items.count).contains(index), "keys are given without gaps")
+        precondition((0...items.count).contains(index), "item keys are assigned without gaps")
         if index == items.count {
             items.append(item)
             itemKeys[item.sku] = key
@@ -73,7 +73,10 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     /// Creates a location under the next key, or replaces the one with this key.
     public mutating func setLocation(_ location: Location, key: LocationKey) {
         let index = Int(key.rawValue) - 1
-        precondition((0...locations.count).contains(index), "keys are given without gaps")
+        precondition(
+            (0...locations.count).contains(index),
+            "location keys are assigned without gaps"
+        )
         if index == locations.count {
             locations.append(location)
             locationKeys[location.id] = key
@@ -136,7 +139,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     public mutating func setReservation(_ reservation: Reservation, previous: Reservation?) {
         precondition(
             self.reservation(reservation.id) == previous,
-            "what was read before is what is stored"
+            "`previous` must equal the stored reservation"
         )
         if previous == nil { creations += 1 }
         let creation = previous.flatMap { reservations[$0.id]?.creation } ?? creations
@@ -231,13 +234,13 @@ extension InMemoryLedgerState {
 
     /// Clears any retired sale with this id; `append` registers the new sale from its journal row.
     public mutating func createSale(_ id: SaleID) {
-        precondition(sale(id) == nil, "a sale is made once")
+        precondition(sale(id) == nil, "a sale is created only once")
         changedSales[id] = nil
     }
 
     /// Stores a sale after a return of goods.
     public mutating func setSale(_ sale: Sale) {
-        precondition(soldAt[sale.id] != nil, "only what was sold comes back")
+        precondition(soldAt[sale.id] != nil, "goods can be returned only to an existing sale")
         changedSales[sale.id] = (sale, header.logTime)
     }
 

@@ -15,15 +15,25 @@ extension JournalAudit {
         sums[movement.key] = sum
         goods += movement.onHand + movement.incoming
         if !sum.sameBuckets(as: movement.after) {
-            report(2, row, "\(movement.key.text): \(movement.after) is not the sum so far")
+            report(
+                2,
+                row,
+                "\(movement.key.text): \(movement.after) differs from the sum of the movements so far"
+            )
         } else if sum != movement.after {
-            report(10, row, "\(movement.key.text): \(movement.after) was not left by a row")
+            report(
+                10,
+                row,
+                "\(movement.key.text): \(movement.after) has a version or policy that no row explains"
+            )
         }
     }
 
     /// Checks that the movement changes only the buckets that the row's kind may change, in the allowed direction.
     mutating func checkBuckets(_ movement: Movement, _ row: JournalRow) {
-        if !movement.isAllowed(in: row) { report(6, row, "moves \(movement)") }
+        if !movement.isAllowed(in: row) {
+            report(6, row, "this kind of row can't make the movement \(movement)")
+        }
         // A fact may use up stock that was promised; the ledger opens a conflict in that case.
         if case .fact = row.cause { return }
         guard movement.breaksPromises(in: row.kind) else { return }

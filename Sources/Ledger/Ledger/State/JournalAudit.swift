@@ -36,13 +36,17 @@ struct JournalAudit {
     func edits(of location: LocationID) -> UInt64 { locationEdits[location.text] ?? 0 }
 
     private mutating func checkOrder(_ row: JournalRow) {
-        if row.sequence != (last?.sequence ?? 0) + 1 { report(10, row, "a gap before it") }
+        if row.sequence != (last?.sequence ?? 0) + 1 {
+            report(10, row, "the previous row is missing")
+        }
         if let last {
             let sameEntry = row.position == last.position && row.logTime == last.logTime
             let laterEntry = row.position > last.position && row.logTime > last.logTime
-            if !sameEntry, !laterEntry { report(9, row, "log time did not rise") }
+            if !sameEntry, !laterEntry { report(9, row, "the log time did not increase") }
         }
-        if !batch.follow(row) { report(10, row, "a batch and its parts don't agree") }
+        if !batch.follow(row) {
+            report(10, row, "a batch's row doesn't match the rows of its commands")
+        }
     }
 
     private mutating func checkCause(_ row: JournalRow) {

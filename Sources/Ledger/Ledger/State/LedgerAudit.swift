@@ -106,7 +106,10 @@ public struct LedgerAudit: LedgerVisitor {
             for line in reservation.lines {
                 guard let item = itemKeys[line.sku], let location = locationKeys[line.location]
                 else {
-                    report(1, "\(reservation.id) names \(line.sku) at \(line.location), unknown")
+                    report(
+                        1,
+                        "\(reservation.id) refers to \(line.sku) at \(line.location), which doesn't exist"
+                    )
                     continue
                 }
                 let key = LevelKey(location: location, item: item)
@@ -141,7 +144,10 @@ public struct LedgerAudit: LedgerVisitor {
         }
         let goods = levels.values.reduce(0) { $0 + $1.onHand + $1.incoming }
         if goods != journal.goods {
-            report(6, "\(goods) units are there or on their way, \(journal.goods) should be")
+            report(
+                6,
+                "\(goods) units are on hand or in transit, but the journal adds up to \(journal.goods)"
+            )
         }
     }
 
@@ -171,7 +177,10 @@ public struct LedgerAudit: LedgerVisitor {
                     report(5, "\(transfer.id), \(transfer.state): \(line)")
                 }
                 guard let item = itemKeys[line.sku], let location = locationKeys[transfer.to] else {
-                    report(5, "\(transfer.id) names \(line.sku) at \(transfer.to), unknown")
+                    report(
+                        5,
+                        "\(transfer.id) refers to \(line.sku) at \(transfer.to), which doesn't exist"
+                    )
                     continue
                 }
                 incoming[LevelKey(location: location, item: item), default: 0] += line.inTransit
@@ -196,10 +205,13 @@ public struct LedgerAudit: LedgerVisitor {
 
     private mutating func checkTraces() {
         if header.journalSequence != journal.last?.sequence ?? 0 {
-            report(10, "the header counts \(header.journalSequence) rows")
+            report(
+                10,
+                "the header counts \(header.journalSequence) rows, which doesn't match the journal"
+            )
         }
         for reservation in reservations where !journal.documents.explains(reservation) {
-            report(10, "\(reservation.id) is not as the journal left it")
+            report(10, "\(reservation.id) differs from its last journal row")
         }
         for (item, _) in itemVersions where journal.edits(of: item.sku) != item.version {
             report(10, "\(item.sku) has version \(item.version) without that many edits")
@@ -211,7 +223,7 @@ public struct LedgerAudit: LedgerVisitor {
         if itemVersions.count != Int(header.lastItemKey)
             || locationVersions.count != Int(header.lastLocationKey)
         {
-            report(10, "the header counts other items or locations")
+            report(10, "the header's count of items or locations is wrong")
         }
     }
 
@@ -219,22 +231,25 @@ public struct LedgerAudit: LedgerVisitor {
     private mutating func checkDocuments() {
         let known = journal.documents
         for sale in sales where known.sales[sale.id] != sale {
-            report(10, "sale \(sale.id) is not as the journal left it")
+            report(10, "sale \(sale.id) differs from its last journal row")
         }
         for transfer in transfers where known.transfers[transfer.id] != transfer {
-            report(10, "transfer \(transfer.id) is not as the journal left it")
+            report(10, "transfer \(transfer.id) differs from its last journal row")
         }
         for offer in offers {
             let name = DocumentAudit.OfferName(sku: offer.sku, location: offer.location)
             if known.offers[name] != offer {
-                report(10, "the offer of \(offer.sku) at \(offer.location) is another")
+                report(
+                    10,
+                    "the offer of \(offer.sku) at \(offer.location) differs from its last journal row"
+                )
             }
         }
         let changedSales = known.sales.values.filter { $0.version > 1 }
         if sales.count != changedSales.count || transfers.count != known.transfers.count
             || offers.count != known.offers.count
         {
-            report(10, "the journal knows other sales, transfers or offers")
+            report(10, "the number of sales, transfers or offers doesn't match the journal")
         }
     }
 

@@ -40,7 +40,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
 
     /// Replays the buffered writes on the underlying ledger.
     mutating func commit() throws(Failure) {
-        precondition(!assumesRecalls, "only an agent returns its allotment")
+        precondition(!assumesRecalls, "a state that assumes recalls must not be committed")
         for write in writes.all { try commit(write) }
         writes = StagedWrites()
     }
@@ -272,7 +272,7 @@ extension StagedState {
 
     mutating func append(_ row: JournalRow) {
         if let id = expectedSale {
-            precondition(row.saleID == id, "the row after a new sale is the one that makes it")
+            precondition(row.saleID == id, "the journal row after createSale must create that sale")
             sales[id] = row.madeSale
             expectedSale = nil
         }

@@ -25,7 +25,7 @@ struct StoreAudit {
         case (.fact(hash: _, let fate), .fact): facts[key] = fate
         case (.quarantined, .quarantined): quarantined.insert(key)
         case (.access, .access), (.retention, .retention), (.lastCount, .lastCount): break
-        default: report(10, "a row of another kind is kept as \(key)")
+        default: report(10, "the record stored under \(key) has the wrong kind")
         }
     }
 
@@ -52,7 +52,7 @@ struct StoreAudit {
                 report(1, "\(key.text): \(allotment)")
             }
             if allotment.epoch > agents[key.location]?.epoch ?? 0 {
-                report(8, "\(key.text): rights of an epoch to come")
+                report(8, "\(key.text): the allotment belongs to a future epoch")
             }
         }
         return violations
@@ -62,16 +62,22 @@ struct StoreAudit {
         for (key, level) in levels.sorted(by: { $0.key < $1.key }) {
             let missing = conflicts[.oversold(key)]?.quantity ?? 0
             if missing != level.shortfall {
-                report(4, "\(key.text): \(level.shortfall) too many promised, \(missing) known")
+                report(
+                    4,
+                    "\(key.text): oversold by \(level.shortfall), but conflicts record \(missing)"
+                )
             }
             let negative = conflicts[.negativeOnHand(key)]?.quantity ?? 0
             if negative != max(0, -level.onHand) {
-                report(4, "\(key.text): on hand \(level.onHand), \(negative) known to miss")
+                report(
+                    4,
+                    "\(key.text): on hand \(level.onHand), but conflicts record \(negative) missing"
+                )
             }
         }
         for key in conflicts.keys.sorted() where key.kind == .fork {
             if agents[key.location]?.state != .frozen {
-                report(8, "\(key) is open, the store is not")
+                report(8, "the fork conflict \(key) is open, but the store is not frozen")
             }
         }
     }
@@ -81,7 +87,13 @@ struct StoreAudit {
             let rights = allotments.filter { $0.key.location == key }
             let sum = rights.values.reduce(0) { $0 + $1.allotted }
             if sum != agent.allottedUnits {
-                report(1, "\(agent.location): \(agent.allottedUnits) allotted, rows say \(sum)")
+                report(
+                    1,
+                    """
+                    \(agent.location): the agent has \(agent.allottedUnits) allotted units, but its allotments add up \
+                    to \(sum)
+                    """
+                )
             }
             let epoch = FactMark(location: agent.location, epoch: agent.epoch, sequence: 0)
             // An epoch that has just begun has no facts yet.

@@ -36,7 +36,7 @@ struct SlotTable {
 
     /// Adds a slot, which must not be in the table yet.
     mutating func insert(_ slot: Int, hash: UInt64) {
-        precondition(slot < 1 << 32 - 1, "a slot fits into its half of an entry")
+        precondition(slot < 1 << 32 - 1, "a slot number must fit into 32 bits")
         if 2 * (count + 1) > entries.count { grow() }
         put(Self.entry(hash, slot))
         count += 1
@@ -46,7 +46,7 @@ struct SlotTable {
         let entry = Self.entry(hash, slot)
         var hole = home(entry)
         while entries[hole] != entry {
-            precondition(entries[hole] != 0, "only what is in it is removed")
+            precondition(entries[hole] != 0, "the slot to remove must be in the table")
             hole = (hole + 1) & mask
         }
         // Shift later entries back into the hole where their hashes allow it, so that no probe sequence has a gap.

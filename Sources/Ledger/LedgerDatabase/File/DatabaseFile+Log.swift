@@ -49,7 +49,7 @@ extension DatabaseFile {
         guard marker.isWhole else {
             throw DatabaseError(
                 .corrupt,
-                "\(logPath) is damaged, and \(path) isn't whole without it"
+                "\(logPath) is damaged, and \(path) is incomplete without it"
             )
         }
         FileOperations.removeIfThere(path + "-wal")

@@ -153,8 +153,10 @@ package struct DatabaseFile: Sendable {
         guard count == 0 else { return }
         throw DatabaseError(
             .sqlite,
-            "this SQLite was built without FTS5, by which items are searched: use one that has it, "
-                + "such as Debian's libsqlite3"
+            """
+            this SQLite was built without FTS5, which item search needs: install a build that has it, such as \
+            Debian's libsqlite3
+            """
         )
     }
 
@@ -173,7 +175,10 @@ package struct DatabaseFile: Sendable {
     private func unknown(schema version: Int64) -> DatabaseError {
         DatabaseError(
             .unknownSchema,
-            "\(path) has schema \(version), this version knows \(Schema.versionWithVolumes)"
+            """
+            \(path) has schema \(version), which this release can't use; its newest schema is \
+            \(Schema.versionWithVolumes)
+            """
         )
     }
 

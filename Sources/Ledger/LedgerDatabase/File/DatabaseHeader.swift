@@ -43,7 +43,7 @@ extension DatabaseHeader {
         _ connection: Connection
     ) throws(DatabaseError) -> (header: DatabaseHeader, cluster: String) {
         let row = try connection.prepare(selection)
-        guard try row.step() else { throw DatabaseError(.corrupt, "the store has no header") }
+        guard try row.step() else { throw DatabaseError(.corrupt, "the database has no header") }
         var ledger = LedgerHeader()
         ledger.position = Position(row.unsigned(1))
         ledger.logTime = LogTime(microseconds: row.unsigned(3))
@@ -53,7 +53,7 @@ extension DatabaseHeader {
         let header = DatabaseHeader(ledger: ledger, term: row.unsigned(2), membership: row.bytes(7))
         let cluster = row.text(0)
         guard row.integer(8) == Int64(header.checksum(cluster)) else {
-            throw DatabaseError(.corrupt, "the store's header fails its check")
+            throw DatabaseError(.corrupt, "the database's header fails its checksum")
         }
         return (header, cluster)
     }

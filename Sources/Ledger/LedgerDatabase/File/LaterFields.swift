@@ -50,7 +50,11 @@ package final class LaterFields {
             switch Item.fields.first(where: { $0.name == name })?.shape {
             case .text(let path): item[path] = byItem.text(1)
             case .codes(let path): item[path].append(byItem.text(1))
-            default: throw DatabaseError(.unknownSchema, "item \(item.sku) has a field \(name)")
+            default:
+                throw DatabaseError(
+                    .unknownSchema,
+                    "item \(item.sku) has the field \(name), which this release doesn't know"
+                )
             }
         }
     }
@@ -68,7 +72,7 @@ package final class LaterFields {
                     item[path].map { ($0, ItemCode(field.code(of: $0))) }
                 default:
                     preconditionFailure(
-                        "later fields are texts or codes, and \(field.name) is neither"
+                        "item_field stores only texts and codes, and \(field.name) is neither"
                     )
                 }
             for (index, row) in rows.enumerated() {

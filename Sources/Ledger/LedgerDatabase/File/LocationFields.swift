@@ -33,7 +33,10 @@ package final class LocationFields {
             let name = select.text(0)
             guard case .number(let path)? = Location.fields.first(where: { $0.name == name })?.shape
             else {
-                throw DatabaseError(.unknownSchema, "location \(location.id) has a field \(name)")
+                throw DatabaseError(
+                    .unknownSchema,
+                    "location \(location.id) has the field \(name), which this release doesn't know"
+                )
             }
             location[path] = Int32(clamping: select.integer(1))
         }
@@ -43,7 +46,7 @@ package final class LocationFields {
         for field in Location.fields where field.isLater {
             guard case .number(let path) = field.shape else {
                 preconditionFailure(
-                    "later fields of locations are numbers, and \(field.name) is none"
+                    "location_field stores only numbers, and \(field.name) is not one"
                 )
             }
             replace.bind(1, location.id.text)

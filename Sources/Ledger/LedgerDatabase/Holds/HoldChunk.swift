@@ -92,7 +92,12 @@ package struct HoldChunk {
             guard head.count == headBytes, let slot = head.first, slot < 1 << bits,
                 let kind = Owner.Kind(rawValue: head[head.startIndex + 9]),
                 let length = head.last.map(Int.init), length <= rest.count
-            else { throw DatabaseError(.corrupt, "a chunk of open holds of \(bytes.count) bytes") }
+            else {
+                throw DatabaseError(
+                    .corrupt,
+                    "a chunk of open holds of \(bytes.count) bytes is damaged"
+                )
+            }
             let micros = head.dropFirst().prefix(8).reversed().reduce(0 as UInt64) {
                 $0 << 8 | UInt64($1)
             }

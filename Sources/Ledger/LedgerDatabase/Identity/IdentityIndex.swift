@@ -17,7 +17,7 @@ final class IdentityIndex {
         leaf.bind(1, hash)
         defer { leaf.reset() }
         guard try leaf.step() else {
-            throw DatabaseError(.corrupt, "the index of identities has no first row")
+            throw DatabaseError(.corrupt, "the identity index has no first row")
         }
         // A closure with typed throws can't capture the inout argument, so collect into a local.
         var found: [UInt64] = []

@@ -23,7 +23,10 @@ package enum IdentityLeaf {
 
     package static func count(_ bytes: UnsafeRawBufferPointer) throws(DatabaseError) -> Int {
         guard bytes.count.isMultiple(of: entryBytes) else {
-            throw DatabaseError(.corrupt, "a leaf of identities of \(bytes.count) bytes")
+            throw DatabaseError(
+                .corrupt,
+                "a leaf of the identity index has the invalid size of \(bytes.count) bytes"
+            )
         }
         return bytes.count / entryBytes
     }

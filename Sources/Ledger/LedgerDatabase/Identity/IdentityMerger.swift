@@ -65,7 +65,7 @@ final class IdentityMerger {
         leaf.bind(1, entries[start].hash)
         defer { leaf.reset() }
         guard try leaf.step() else {
-            throw DatabaseError(.corrupt, "the index of identities has no first row")
+            throw DatabaseError(.corrupt, "the identity index has no first row")
         }
         let first = leaf.unsigned(0)
         let limit = leaf.isNull(2) ? UInt64.max : leaf.unsigned(2)

@@ -45,7 +45,10 @@ package enum JournalIndexBlock {
         _ body: (IndexTerm, UInt64) -> Void
     ) throws(DatabaseError) {
         guard bytes.count.isMultiple(of: entryBytes) else {
-            throw DatabaseError(.corrupt, "a block of traces of \(bytes.count) bytes")
+            throw DatabaseError(
+                .corrupt,
+                "a block of the journal index has the invalid size of \(bytes.count) bytes"
+            )
         }
         for offset in stride(from: 0, to: bytes.count, by: entryBytes) {
             let term = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)

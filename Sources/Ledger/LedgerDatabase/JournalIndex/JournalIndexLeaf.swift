@@ -130,6 +130,6 @@ package enum JournalIndexLeaf {
     }
 
     private static func damaged(_ bytes: UnsafeRawBufferPointer) -> DatabaseError {
-        DatabaseError(.corrupt, "a leaf of traces of \(bytes.count) bytes")
+        DatabaseError(.corrupt, "a leaf of the journal index of \(bytes.count) bytes is damaged")
     }
 }

@@ -75,7 +75,10 @@ final class JournalIndexWriter {
         IndexSort.sort(&entries)
         segment += 1
         guard segment < 1 << (63 - IndexTerm.prefixBits) else {
-            throw DatabaseError(.corrupt, "the journal's index has no room for another segment")
+            throw DatabaseError(
+                .corrupt,
+                "the journal index has reached its maximum number of segments"
+            )
         }
         insertSegment.bind(1, covered + 1)
         insertSegment.bind(2, last)

@@ -70,7 +70,10 @@ final class PendingJournalIndex {
         defer { ends.reset() }
         guard try ends.step(), !ends.isNull(0) else { return nil }
         guard ends.integer(0) > 0 else {
-            throw DatabaseError(.corrupt, "a block of traces begins at row \(ends.integer(0))")
+            throw DatabaseError(
+                .corrupt,
+                "a block of the journal index begins at the invalid row \(ends.integer(0))"
+            )
         }
         if ends.unsigned(0) != origin { (origin, stretches) = (ends.unsigned(0), []) }
         return (ends.isNull(2) ? origin : ends.unsigned(2))...ends.unsigned(1)

@@ -18,7 +18,7 @@ package enum ItemColumns {
         let sku = row.text(first)
         guard
             let state = Item.State(rawValue: UInt8(truncatingIfNeeded: row.integer(first + 4)))
-        else { throw DatabaseError(.corrupt, "the state of item \(sku)") }
+        else { throw DatabaseError(.corrupt, "item \(sku) has an invalid state") }
         return Item(
             sku: SKU(unchecked: sku),
             title: row.text(first + 1),
@@ -59,7 +59,9 @@ package enum LocationColumns {
             let state = Location.State(
                 rawValue: UInt8(truncatingIfNeeded: row.integer(first + 5))
             )
-        else { throw DatabaseError(.corrupt, "the kind, priority or state of location \(id)") }
+        else {
+            throw DatabaseError(.corrupt, "location \(id) has an invalid kind, priority or state")
+        }
         var location = Location(
             id: LocationID(unchecked: id),
             name: row.text(first + 1),
@@ -99,7 +101,7 @@ package enum StoreRecordColumns {
         guard let kind = UInt8(exactly: number).flatMap(StoreRecordKey.Kind.init(rawValue:)),
             let line = UInt16(exactly: row.integer(first + 3))
         else {
-            throw DatabaseError(.corrupt, "a store record of kind \(number)")
+            throw DatabaseError(.corrupt, "a store record has an invalid key, with kind \(number)")
         }
         return StoreRecordKey(
             kind: kind,

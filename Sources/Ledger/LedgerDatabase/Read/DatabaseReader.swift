@@ -69,7 +69,7 @@ package final class DatabaseReader {
     /// Returns the level changes that are not in the `level` table yet.
     /// - Precondition: A read transaction is open, so that the overlay and the table are at the same position.
     package func overlay() throws(DatabaseError) -> LevelOverlay {
-        precondition(connection.isInTransaction, "levels are read within a snapshot")
+        precondition(connection.isInTransaction, "levels must be read within a read transaction")
         if isOverlayStale { try pending.refresh() }
         isOverlayStale = false
         return pending

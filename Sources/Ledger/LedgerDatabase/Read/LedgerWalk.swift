@@ -168,6 +168,8 @@ struct LedgerWalk {
     }
 
     private func checkCancelled() throws(DatabaseError) {
-        guard !isCancelled() else { throw DatabaseError(.cancelled, "the walk was cancelled") }
+        guard !isCancelled() else {
+            throw DatabaseError(.cancelled, "reading the ledger was cancelled")
+        }
     }
 }

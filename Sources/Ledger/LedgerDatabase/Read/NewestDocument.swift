@@ -46,7 +46,10 @@ extension RowReader {
             let document = last.carried,
             document.name == made.name
         else {
-            throw DatabaseError(.corrupt, "journal row \(carrier) doesn't carry \(made.name.text)")
+            throw DatabaseError(
+                .corrupt,
+                "journal row \(carrier) doesn't contain \(made.name.text)"
+            )
         }
         return NewestDocument(
             document: document,

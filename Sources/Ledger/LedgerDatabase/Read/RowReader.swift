@@ -95,7 +95,7 @@ package final class RowReader {
     func endReads() {
         guard connection.isInTransaction else { return }
         try? end.run()
-        precondition(!connection.isInTransaction, "a read transaction ends when it is asked to")
+        precondition(!connection.isInTransaction, "rolling back must end the read transaction")
     }
 
     /// Binary-searches for the last journal row at or before `time`, but returns at least the last archived row.
@@ -105,7 +105,7 @@ package final class RowReader {
         while low < high {
             let middle = low + (high - low + 1) / 2
             guard let point = try journalPoint(middle) else {
-                throw DatabaseError(.corrupt, "the journal's row \(middle) is missing")
+                throw DatabaseError(.corrupt, "journal row \(middle) is missing")
             }
             if point.logTime <= time { low = middle } else { high = middle - 1 }
         }

@@ -57,13 +57,13 @@ package final class SnapshotBuilder: Sendable {
 
         private func check() throws(DatabaseError) {
             guard !isCancelled.current else {
-                throw DatabaseError(.cancelled, "the copy was cancelled")
+                throw DatabaseError(.cancelled, "the snapshot was cancelled")
             }
             let pages = progress.walPages
             guard pages < file.limits.walPagesMax / 4 * 3 else {
                 throw DatabaseError(
                     .cancelled,
-                    "the write-ahead log has grown to \(pages) pages while the copy was made"
+                    "the write-ahead log grew to \(pages) pages while the snapshot was being written"
                 )
             }
         }

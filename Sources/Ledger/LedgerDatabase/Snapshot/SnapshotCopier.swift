@@ -30,8 +30,10 @@ final class SnapshotCopier {
         guard freeBytes >= bytes + limits.snapshotCopyReserveBytes else {
             throw DatabaseError(
                 .full,
-                "a copy takes \(bytes) bytes, of \(freeBytes) that are free "
-                    + "\(limits.snapshotCopyReserveBytes) must stay so (\(path))"
+                """
+                a snapshot needs \(bytes) bytes, but only \(freeBytes) are free and \
+                \(limits.snapshotCopyReserveBytes) must stay free (\(path))
+                """
             )
         }
         let target = try Connection(

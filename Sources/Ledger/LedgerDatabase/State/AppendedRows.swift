@@ -15,7 +15,7 @@ package struct AppendedRows: Sendable {
 extension AppendedRows {
     /// Encodes one or more consecutive journal rows.
     package init(_ rows: [JournalRow]) {
-        precondition(!rows.isEmpty, "there are rows")
+        precondition(!rows.isEmpty, "there must be at least one row")
         var bytes: [UInt8] = []
         var ends: [Int] = []
         for row in rows {

@@ -77,7 +77,10 @@ extension RawSpan {
             throw DatabaseError(.corrupt, "journal row \(sequence): \(error)")
         }
         guard row.sequence == sequence else {
-            throw DatabaseError(.corrupt, "journal row \(sequence) says it is \(row.sequence)")
+            throw DatabaseError(
+                .corrupt,
+                "journal row \(sequence) contains the sequence number \(row.sequence)"
+            )
         }
         return row
     }

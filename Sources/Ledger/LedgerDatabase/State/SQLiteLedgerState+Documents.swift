@@ -42,7 +42,7 @@ extension SQLiteLedgerState {
 
     private mutating func change(_ content: Document) {
         guard let key = documentsInUse[content.name] else {
-            preconditionFailure("a sale or transfer is read before it is changed")
+            preconditionFailure("a sale or transfer must be read before it is changed")
         }
         let document = CachedDocument(
             content: content,
@@ -96,7 +96,7 @@ extension SQLiteLedgerState {
         guard let row = try journalRow(carrier), let content = row.carried else {
             // Outside a transaction, the document may have been archived between the two reads.
             if carrier != key, try reader.documentCarrier(key) != nil {
-                throw DatabaseError(.corrupt, "journal row \(carrier) carries no sale or transfer")
+                throw DatabaseError(.corrupt, "journal row \(carrier) contains no sale or transfer")
             }
             return nil
         }

@@ -53,7 +53,9 @@ extension SQLiteLedgerState {
     ) throws(DatabaseError) -> SearchedPromises {
         let found = try promises(at: level, reserved: try self.level(level).reserved, limit: limit)
         let keys = found.map { promise in
-            guard let key = keysInUse[promise.id] else { preconditionFailure("it was just read") }
+            guard let key = keysInUse[promise.id] else {
+                preconditionFailure("a reservation that was just read must have a key")
+            }
             return key
         }
         return SearchedPromises(newestFirst: keys, limit: limit)

@@ -60,7 +60,7 @@ extension SQLiteLedgerState {
             guard let row = try journalRow(carrier), let carried = row.reservation else {
                 // Outside a transaction, the reservation may have been archived between the two reads.
                 if try reader.reservation(key) == nil { return nil }
-                throw DatabaseError(.corrupt, "journal row \(carrier) carries no reservation")
+                throw DatabaseError(.corrupt, "journal row \(carrier) contains no reservation")
             }
             found = CachedReservation(
                 reservation: carried,
@@ -92,7 +92,7 @@ extension SQLiteLedgerState {
         } else {
             if created?.reservation.id == reservation.id { settleCreated() }
             guard let known = keysInUse[reservation.id] else {
-                preconditionFailure("a reservation is read before it is changed")
+                preconditionFailure("a reservation must be read before it is changed")
             }
             key = known
             write(CachedReservation(reservation: reservation, carrier: nil), key)
@@ -137,7 +137,7 @@ extension SQLiteLedgerState {
 
     mutating func openHold(_ key: UInt64) throws(DatabaseError) -> Reservation {
         guard let reservation = try load(key, as: nil) else {
-            throw DatabaseError(.corrupt, "no reservation under the open hold \(key)")
+            throw DatabaseError(.corrupt, "the open hold \(key) has no reservation")
         }
         return reservation
     }

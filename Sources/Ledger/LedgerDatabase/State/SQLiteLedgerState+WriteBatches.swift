@@ -107,14 +107,14 @@ extension SQLiteLedgerState {
 
     private func written<Key, Value>(_ key: Key, _ cache: RowCache<Key, Value>) -> Value {
         guard let value = cache.peek(key) else {
-            preconditionFailure("a row stays in memory until its generation is committed")
+            preconditionFailure("a changed row must stay cached until its write batch is committed")
         }
         return value
     }
 
     /// Records that the write batches up to `number` are committed, so that their rows can be evicted.
     package mutating func committed(through number: UInt64) {
-        precondition(number < open.number, "only what was sealed can be committed")
+        precondition(number < open.number, "a write batch must be sealed before it is committed")
         // End the read transaction, because its snapshot would not include the rows that can be evicted next.
         reader.endReads()
         itemKeys.committed = number

@@ -46,7 +46,9 @@ package final class ReaderPool: Sendable {
             defer { state.jobs = [] }
             return state.jobs
         }
-        for job in waiting { job(.failure(DatabaseError(.cancelled, "the file is exchanged"))) }
+        for job in waiting {
+            job(.failure(DatabaseError(.cancelled, "the database file is being replaced")))
+        }
         state.wait { $0.openReaders == 0 ? () : nil }
     }
 

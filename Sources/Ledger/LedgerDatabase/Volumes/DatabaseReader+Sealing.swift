@@ -24,14 +24,16 @@ extension DatabaseReader {
                 guard found.first?.sequence == next, let last = found.last,
                     last.sequence - next == found.count - 1
                 else {
-                    throw DatabaseError(.corrupt, "rows of the journal from \(next) on are missing")
+                    throw DatabaseError(.corrupt, "journal rows from \(next) onwards are missing")
                 }
                 for row in found { try sealer.add(row) }
                 next = last.sequence + 1
             }
             // Write outside the read transaction, because the archive's disk may be slow.
             try sealer.writeFullBlocks()
-            guard pause() else { throw DatabaseError(.cancelled, "the volume was given up") }
+            guard pause() else {
+                throw DatabaseError(.cancelled, "sealing the volume was cancelled")
+            }
         }
         let volume = try sealer.finish(range)
         if sealer.draft == nil { try archive.drop(through: range.upperBound) }

@@ -203,14 +203,14 @@ extension DatabaseReader {
 
     private func sealed(with sequence: UInt64) throws(DatabaseError) -> SealedVolume {
         guard let sealed = try rows.volumes?.volume(with: sequence) else {
-            throw DatabaseError(.corrupt, "the journal's row \(sequence) is missing")
+            throw DatabaseError(.corrupt, "journal row \(sequence) is missing")
         }
         return sealed
     }
 }
 
 extension DatabaseError {
-    package static let dropped = DatabaseError(.notKept, "the history of that time was dropped")
+    package static let dropped = DatabaseError(.notKept, "the history of that period was dropped")
 }
 
 extension IdentityHasher {

@@ -41,7 +41,7 @@ struct DocumentFates {
         firstRetained.bind(1, name.text)
         defer { firstRetained.reset() }
         guard try firstRetained.step(), !firstRetained.isNull(0) else {
-            throw DatabaseError(.corrupt, "the row that made \(name.text) is missing")
+            throw DatabaseError(.corrupt, "the journal row that created \(name.text) is missing")
         }
         return firstRetained.unsigned(0)
     }

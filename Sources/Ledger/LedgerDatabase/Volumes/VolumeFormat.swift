@@ -73,7 +73,7 @@ package enum VolumeFormat {
         var count = compressBound(uLong(plain.count))
         var packed = [UInt8](repeating: 0, count: Int(count))
         let code = compress2(&packed, &count, plain, uLong(plain.count), Z_DEFAULT_COMPRESSION)
-        precondition(code == Z_OK, "there is room for whatever it comes to")
+        precondition(code == Z_OK, "compression can't fail with a buffer of compressBound bytes")
         return Array(packed.prefix(Int(count)))
     }
 

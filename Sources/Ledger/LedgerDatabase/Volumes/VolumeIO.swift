@@ -42,6 +42,6 @@ final class VolumeDescriptor: Sendable {
 extension DatabaseError {
     static let archiveTimeout = DatabaseError(
         .volumeMissing,
-        "the directory of volumes doesn't answer"
+        "the directory of volumes is not responding"
     )
 }

@@ -187,6 +187,6 @@ package final class VolumeManager: Sendable {
             return isStopping.wait(timeout: time) { $0 ? true : nil } == nil
         }
 
-        static let stopped = DatabaseError(.cancelled, "the store is closed")
+        static let stopped = DatabaseError(.cancelled, "the database is closed")
     }
 }

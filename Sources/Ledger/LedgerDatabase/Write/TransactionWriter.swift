@@ -61,7 +61,7 @@ package final class TransactionWriter {
             last.header.ledger.position >= header.ledger.position
                 && last.header.ledger.journalSequence
                     == header.ledger.journalSequence + UInt64(rowCount),
-            "generations are written in order, and none is left out"
+            "write batches must be written in order, without gaps"
         )
         let indexMark = journalIndex.mark
         try begin.run()

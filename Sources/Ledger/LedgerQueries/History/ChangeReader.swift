@@ -10,7 +10,7 @@ package struct ChangeReader {
 
     private static let cutOff = DatabaseError(
         .notKept,
-        "changes that old have left the database: read the present anew, or ask for history"
+        "changes that old have left the database: read the current state again, or query the history"
     )
 
     /// Returns the next page of about `limit` journal rows after `sequence`, or nothing at the journal's end.

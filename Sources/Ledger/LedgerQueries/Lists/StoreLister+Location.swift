@@ -31,7 +31,10 @@ extension StoreLister {
             guard let sku = try reader.sku(key.item),
                 let location = try reader.locationID(key.location)
             else {
-                throw DatabaseError(.corrupt, "a level of an item or location that is not there")
+                throw DatabaseError(
+                    .corrupt,
+                    "a level refers to an item or location that doesn't exist"
+                )
             }
             let level = overlay.newest(key) ?? LevelColumns.level(statement)
             rows.append(LevelView(sku: sku, location: location, level: level))
@@ -92,7 +95,7 @@ extension StoreLister {
         at location: LocationID
     ) throws(DatabaseError) -> Reservation? {
         guard let created = try reader.journalRow(key)?.reservation else {
-            throw DatabaseError(.corrupt, "no reservation under the open hold \(key)")
+            throw DatabaseError(.corrupt, "the open hold \(key) has no reservation")
         }
         guard created.lines.contains(where: { $0.location == location }) else { return nil }
         let newest = try reader.newest(key) ?? created
@@ -127,7 +130,7 @@ extension StoreLister {
             var newest = made
             if let carrier = try reader.documentCarrier(key) {
                 guard let transfer = try reader.journalRow(carrier)?.transfer else {
-                    throw DatabaseError(.corrupt, "journal row \(carrier) carries no transfer")
+                    throw DatabaseError(.corrupt, "journal row \(carrier) contains no transfer")
                 }
                 newest = transfer
             }

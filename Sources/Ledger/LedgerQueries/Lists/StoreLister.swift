@@ -72,7 +72,7 @@ package struct StoreLister {
             let (rows, next) = try openTransfers(at: id, from: first?.place, limit)
             return (.transfers(rows), next.map(StoreRecordKey.init(number:)))
         case (.allotments, nil), (.levels, nil), (.offers, nil):
-            preconditionFailure("the location was looked for before")
+            preconditionFailure("these tables always have a location, which was looked up before")
         }
     }
 
@@ -145,7 +145,7 @@ package struct StoreLister {
             guard rows.count < limit else { return false }
             guard case .allotment(let allotment) = record else { return true }
             guard let sku = try reader.sku(LevelKey(rawValue: key.place).item) else {
-                throw DatabaseError(.corrupt, "the store record \(key) is of an item unknown")
+                throw DatabaseError(.corrupt, "the store record \(key) refers to an unknown item")
             }
             rows.append(AllotmentView(sku: sku, allotment: allotment))
             return true

@@ -57,7 +57,8 @@ extension TableLister {
             guard stamp == Bookmark.stamp(sealed) || key > sealed else {
                 throw LedgerQueryError.malformed(
                     field: "page_token",
-                    reason: "is of a list whose rows have moved into a volume since: begin it again"
+                    reason:
+                        "belongs to a list whose rows have since moved into a volume: start again from the first page"
                 )
             }
             first = key

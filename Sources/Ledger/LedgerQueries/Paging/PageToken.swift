@@ -35,16 +35,18 @@ package struct PageToken: Equatable {
     package init(_ text: String, fingerprint: UInt64) throws(Flaw) {
         guard text.utf8.count <= Self.lengthMax, let bytes = Base64URL.decode(text),
             bytes.count >= Self.headBytes + Self.checksumBytes
-        else { throw Flaw(reason: "is no page token of this service") }
+        else { throw Flaw(reason: "is not a page token of this service") }
         let content = bytes.dropLast(Self.checksumBytes)
         guard Self.checksum(Array(content)) == Array(bytes.suffix(Self.checksumBytes)) else {
-            throw Flaw(reason: "is damaged: give it back exactly as it came")
+            throw Flaw(reason: "is damaged: send it exactly as you received it")
         }
         guard bytes[0] == Self.version else {
-            throw Flaw(reason: "was made by another version; begin again without one")
+            throw Flaw(reason: "was made by another version: start again without a token")
         }
         guard Self.number(in: content.dropFirst().prefix(8)) == fingerprint else {
-            throw Flaw(reason: "belongs to another question: only the page size may change")
+            throw Flaw(
+                reason: "belongs to another query: only the page size may change between pages"
+            )
         }
         self.init(fingerprint: fingerprint, cursor: Array(content.dropFirst(Self.headBytes)))
     }
@@ -89,7 +91,7 @@ extension PageToken {
     }
 
     static var foreignToken: LedgerQueryError {
-        .malformed(field: "page_token", reason: "is no page token of this service")
+        .malformed(field: "page_token", reason: "is not a page token of this service")
     }
 
     static func number(in littleEndian: ArraySlice<UInt8>) -> UInt64 {

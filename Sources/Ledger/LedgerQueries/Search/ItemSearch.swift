@@ -82,7 +82,7 @@ package struct ItemSearch: Equatable, Sendable {
         else {
             throw .malformed(
                 field: "text",
-                reason: "must have at most \(Self.textBytesMax) bytes, none of control"
+                reason: "must have at most \(Self.textBytesMax) bytes, and no control characters"
             )
         }
         // Drop words without a letter or digit, because the full-text index doesn't contain them.

@@ -14,7 +14,7 @@ extension ItemSearcher {
         var page = PageRows<Item>(query.pageSize, reader.limits)
         for key in found.keys where !page.isFull {
             guard let item = try reader.item(ItemKey(UInt32(key))) else {
-                throw DatabaseError(.corrupt, "the item \(key) is gone")
+                throw DatabaseError(.corrupt, "item \(key) is missing from the database")
             }
             page.append(item)
         }

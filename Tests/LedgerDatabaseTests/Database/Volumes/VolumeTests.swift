@@ -271,7 +271,7 @@ struct VolumeTests {
     }
 
     @Test(arguments: [
-        ("UPDATE opening_level SET on_hand = on_hand + 1", "begins with"),
+        ("UPDATE opening_level SET on_hand = on_hand + 1", "starts from"),
         ("UPDATE opening_edit SET count = 2", "2 edits"),
         (
             "DELETE FROM journal WHERE sequence = (SELECT sequence + 1 FROM journal_cut)",

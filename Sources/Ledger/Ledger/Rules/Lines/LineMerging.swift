@@ -93,7 +93,7 @@ extension LedgerRules {
     ) throws(State.Failure) -> (sku: SKU, location: LocationID) {
         guard let location = try state.location(key.location)?.id,
             let sku = try state.item(key.item)?.sku
-        else { preconditionFailure("items and locations are never forgotten") }
+        else { preconditionFailure("items and locations are never deleted") }
         return (sku, location)
     }
 
@@ -106,7 +106,7 @@ extension LedgerRules {
         guard
             let location = try state.locationKey(location),
             let item = try state.itemKey(sku)
-        else { preconditionFailure("items and locations are never forgotten") }
+        else { preconditionFailure("items and locations are never deleted") }
         return LevelKey(location: location, item: item)
     }
 }

@@ -63,7 +63,7 @@ extension LedgerRules {
         for (line, quantity) in granted {
             let slot = try pending.slot(of: line.key, &state)
             let done = pending.add(quantity, to: .allotted, slot)
-            precondition(done, "no more is allotted than is on hand, which is counted already")
+            precondition(done, "an allotment never exceeds on-hand stock, so it can't overflow")
             var allotment = try allotment(line.key, epoch: agent.epoch, &state)
             allotment.granted += quantity
             set(allotment, line.key, change: quantity, of: &agent, &state)
@@ -144,7 +144,7 @@ extension LedgerRules {
             var allotment = try allotment(line.key, epoch: agent.epoch, &state)
             let freed = allotment.frozen
             let done = pending.add(-freed, to: .allotted, slot)
-            precondition(done, "what is frozen is counted as allotted")
+            precondition(done, "frozen units must be counted as allotted")
             allotment.frozen = 0
             set(allotment, line.key, change: -freed, of: &agent, &state)
             allotment.frozen = freed
@@ -167,7 +167,7 @@ extension LedgerRules {
         let freed = allotment.frozen
         guard freed > 0 else { return }
         let done = pending.add(-freed, to: .allotted, slot)
-        precondition(done, "what is frozen is counted as allotted")
+        precondition(done, "frozen units must be counted as allotted")
         allotment.frozen = 0
         set(allotment, key, change: -freed, of: &agent, &state)
         state.setStoreRecord(.agent(agent), key: .agent(key.location))

@@ -175,7 +175,7 @@ extension LedgerRules {
             StockLine(sku: $0.sku, location: mark.location, quantity: $0.change)
         }
         guard case .merged(let lines) = try resolve(moved, to: .record, &state) else {
-            preconditionFailure("the items and the store of the lines were found before")
+            preconditionFailure("the fact's items and store were already looked up")
         }
         let corrected = try moveOnHand(lines, sign: 1, &state, &pending)
         guard !corrected.isRefusal else { return nil }
