@@ -5,7 +5,10 @@ import Testing
 
 @Suite struct AnswerMappingTests {
     @Test(arguments: Samples.outcomes, [true, false])
-    func `an answer round-trips through protobuf, both plain and tagged`(outcome: Outcome, replayed: Bool) throws {
+    func `an answer round-trips through protobuf, both plain and tagged`(
+        outcome: Outcome,
+        replayed: Bool
+    ) throws {
         let answer = Samples.answer(outcome, replayed: replayed)
         let unary: [UInt8] = ProtoAnswer(answer).wireBytes
         #expect(Answer(try ProtoAnswer(serializedBytes: unary)) == answer)
@@ -32,7 +35,10 @@ import Testing
         arguments: [Location.Kind.store, .warehouse],
         [Location.State.active, .draining, .closed]
     )
-    func `every location kind and state round-trips through protobuf`(kind: Location.Kind, state: Location.State) {
+    func `every location kind and state round-trips through protobuf`(
+        kind: Location.Kind,
+        state: Location.State
+    ) {
         var location = Samples.location
         location.kind = kind
         location.state = state

@@ -72,7 +72,9 @@ import Testing
     }
 
     @Test(arguments: JournalRow.Kind.allCases)
-    func `each journal row kind keeps its stored number and its public name`(kind: JournalRow.Kind) throws {
+    func `each journal row kind keeps its stored number and its public name`(
+        kind: JournalRow.Kind
+    ) throws {
         let pinned = try #require(Self.pinned[kind], "add \(kind) to this suite's table")
         #expect(kind.rawValue == pinned.number)
         #expect(kind.word == pinned.word)

@@ -55,7 +55,10 @@ import Testing
         ("grpc.reflection.v1.ServerReflection", ["ServerReflectionInfo"]),
         ("grpc.reflection.v1alpha.ServerReflection", ["ServerReflectionInfo"]),
     ])
-    func `the reflection descriptors list every service with its methods`(service: String, methods: [String]) throws {
+    func `the reflection descriptors list every service with its methods`(
+        service: String,
+        methods: [String]
+    ) throws {
         let found = files.lazy.flatMap { file in
             file.service.map { (name: "\(file.package).\($0.name)", service: $0) }
         }.first { $0.name == service }

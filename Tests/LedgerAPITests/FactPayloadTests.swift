@@ -62,7 +62,9 @@ import Testing
         #expect(kinds == [3, 4, 5, 9, 12, 13, 15, 16, 18, 19, 30])
     }
 
-    @Test func `a payload with the wrong kind or version decodes as unknown, keeping its bytes`() throws {
+    @Test func `a payload with the wrong kind or version decodes as unknown, keeping its bytes`()
+        throws
+    {
         let bytes = FactPayload.encode(Samples.facts[0]).bytes
         #expect(decode(bytes) == .known(Samples.facts[0]))
         expectUnread(bytes, kind: UInt32(JournalRow.Kind.sell.rawValue))
@@ -72,7 +74,10 @@ import Testing
         expectUnread(bytes, version: 2)
     }
 
-    @Test func `a malformed payload or one with unknown fields decodes as unknown, keeping its bytes`() throws {
+    @Test
+    func `a malformed payload or one with unknown fields decodes as unknown, keeping its bytes`()
+        throws
+    {
         expectUnread([])
         expectUnread([0xFF])
         let bytes = FactPayload.encode(Samples.facts[0]).bytes

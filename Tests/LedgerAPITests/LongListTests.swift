@@ -33,7 +33,8 @@ struct LongListTests {
         LongLists.shortened(bytes.span.bytes, 0..<bytes.count)
     }
 
-    @Test func `truncation leaves an overlong list one entry over the limit and keeps other fields`() {
+    @Test
+    func `truncation leaves an overlong list one entry over the limit and keeps other fields`() {
         let (long, short) = (reserve(lines: 3_000), reserve(lines: 1_001))
         #expect(shortened(long.wireBytes) == short.wireBytes)
         #expect(shortened(batched(long).wireBytes) == batched(short).wireBytes)
@@ -59,7 +60,10 @@ struct LongListTests {
 
     /// Covers malformed commands, and valid ones after a protobuf group, which only the generated decoder can skip.
     @Test(arguments: [([UInt8](), [0xFF as UInt8]), ([0x7B, 0x7C], [])])
-    func `a message with too many commands is rejected for its count, whatever they contain`(start: [UInt8], command: [UInt8]) {
+    func `a message with too many commands is rejected for its count, whatever they contain`(
+        start: [UInt8],
+        command: [UInt8]
+    ) {
         let count = APILimits.commandsPerMessageMax + 1
         let bytes = start + Array(repeating: block(1, command), count: count).joined()
         let violation = FieldViolation(field: "commands", description: "must be at most 16384")
@@ -68,7 +72,9 @@ struct LongListTests {
         #expect(throws: problem) { try SessionCodec.sessionRequests(from: bytes.span.bytes) }
     }
 
-    @Test func `a valid message is decoded from its full bytes, not from the truncated copy`() throws {
+    @Test func `a valid message is decoded from its full bytes, not from the truncated copy`()
+        throws
+    {
         var hold = reserve(lines: 1_000)
         let later = ProtoReserveRequest.with { $0.ttlMs = 2_000 }.wireBytes
         // For a field that isn't repeated, the last value wins.

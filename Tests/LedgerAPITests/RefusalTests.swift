@@ -184,14 +184,19 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
             Problem(.maxTTLReached(Samples.reservation, latest: .init(microseconds: 1)))
         ),
     ])
-    func `a problem that lacks required metadata can't be converted to a refusal`(name: String, problem: Problem) {
+    func `a problem that lacks required metadata can't be converted to a refusal`(
+        name: String,
+        problem: Problem
+    ) {
         var lacking = problem
         lacking.metadata[name] = nil
         #expect(Refusal(problem) != nil)
         #expect(Refusal(lacking) == nil)
     }
 
-    @Test func `a refusal with an unknown reason becomes a problem with that reason and message`() throws {
+    @Test func `a refusal with an unknown reason becomes a problem with that reason and message`()
+        throws
+    {
         var refusal = ProtoRefusal()
         refusal.position = 4
         refusal.problem.code = 9

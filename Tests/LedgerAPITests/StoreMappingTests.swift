@@ -67,7 +67,9 @@ import Testing
     }
 
     @Test(arguments: Samples.storeCommands)
-    func `each store command round-trips through protobuf, also as a dry run`(command: Command) throws {
+    func `each store command round-trips through protobuf, also as a dry run`(
+        command: Command
+    ) throws {
         let request = Samples.request(command)
         #expect(try read(command) == IncomingRequest(request: request))
         let asked = try CommandMethod(command).request(from: request.validationBytes.span.bytes)
@@ -130,7 +132,9 @@ import Testing
         )
     }
 
-    @Test func `a replay request identifies the quarantined fact without carrying its content`() throws {
+    @Test func `a replay request identifies the quarantined fact without carrying its content`()
+        throws
+    {
         for drops in [false, true] {
             let message = ProtoReplayFactRequest(
                 Samples.mark,
@@ -213,7 +217,10 @@ import Testing
         ("", "conflict_id"), ("7-1", "conflict_id"), ("1-700000000-0-0", "conflict_id"),
         ("07-700000003-4d2-2", "conflict_id"),
     ])
-    func `resolving a conflict rejects an id that isn't a valid conflict id`(name: String, field: String) throws {
+    func `resolving a conflict rejects an id that isn't a valid conflict id`(
+        name: String,
+        field: String
+    ) throws {
         let bytes = Samples.request(Samples.storeCommands[7]).methodBytes
         var message = try ProtoResolveConflictRequest(serializedBytes: bytes)
         message.conflictID = name

@@ -53,7 +53,7 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
     static let catalogue: [Spoilt] = [
         .init("sku", required, at: 0) { $0.upsertItem.sku = "" },
         .init("state", required, at: 0) { $0.upsertItem.state = .unspecified },
-        .init("state", "is no value that this node knows", at: 0) {
+        .init("state", "is not a value that this node knows", at: 0) {
             $0.upsertItem.state = .UNRECOGNIZED(9)
         },
         .init("title", text, at: 0) {
@@ -87,11 +87,11 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
             $0.upsertLocation.name = String(repeating: "x", count: 513)
         },
         .init("kind", required, at: 2) { $0.upsertLocation.kind = .unspecified },
-        .init("kind", "is no value that this node knows", at: 2) {
+        .init("kind", "is not a value that this node knows", at: 2) {
             $0.upsertLocation.kind = .UNRECOGNIZED(-1)
         },
         .init("state", required, at: 2) { $0.upsertLocation.state = .unspecified },
-        .init("state", "is no value that this node knows", at: 2) {
+        .init("state", "is not a value that this node knows", at: 2) {
             $0.upsertLocation.state = .UNRECOGNIZED(300)
         },
     ]
@@ -122,7 +122,7 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
     static let reservations: [Spoilt] = [
         .init("reservation_id", required, at: reserve) { $0.reserve.reservationID = "" },
         .init("owner.kind", required, at: reserve) { $0.reserve.owner.kind = .unspecified },
-        .init("owner.kind", "is no value that this node knows", at: reserve) {
+        .init("owner.kind", "is not a value that this node knows", at: reserve) {
             $0.reserve.owner.kind = .UNRECOGNIZED(4)
         },
         .init("owner.reference", required, at: reserve) { $0.reserve.owner.reference = "" },

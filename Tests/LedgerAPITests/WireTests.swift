@@ -14,7 +14,8 @@ import Testing
         + ProblemTests.problems.map { .failed($0.problem) }
 
     @Test(arguments: requests)
-    func `the hand-written request encoder matches the generated messages`(request: Request) throws {
+    func `the hand-written request encoder matches the generated messages`(request: Request) throws
+    {
         let command = ProtoCommand(request)
         let method = CommandMethod(request.command)
         var bytes: [UInt8] = []
@@ -107,7 +108,10 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 64, 1_000], [0, 64, Int.max])
-    func `a receipt for facts is encoded exactly as the generated message would be`(facts: Int, credit: Int) {
+    func `a receipt for facts is encoded exactly as the generated message would be`(
+        facts: Int,
+        credit: Int
+    ) {
         for fate in Samples.fates {
             let receipt = FactsReceipt(
                 location: LocationID(unchecked: String(repeating: "~", count: 64)),
@@ -139,7 +143,8 @@ import Testing
         #expect(answer.messageBytes == ProtoAnswer(answer).wireBytes)
     }
 
-    @Test func `the encoders reserve enough capacity for the largest value of every field`() throws {
+    @Test func `the encoders reserve enough capacity for the largest value of every field`() throws
+    {
         let longest = String(repeating: "~", count: 64)
         let sku = SKU(unchecked: longest)
         let location = LocationID(unchecked: longest)
@@ -233,7 +238,8 @@ import Testing
         #expect(problem?.violations.map(\.field) == ["commands"])
     }
 
-    @Test func `the fast decoder agrees with the generated messages on corrupted requests`() throws {
+    @Test func `the fast decoder agrees with the generated messages on corrupted requests`() throws
+    {
         var random = SplitMix(seed: 2_026)
         var bytes: [UInt8] = []
         for (tag, request) in Self.requests.enumerated() {

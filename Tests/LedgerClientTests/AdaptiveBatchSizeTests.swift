@@ -11,8 +11,8 @@ struct AdaptiveBatchSizeTests {
         }
     }
 
-    @Test func `the batch size doubles up to the target time, and shrinks at once when the link slows`()
-    {
+    @Test
+    func `the batch size doubles up to the target time, and shrinks at once when the link slows`() {
         var portion = AdaptiveBatchSize(25...1_000, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 256).prefix(6) == [25, 50, 100, 200, 256, 256])
         #expect(rows(of: &portion, perSecond: 50_000).prefix(4) == [256, 512, 1_000, 1_000])
@@ -20,7 +20,8 @@ struct AdaptiveBatchSizeTests {
         #expect(rows(of: &portion, perSecond: 10).prefix(3) == [125, 25, 25])
     }
 
-    @Test func `the batch size drops below its minimum to avoid timeouts, but not for latency alone`() {
+    @Test
+    func `the batch size drops below its minimum to avoid timeouts, but not for latency alone`() {
         var portion = AdaptiveBatchSize(64...500, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 1).prefix(3) == [64, 4, 4])
         for _ in 0..<3 { portion.note(portion.rows, took: .seconds(8)) }

@@ -41,7 +41,8 @@ import Testing
         GRPCStatus(.changeUnknown), GRPCStatus(.unavailable, "the connection was reset"),
     ]
 
-    @Test func `a cluster change isn't retried with too little time left, so its outcome stays known`()
+    @Test
+    func `a cluster change isn't retried with too little time left, so its outcome stays known`()
         async throws
     {
         let busy = Problem(
@@ -70,7 +71,9 @@ import Testing
         Problem(cluster: .termNotOpen, "", configuration: nil, retryDelay: delay),
         Problem(cluster: .leadershipMoving, "", configuration: nil, retryDelay: delay),
     ])
-    func `a cluster change that a node certainly didn't start is retried on another node`(problem: Problem) async throws {
+    func `a cluster change that a node certainly didn't start is retried on another node`(
+        problem: Problem
+    ) async throws {
         let first = try await FakeNode.start(
             reads: [ServicePath.removeMember: { _ in .failure(GRPCStatus(problem)) }]
         )
@@ -115,7 +118,7 @@ import Testing
             }
             #expect(error?.isOutcomeUnknown == true)
             #expect(error?.reason == .outcomeUnknown)
-            #expect(error?.message.contains("n1, shows it") == true)
+            #expect(error?.message.contains("n1, shows the change") == true)
             #expect(error?.problem.metadata["configuration_position"] == "9")
             let changes = (first.reads + second.reads).filter {
                 (try? ProtoAddMemberRequest(serializedBytes: $0))?.peerAddress == "h:1"

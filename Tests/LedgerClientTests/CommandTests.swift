@@ -29,7 +29,9 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a refusal is thrown as an error with its code, reason, shortages and position`(way: Way) async throws {
+    func `a refusal is thrown as an error with its code, reason, shortages and position`(
+        way: Way
+    ) async throws {
         let node = try await FakeNode.start { _, number in
             var answer = FakeNode.answer(number)
             answer.outcome = .refused(.insufficientStock([Sample.shortage]))
@@ -51,7 +53,7 @@ import Testing
             #expect(node.requests.count == 1)
             #expect(
                 error.description
-                    == "INSUFFICIENT_STOCK: not enough stock: 1 of MUG at store-7 asked for, "
+                    == "INSUFFICIENT_STOCK: not enough stock: 1 of MUG at store-7 requested, "
                     + "0 available"
             )
         }

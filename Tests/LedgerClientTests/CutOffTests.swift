@@ -52,7 +52,9 @@ struct CutOffTests {
     @Test(arguments: [
         [Word.cutOff], [Word(hasLeader: false)], [Word(hasLeader: true, age: 300), .cutOff],
     ])
-    func `the client leaves a node without a leader for a node that has one`(words: [Word]) async throws {
+    func `the client leaves a node without a leader for a node that has one`(
+        words: [Word]
+    ) async throws {
         let nodes = [
             try await node(saying: words, holdsAnswers: true), try await node(saying: [.led]),
         ]
@@ -84,7 +86,10 @@ struct CutOffTests {
         // The node is stale, but still has a leader.
         ([Word(hasLeader: true, age: 3_000)], .led),
     ])
-    func `a node isn't treated as cut off while no other node is clearly healthier`(own: [Word], other: Word) async throws {
+    func `a node isn't treated as cut off while no other node is clearly healthier`(
+        own: [Word],
+        other: Word
+    ) async throws {
         let nodes = [try await node(saying: own), try await node(saying: [other])]
         try await withClient(of: nodes, options: options, on: loop) { client in
             let directory = client.failover.nodes
@@ -96,7 +101,8 @@ struct CutOffTests {
         }
     }
 
-    @Test func `a client doesn't return to its first node while that node is cut off`() async throws {
+    @Test func `a client doesn't return to its first node while that node is cut off`() async throws
+    {
         let nodes = [
             try await node(saying: [.cutOff], holdsAnswers: true), try await node(saying: [.led]),
         ]

@@ -43,7 +43,9 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `the client follows a leader hint, even to a node that it didn't know`(way: Way) async throws {
+    func `the client follows a leader hint, even to a node that it didn't know`(
+        way: Way
+    ) async throws {
         let leader = try await FakeNode.start()
         let other = try await FakeNode.start()
         let hint = "\(leader.address)"
@@ -116,7 +118,9 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a command that times out on one node is retried on another with the same id`(way: Way) async throws {
+    func `a command that times out on one node is retried on another with the same id`(
+        way: Way
+    ) async throws {
         let silent = try await FakeNode.start { _, _ in .silence }
         let second = try await FakeNode.start()
         var options = ClientOptions()
@@ -158,7 +162,8 @@ import Testing
     }
 
     @Test(arguments: Way.allCases)
-    func `a command is retried with the same id when the node is overloaded`(way: Way) async throws {
+    func `a command is retried with the same id when the node is overloaded`(way: Way) async throws
+    {
         let node = try await FakeNode.start { _, number in
             number < 2
                 ? .result(.failed(.overloaded(retryDelay: Self.delay)))
@@ -240,7 +245,9 @@ import Testing
         try result.get()
     }
 
-    @Test func `calls to a node that never completes the handshake fail by their deadline`() async throws {
+    @Test func `calls to a node that never completes the handshake fail by their deadline`()
+        async throws
+    {
         try await withMutePort { mute in
             var options = ClientOptions()
             options.connectTimeout = .seconds(600)

@@ -74,7 +74,7 @@ struct FailureDetectorTests {
                 let error = await #expect(throws: EstoqueError.self) {
                     try await way.sender(of: client).send(Sample.sell)
                 }
-                #expect(error?.message == "\(nodes[0].address) has fallen silent")
+                #expect(error?.message == "\(nodes[0].address) has stopped responding")
                 #expect(error?.isOutcomeUnknown == true)
                 _ = try await way.sender(of: client).send(Sample.sell)
                 #expect(nodes[1].requests.count == 1)
@@ -82,7 +82,9 @@ struct FailureDetectorTests {
         }
     }
 
-    @Test func `all callers waiting for a connection to a frozen node move to another node`() async throws {
+    @Test func `all callers waiting for a connection to a frozen node move to another node`()
+        async throws
+    {
         try await withTwoNodes { client, nodes, machine in
             try await machine.frozen {
                 try await withThrowingTaskGroup { group in
@@ -94,7 +96,9 @@ struct FailureDetectorTests {
         }
     }
 
-    @Test func `with five nodes, a frozen node is detected even if the next one is frozen too`() async throws {
+    @Test func `with five nodes, a frozen node is detected even if the next one is frozen too`()
+        async throws
+    {
         let machine = Machine()
         var nodes: [FakeNode] = []
         for place in 0..<5 {
@@ -106,7 +110,7 @@ struct FailureDetectorTests {
                 let error = await #expect(throws: EstoqueError.self) {
                     try await client.send(Sample.sell)
                 }
-                #expect(error?.message == "\(nodes[0].address) has fallen silent")
+                #expect(error?.message == "\(nodes[0].address) has stopped responding")
             }
         }
         try await machine.group.shutdownGracefully()
@@ -127,7 +131,8 @@ struct FailureDetectorTests {
         }
     }
 
-    @Test func `the client stays with a silent node if no other node responds either`() async throws {
+    @Test func `the client stays with a silent node if no other node responds either`() async throws
+    {
         try await withTwoNodes(secondThere: true) { client, nodes, machine in
             await connect(client, to: nodes[0])
             var answer: Task<Answer, any Error>?

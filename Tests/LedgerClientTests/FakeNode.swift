@@ -7,7 +7,7 @@ import NIOPosix
 import Synchronization
 import Testing
 
-/// What a fake node does with a command.
+/// A fake node's reaction to a command.
 enum Reaction: Sendable {
     case result(CommandResult)
     /// The node never answers.

@@ -10,7 +10,11 @@ import Testing
         ("127.0.0.1:7000", "127.0.0.1", 7_000), ("node-1.example:1", "node-1.example", 1),
         ("[::1]:65535", "::1", 65_535),
     ])
-    func `a node address is parsed and printed as host and port`(text: String, host: String, port: Int) {
+    func `a node address is parsed and printed as host and port`(
+        text: String,
+        host: String,
+        port: Int
+    ) {
         #expect(NodeAddress(text) == NodeAddress(host: host, port: port))
         #expect(NodeAddress(text)?.description == text)
     }

@@ -93,7 +93,10 @@ import Testing
         }
     }
 
-    @Test func `reads return items, locations, reservations and availability with their fields intact`() async throws {
+    @Test
+    func `reads return items, locations, reservations and availability with their fields intact`()
+        async throws
+    {
         let item = Item(
             sku: Sample.sku,
             title: "Mug",

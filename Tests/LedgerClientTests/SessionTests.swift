@@ -58,7 +58,9 @@ import Testing
         }.get()
     }
 
-    @Test func `commands submitted in one turn of the event loop are sent in one message`() async throws {
+    @Test func `commands submitted in one turn of the event loop are sent in one message`()
+        async throws
+    {
         let node = try await FakeNode.start()
         let results = Results()
         try await withLink(to: node) { link in
@@ -72,7 +74,9 @@ import Testing
         }
     }
 
-    @Test func `commands submitted while a message is in flight are sent together in the next one`() async throws {
+    @Test func `commands submitted while a message is in flight are sent together in the next one`()
+        async throws
+    {
         let node = try await FakeNode.start(holdsAnswers: true)
         let results = Results()
         var limits = SessionLimits()
@@ -90,7 +94,9 @@ import Testing
         }
     }
 
-    @Test func `a session batches the commands of concurrent tasks into fewer messages`() async throws {
+    @Test func `a session batches the commands of concurrent tasks into fewer messages`()
+        async throws
+    {
         let node = try await FakeNode.start()
         try await withClient(of: [node]) { client in
             _ = try await client.session.submit(Sample.sell)
@@ -119,7 +125,9 @@ import Testing
         }
     }
 
-    @Test func `commands beyond the session's in-flight limit fail without being sent`() async throws {
+    @Test func `commands beyond the session's in-flight limit fail without being sent`()
+        async throws
+    {
         let node = try await FakeNode.start(holdsAnswers: true)
         let results = Results()
         var limits = SessionLimits()
@@ -184,7 +192,8 @@ import Testing
         }
     }
 
-    @Test func `a session stream that ends fails its commands, and the next command opens a new one`()
+    @Test
+    func `a session stream that ends fails its commands, and the next command opens a new one`()
         async throws
     {
         let node = try await FakeNode.start { request, number in

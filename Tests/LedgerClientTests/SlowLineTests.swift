@@ -97,7 +97,9 @@ struct SlowLineTests {
             == Self.answer
     }
 
-    @Test func `the client waits past the attempt timeout while an answer is still arriving`() async throws {
+    @Test func `the client waits past the attempt timeout while an answer is still arriving`()
+        async throws
+    {
         let asked = try await withLine { client, _ in
             #expect(await isAnswered(client, within: .seconds(30)))
         }
@@ -112,7 +114,9 @@ struct SlowLineTests {
     }
 
     @Test(arguments: [false, true])
-    func `an arriving answer outlasts the call's timeout only with waitsForArrivingAnswer`(isWanted: Bool) async throws {
+    func `an arriving answer outlasts the call's timeout only with waitsForArrivingAnswer`(
+        isWanted: Bool
+    ) async throws {
         let asked = try await withLine {
             $0.waitsForArrivingAnswer = isWanted
         } _: { client, _ in
@@ -121,7 +125,8 @@ struct SlowLineTests {
         #expect(asked == [1, 0])
     }
 
-    @Test func `a small flow-control window lets a later answer overtake a large one`() async throws {
+    @Test func `a small flow-control window lets a later answer overtake a large one`() async throws
+    {
         _ = try await withLine {
             $0.aheadBytesMax = 8 << 10
         } _: { client, slow in

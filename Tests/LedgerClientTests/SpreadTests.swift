@@ -65,7 +65,9 @@ import Testing
         func turnOff() { state.store(false, ordering: .relaxed) }
     }
 
-    @Test func `after a failover the client closes its old connection, and later returns to its first node`()
+    @Test
+    func
+        `after a failover the client closes its old connection, and later returns to its first node`()
         async throws
     {
         try await withTwoNodes { nodes, isAway, options in
@@ -87,7 +89,9 @@ import Testing
         }
     }
 
-    @Test func `the client keeps its connection to a node that a caller requested explicitly`() async throws {
+    @Test func `the client keeps its connection to a node that a caller requested explicitly`()
+        async throws
+    {
         let named = try await FakeNode.start()
         try await withTwoNodes { nodes, _, options in
             try await withClient(

@@ -142,7 +142,9 @@ private struct WatchedNode: Sendable {
     }
 
     /// Repeating the same request on another node would deliver changes twice, or miss some.
-    @Test func `a watch that has received changes isn't retried automatically when it fails`() async throws {
+    @Test func `a watch that has received changes isn't retried automatically when it fails`()
+        async throws
+    {
         let goodbye = GRPCStatus(Problem.notReady(retryDelay: Milliseconds(1)))
         let nodes = [
             try await WatchedNode.start([3, 4], end: goodbye),
@@ -193,7 +195,9 @@ private struct WatchedNode: Sendable {
     }
 
     @Test(arguments: ["fresh", "named", "alone", "only just begun with"])
-    func `a watch stays on a node that is fresh, pinned, the only one or just connected`(_ what: String) async throws {
+    func `a watch stays on a node that is fresh, pinned, the only one or just connected`(
+        _ what: String
+    ) async throws {
         var nodes = [
             try await WatchedNode.start([3, 4], idle: Self.aged(what == "fresh" ? 19 : 900_000))
         ]

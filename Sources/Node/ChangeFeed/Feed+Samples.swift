@@ -13,13 +13,13 @@ extension Feed {
         )
         var samples: [NodeMetrics.Sample] = [
             .gauge("estoque_feed_watchers", metrics.watchers)
-                .help("Streams and polls that follow the changes now."),
+                .help("Open streams and polls of the change feed."),
             .gauge("estoque_feed_records", ring.count)
-                .help("Changes kept for those who come back with a cursor."),
+                .help("Changes kept in memory for clients that resume with a cursor."),
             .gauge("estoque_feed_position", position.rawValue)
-                .help("Position up to which the feed has told everything."),
+                .help("Log position up to which the feed has published every change."),
             .gauge("estoque_feed_floor_position", progress.floor.rawValue)
-                .help("Oldest cursor that the feed can go on from."),
+                .help("Oldest cursor that the feed can resume from."),
         ]
         for (form, count) in [("stream", counts.streams), ("poll", counts.polls)] {
             samples.append(
@@ -27,13 +27,13 @@ extension Feed {
                     "estoque_feed_watchers_total",
                     .untyped,
                     Double(count),
-                    help: "The earlier name of estoque_feed_watchers_started_total.",
+                    help: "Deprecated: use estoque_feed_watchers_started_total.",
                     labels: [("form", form)]
                 )
             )
             samples.append(
                 .counter("estoque_feed_watchers_started_total", count, labels: [("form", form)])
-                    .help("Streams and polls that began to follow the changes.")
+                    .help("Streams and polls started.")
             )
         }
         return samples + counterSamples(counts)
@@ -42,15 +42,15 @@ extension Feed {
     private func counterSamples(_ counts: FeedMetrics.Counts) -> [NodeMetrics.Sample] {
         var samples: [NodeMetrics.Sample] = [
             .counter("estoque_feed_watchers_rejected_total", counts.rejected)
-                .help("Watchers turned away as there were so many."),
+                .help("Watchers rejected at the --watchers-max limit."),
             .counter("estoque_feed_cursors_refused_total", counts.refusedCursors)
-                .help("Cursors older than what is kept."),
+                .help("Cursors rejected because their changes were no longer in memory."),
             .counter("estoque_feed_events_sent_total", counts.events)
                 .help("Events sent to watchers."),
             .counter("estoque_feed_bookmarks_sent_total", counts.bookmarks)
                 .help("Bookmarks sent to watchers."),
             .counter("estoque_feed_streams_aged_total", counts.aged)
-                .help("Streams ended in good order at their age."),
+                .help("Streams ended gracefully at their maximum lifetime."),
         ]
         let causes = [
             ("superseded", counts.conflated - counts.conflatedSlow),
@@ -59,7 +59,7 @@ extension Feed {
         for (cause, count) in causes {
             samples.append(
                 .counter("estoque_feed_events_conflated_total", count, labels: [("cause", cause)])
-                    .help("Events left out, as a later one of the same key made them needless.")
+                    .help("Events skipped because a later event for the same key superseded them.")
             )
         }
         for (reset, count) in zip(FeedReset.allCases, counts.resets) {
@@ -69,7 +69,7 @@ extension Feed {
                     count,
                     labels: [("reason", reset.rawValue.lowercased())]
                 )
-                .help("Streams told to begin anew, and dropped, by reason.")
+                .help("Streams closed with a reset event, by reason.")
             )
         }
         return samples

@@ -30,7 +30,7 @@ extension AgentStatus {
             switch refusal {
             case .storeTaken: " with --take-over"
             case .locationNotFound:
-                "; correct --location, or make it with `estoque location upsert`"
+                "; correct --location, or create the location with `estoque location upsert`"
             default: ""
             }
         return "\(problem.reason): \(problem.message)\(remedy)"

@@ -156,7 +156,8 @@ extension AgentUnavailability {
         case .notReady:
             return HTTPProblem(
                 .notReady,
-                detail: "the store's copy isn't here yet: the cluster has to be reached once"
+                detail:
+                    "the agent has no copy of the store's data yet; it must reach the cluster once before it can sell"
             )
         case .frozen(let frozen):
             var problem = HTTPProblem(.storeFrozen, detail: frozen.text)
@@ -168,13 +169,20 @@ extension AgentUnavailability {
         case .diskFull(let place):
             return HTTPProblem(
                 .diskFull,
-                detail: "the disk under \(place) is full: nothing was done, and nothing can be "
-                    + "written down until there is room"
+                detail:
+                    "the disk that holds \(place) is full, so nothing was recorded; free some space and retry"
             )
         case .tooManyWaiting:
-            return HTTPProblem(.overloaded, detail: "too many tills wait for the cluster")
+            return HTTPProblem(
+                .overloaded,
+                detail: "too many till requests are waiting for the cluster; retry shortly"
+            )
         case .tooManyEdits:
-            return HTTPProblem(.overloaded, detail: "too many new prices wait for the cluster")
+            return HTTPProblem(
+                .overloaded,
+                detail:
+                    "too many price changes are waiting to be sent; retry once the cluster is reachable"
+            )
         }
     }
 }
@@ -184,11 +192,13 @@ extension AgentHead.Frozen {
     fileprivate var text: String {
         switch self {
         case .oldCopy:
-            "the ledger has facts of this store that aren't in this database: it is an old copy"
-        case .forked: "the ledger has other facts in the place of this database's: there are two"
+            "this database is an old copy: the ledger has facts from this store that it lacks"
+        case .forked:
+            "this database's facts differ from the ledger's: a second copy of it has been in use"
         case .taken: "another agent has taken over the store"
-        case .storeFrozen: "the ledger has frozen the store: two databases speak for it"
-        case .ledgerLost: "the ledger lost more than this database keeps"
+        case .storeFrozen:
+            "the ledger has frozen the store, because two databases have sent facts for it"
+        case .ledgerLost: "the ledger has lost facts that this database no longer has"
         }
     }
 }

@@ -24,7 +24,10 @@ enum TillBody {
         if let word = try body.members.text(ifAny: "step") {
             request.countStep = ["PART": .part, "BOOK": .book, "DISCARD": .discard][word]
             guard request.countStep != nil, !request.countsAgainstBook else {
-                throw .invalid("step", "must be PART, BOOK or DISCARD, with a book in each line")
+                throw .invalid(
+                    "step",
+                    "must be PART, BOOK or DISCARD, and requires a book value in each line"
+                )
             }
         }
         try Request(id: id, actor: Actor(unchecked: location.text), command: request.command)

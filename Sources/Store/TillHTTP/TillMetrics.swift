@@ -26,57 +26,62 @@ enum TillMetrics {
     ) -> [NodeMetrics.Sample] {
         [
             .gauge("estoque_agent_connected", status.isCutOff ? 0 : 1)
-                .help("Whether the cluster answers."),
+                .help("Whether the agent is connected to the cluster."),
             .gauge("estoque_agent_frozen", status.head.frozen != nil)
-                .help("Whether nothing is sold any more."),
+                .help("Whether the agent is frozen, and so has stopped selling."),
             .gauge("estoque_agent_epoch", status.head.epoch).help("The store's epoch."),
             .gauge("estoque_agent_cut_off_seconds", seconds(since: status.cutOffSince, now))
-                .help("How long the cluster hasn't answered."),
+                .help("Time since the agent lost contact with the cluster; 0 while connected."),
             .gauge("estoque_agent_outbox_facts", status.head.outboxDepth)
-                .help("Facts that the ledger isn't known to have."),
+                .help("Facts that the cluster has not acknowledged yet."),
             .gauge("estoque_agent_outbox_bytes", status.outboxBytes)
-                .help("Bytes of their payloads."),
+                .help("Total payload size of the unacknowledged facts."),
             .gauge(
                 "estoque_agent_oldest_unacknowledged_seconds",
                 seconds(since: status.oldestUnacknowledged, now)
             )
-            .help("Age of the first of them."),
+            .help("Age of the oldest unacknowledged fact."),
             .gauge("estoque_agent_units_allotted", units)
-                .help("Units that may be sold without asking."),
+                .help("Allotted units that the store may sell without contacting the cluster."),
             .gauge("estoque_agent_tills_waiting", status.waiting)
-                .help("Tills that wait for a grant."),
+                .help("Till requests that are waiting for an allotment."),
             .gauge("estoque_agent_price_edits_waiting", status.edits)
-                .help("Prices that aren't sent yet."),
+                .help("Price changes that have not been sent to the cluster yet."),
         ]
     }
 
     private static func counters(_ counts: AgentCounts) -> [NodeMetrics.Sample] {
         [
             .counter("estoque_agent_sales_total", counts.sales).help("Sales."),
-            .counter("estoque_agent_facts_total", counts.facts).help("Facts of all kinds."),
+            .counter("estoque_agent_facts_total", counts.facts).help(
+                "Facts recorded, of all kinds."
+            ),
             .counter("estoque_agent_refused_total", counts.refused)
-                .help("Requests of tills that were refused."),
+                .help("Till requests that were refused."),
             .counter("estoque_agent_overdrawn_units_total", counts.overdrawnUnits)
-                .help("Units sold beyond the rights there were."),
+                .help("Units sold beyond the store's allotment."),
             .counter("estoque_agent_conflicts_total", counts.conflicts)
-                .help("Facts that a person should look at, as the ledger said."),
+                .help("Facts that opened a conflict in the ledger."),
             .counter("estoque_agent_quarantined_total", counts.quarantined)
-                .help("Facts that the ledger put aside."),
+                .help("Facts that the ledger quarantined."),
             .counter("estoque_agent_redials_total", counts.redials)
-                .help("Connections torn down since nothing was acknowledged."),
+                .help(
+                    "Connections to the cluster that were dropped because no acknowledgement arrived."
+                ),
             .counter("estoque_agent_copies_total", counts.resyncs)
-                .help("Copies of the location that were begun."),
+                .help("Full downloads of the store's data that were started."),
             .counter("estoque_agent_grants_total", counts.grants)
-                .help("Grants that were asked for."),
+                .help("Allotment requests sent."),
             .counter("estoque_agent_price_edits_refused_total", counts.editsRefused)
-                .help("New prices that the ledger refused."),
+                .help("Price changes that the ledger refused."),
         ]
     }
 
     private static func delays(_ delays: FactDelays) -> NodeMetrics.Histogram {
         NodeMetrics.Histogram(
             "estoque_agent_fact_delay_seconds",
-            help: "From the oldest fact of an acknowledgement until the ledger had it.",
+            help:
+                "Time from recording a fact to its acknowledgement, for the oldest fact of each acknowledgement.",
             bounds: FactDelays.bounds.map { Double($0) / 1_000 },
             counts: delays.counts,
             sum: Double(delays.sum.rawValue) / 1_000

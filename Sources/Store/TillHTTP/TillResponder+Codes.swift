@@ -27,13 +27,14 @@ extension TillResponder {
         guard try await !agent.status().isCutOff else {
             throw HTTPProblem(
                 .notReady,
-                detail: "the store is cut off: attach the code when it is back"
+                detail: "the store is offline; add the barcode once it has reconnected"
             )
         }
         guard case .answered(let answer) = await forward(request, .seconds(5)) else {
             throw HTTPProblem(
                 .outcomeUnknown,
-                detail: "the cluster didn't answer, or doesn't let this agent in; ask again"
+                detail:
+                    "the cluster didn't answer, or denied this agent access; retry with the same Idempotency-Key"
             )
         }
         if case .refused(let refusal) = answer.outcome { throw HTTPProblem(refusal) }

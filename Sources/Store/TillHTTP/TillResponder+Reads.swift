@@ -26,13 +26,16 @@ extension TillResponder {
                 }
             }
             guard let stock = found else {
-                throw HTTPProblem(.itemNotFound, detail: "the store's copy has no item \(sku)")
+                throw HTTPProblem(
+                    .itemNotFound,
+                    detail: "item \(sku) is not in the store's catalogue"
+                )
             }
             body.writeTillStock(stock, units: stock.item.units(of: ItemCode(sku.text)))
             body.writeStaticString("\n")
         case .sale(let name):
             guard let receipt = try await agent.receipt(named: name), let id = receipt.sale else {
-                throw HTTPProblem(.saleNotFound, detail: "this store keeps no sale \(name)")
+                throw HTTPProblem(.saleNotFound, detail: "this store has no record of sale \(name)")
             }
             body.writeTillReceipt(receipt, of: try await agent.sale(id))
         case .day(let text):
@@ -87,7 +90,10 @@ extension TillResponder {
         let following = followers.add(1, ordering: .relaxed).newValue
         guard following <= limits.followersMax else {
             followers.subtract(1, ordering: .relaxed)
-            throw HTTPProblem(.overloaded, detail: "too many follow the status")
+            throw HTTPProblem(
+                .overloaded,
+                detail: "too many status streams are open; close one and retry"
+            )
         }
         let slot = FollowerSlot(self)
         let events = StatusEvents(agent: agent, limits: limits, caller: caller, slot: slot)
@@ -120,12 +126,14 @@ struct ListQuery {
         var seen: Set<String> = []
         for pair in QueryParameters(query) {
             guard let name = pair.name, let value = pair.value else {
-                throw .invalidQuery("the query isn't well encoded")
+                throw .invalidQuery("the query is not percent-encoded UTF-8")
             }
             guard Self.names(route).contains(name) else {
                 throw .invalid(name, "is not known here")
             }
-            guard seen.insert(name).inserted else { throw .invalid(name, "must come once") }
+            guard seen.insert(name).inserted else {
+                throw .invalid(name, "is given more than once")
+            }
             switch name {
             case "q":
                 guard value.utf8.count <= Self.textBytesMax else {
@@ -134,7 +142,7 @@ struct ListQuery {
                 text = value
             case "after":
                 guard route == .openCount ? SKU(value) != nil : Ledger.RequestID(value) != nil
-                else { throw .invalid(name, "must be a name") }
+                else { throw .invalid(name, "must be the nextAfter value of the previous page") }
                 after = value
             default:
                 guard let size = Int(value), (1...limits.pageSizeMax).contains(size) else {

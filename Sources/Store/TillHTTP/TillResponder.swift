@@ -68,7 +68,7 @@ final class TillResponder: HTTPResponder {
         switch route {
         case .write, .codes:
             guard query.isEmpty else {
-                throw HTTPProblem.invalidQuery("no parameters are known here")
+                throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
             return try await write(to: route, request).response(isShared: false)
         case .file(let name): return pages.respond(to: request, file: name)
@@ -96,7 +96,7 @@ final class TillResponder: HTTPResponder {
         let held = writes.add(1, ordering: .relaxed).newValue
         defer { writes.subtract(1, ordering: .relaxed) }
         guard held <= limits.writesMax else {
-            throw HTTPProblem(.overloaded, detail: "too many requests are under way")
+            throw HTTPProblem(.overloaded, detail: "too many requests are in flight; retry shortly")
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
         guard case .write(let write) = route else { return try await attachCode(value, id: id) }
@@ -118,7 +118,7 @@ final class TillResponder: HTTPResponder {
         } catch {
             throw HTTPProblem(
                 .outcomeUnknown,
-                detail: "the agent stopped; ask again with the same key"
+                detail: "the agent stopped before it answered; retry with the same Idempotency-Key"
             )
         }
     }

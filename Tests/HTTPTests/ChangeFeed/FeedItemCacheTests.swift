@@ -15,7 +15,8 @@ import Testing
         return node
     }
 
-    @Test func `the item cache tracks an allotment, unless a movement's effect on it is ambiguous`() {
+    @Test func `the item cache tracks an allotment, unless a movement's effect on it is ambiguous`()
+    {
         let agent = StoreAgent(
             location: "x",
             epoch: 1,
@@ -95,7 +96,10 @@ import Testing
 
     /// An item takes about 400 bytes with one store, and about 16,500 with 200 stores.
     @Test(arguments: [(1, 50...100), (200, 5...12)])
-    func `the item cache is bounded by both its count and its bytes`(shops: Int, kept: ClosedRange<Int>) {
+    func `the item cache is bounded by both its count and its bytes`(
+        shops: Int,
+        kept: ClosedRange<Int>
+    ) {
         let view = shop(["a"], shops: shops).with { $0.items["a"] }
         let skus = (0..<1_000).map { SKU(unchecked: "item-\($0)") }
         var items = FeedItemCache(countMax: 100, bytesMax: 165_000)
@@ -109,7 +113,9 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `the feed converts a row that has more items than the cache's limit`(servesView: Bool) async throws {
+    func `the feed converts a row that has more items than the cache's limit`(
+        servesView: Bool
+    ) async throws {
         let skus = (0..<150).map { "item-\($0)" }
         let node = shop(skus, shops: 3)
         node.with { $0.servesView = servesView }

@@ -15,7 +15,9 @@ import Testing
         return node
     }
 
-    @Test func `a cursor that is too old gets 410 with instructions for starting over`() async throws {
+    @Test func `a cursor that is too old gets 410 with instructions for starting over`()
+        async throws
+    {
         let node = shop()
         for units in 0..<40 { node.apply(.stock("a", "x", onHand: Int64(units))) }
         let limits = changed { $0.feed.recordsMax = 8 }
@@ -27,7 +29,7 @@ import Testing
                 #expect(response.body.contains("urn:estoque:problem:feed-compacted"))
                 #expect(response.body.contains("\"oldest\":74"))
                 #expect(response.body.contains("\"snapshot\":\"/v1/changes\""))
-                #expect(response.body.contains("begin anew without a cursor, which tells"))
+                #expect(response.body.contains("reconnect without a cursor to get the current"))
             }
             let metrics = try await server.get("/metrics").body
             #expect(metrics.contains("\nestoque_feed_cursors_refused_total 2\n"))
@@ -35,7 +37,7 @@ import Testing
             for query in ["after=73", "location=x&after=73", "sku=a&mode=log&after=73"] {
                 let body = try await server.get("/v1/changes:poll?\(query)").body
                 #expect(body.contains("\"snapshot\":\"/v1/items\""))
-                #expect(body.contains("read /v1/items, then go on after the Estoque-Position"))
+                #expect(body.contains("read /v1/items, then resume after the Estoque-Position"))
             }
             let kept = try await server.get("/v1/changes:poll?sku=a&after=74&mode=log")
             #expect(kept.status == 200)
@@ -54,7 +56,9 @@ import Testing
         }
     }
 
-    @Test func `a stream whose cursor is ahead of the node waits for the node to catch up`() async throws {
+    @Test func `a stream whose cursor is ahead of the node waits for the node to catch up`()
+        async throws
+    {
         let node = shop()
         let limits = changed { $0.feed.bookmarkInterval = .milliseconds(20) }
         try await withServer(node, limits: limits) { server in
@@ -73,7 +77,9 @@ import Testing
         }
     }
 
-    @Test func `a stream whose cursor stays ahead of the node is reset after a timeout`() async throws {
+    @Test func `a stream whose cursor stays ahead of the node is reset after a timeout`()
+        async throws
+    {
         let limits = changed {
             $0.feed.bookmarkInterval = .milliseconds(20)
             $0.feed.aheadMax = .milliseconds(50)
@@ -158,7 +164,9 @@ import Testing
         }
     }
 
-    @Test func `watchers are reset when the feed falls too far behind and skips ahead`() async throws {
+    @Test func `watchers are reset when the feed falls too far behind and skips ahead`()
+        async throws
+    {
         let node = shop()
         let limits = changed { $0.feed.lagMax = 10 }
         try await withServer(node, limits: limits) { server in

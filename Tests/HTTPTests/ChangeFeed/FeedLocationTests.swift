@@ -60,10 +60,12 @@ import Testing
         ("location=y", true), ("sku=j&location=y", true), ("sku=j", true),
         ("sku=a&location=x", true), ("sku=none", true),
     ])
-    func `a change to a location with too many items resets only watchers of that location or of everything`(
-        query: String,
-        goesOn: Bool
-    ) async throws {
+    func
+        `a change to a location with too many items resets only watchers of that location or of everything`(
+            query: String,
+            goesOn: Bool
+        ) async throws
+    {
         let node = shop()
         let limits = changed {
             $0.feed.itemsPerLocationMax = 3
@@ -110,7 +112,9 @@ import Testing
         }
     }
 
-    @Test func `a large location's change resets every watcher if too many SKUs are watched`() async throws {
+    @Test func `a large location's change resets every watcher if too many SKUs are watched`()
+        async throws
+    {
         let node = shop()
         let limits = changed { $0.feed.itemsPerLocationMax = 1 }
         try await withServer(node, limits: limits) { server in
@@ -122,7 +126,11 @@ import Testing
         }
     }
 
-    @Test func `after a large location's change, older cursors work only for filters that missed nothing`() async throws {
+    @Test
+    func
+        `after a large location's change, older cursors work only for filters that missed nothing`()
+        async throws
+    {
         let node = shop()
         let limits = changed { $0.feed.itemsPerLocationMax = 3 }
         try await withServer(node, limits: limits) { server in
@@ -151,7 +159,8 @@ import Testing
         }
     }
 
-    @Test func `a waiting poll for everything gets 410 when a large location changes`() async throws {
+    @Test func `a waiting poll for everything gets 410 when a large location changes`() async throws
+    {
         let node = shop()
         let limits = changed { $0.feed.itemsPerLocationMax = 3 }
         try await withServer(node, limits: limits) { server in

@@ -13,7 +13,10 @@ import Testing
         return node
     }
 
-    @Test func `a poll without a cursor returns the current state, and the next poll waits for a change`() async throws {
+    @Test
+    func `a poll without a cursor returns the current state, and the next poll waits for a change`()
+        async throws
+    {
         let node = shop()
         try await withServer(node) { server in
             let first = try await server.get("/v1/changes:poll?sku=a")
@@ -86,12 +89,15 @@ import Testing
         ("/v1/changes?after=1&after=2", "after is given more than once"),
         ("/v1/changes?wait=1s", "wait is not a parameter"),
         ("/v1/changes?consistency=stale", "consistency is not a parameter"),
-        ("/v1/changes:poll?wait=61s", "wait must be 60s at most"),
+        ("/v1/changes:poll?wait=61s", "wait must be at most 60s"),
         ("/v1/changes:poll?wait=soon", "wait must be"),
         ("/v1/changes?sku=1&sku=2&location=3&location=4", "pairs"),
-        ("/v1/changes?sku=1&sku=2&sku=3&sku=4", "sku at most 3 are allowed"),
+        ("/v1/changes?sku=1&sku=2&sku=3&sku=4", "sku is given too often; the limit is 3"),
     ])
-    func `an invalid feed parameter gets 400 with an explanation`(target: String, detail: String) async throws {
+    func `an invalid feed parameter gets 400 with an explanation`(
+        target: String,
+        detail: String
+    ) async throws {
         let limits = changed { $0.feed.keysMax = 3 }
         try await withServer(shop(), limits: limits) { server in
             try await server.feedReaches(42)

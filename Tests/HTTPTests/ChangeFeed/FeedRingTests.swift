@@ -44,7 +44,8 @@ import Testing
         return ring.search(filter, after: Position(cursor), mode, countMax: countMax)
     }
 
-    @Test func `the ring keeps a fixed number of records and rejects cursors outside their range`() {
+    @Test func `the ring keeps a fixed number of records and rejects cursors outside their range`()
+    {
         let ring = FeedRing(recordsMax: 3)
         for position in 1...5 as ClosedRange<UInt64> {
             ring.append([record("a", position)], through: Position(position))
@@ -139,7 +140,9 @@ import Testing
     }
 
     /// Compares the indexed, chunked search with a scan of all records.
-    @Test(arguments: 0..<40) func `the ring's indexed search finds the same events as a full scan`(seed: UInt64) {
+    @Test(arguments: 0..<40) func `the ring's indexed search finds the same events as a full scan`(
+        seed: UInt64
+    ) {
         var random = SplitMix(seed: seed)
         let ring = FeedRing(recordsMax: Int.random(in: 5...60, using: &random))
         let skus: [SKU] = ["a", "b", "c", "d"]

@@ -84,7 +84,10 @@ import Testing
         }.get()
     }
 
-    @Test func `the feed delivers a batch larger than its ring, yielding to socket reads in between`() async throws {
+    @Test
+    func `the feed delivers a batch larger than its ring, yielding to socket reads in between`()
+        async throws
+    {
         let sent = try await sent(to: ["location=s150"], count: Self.skus.count) { node in
             for sku in Self.skus { node.apply(.price(sku, 500)) }
         }

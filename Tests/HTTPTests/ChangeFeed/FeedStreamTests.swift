@@ -245,7 +245,9 @@ private func shop() -> FakeNode {
         }
     }
 
-    @Test func `the staleness bound in bookmarks grows while the journal can't be read`() async throws {
+    @Test func `the staleness bound in bookmarks grows while the journal can't be read`()
+        async throws
+    {
         let node = shop()
         let limits = changed {
             $0.feed.bookmarkInterval = .milliseconds(20)

@@ -96,7 +96,9 @@ private struct HubFixture {
         try await eventLoop.submit { try body(eventLoop) }.get()
     }
 
-    @Test func `a slow watcher gets the latest change of each key, with an unbroken prev chain`() async throws {
+    @Test func `a slow watcher gets the latest change of each key, with an unbroken prev chain`()
+        async throws
+    {
         try await onLoop { eventLoop in
             var limits = FeedLimits()
             limits.pendingMax = 10
@@ -126,7 +128,8 @@ private struct HubFixture {
         }
     }
 
-    @Test func `a restart of the feed resets only the watchers that joined before it`() async throws {
+    @Test func `a restart of the feed resets only the watchers that joined before it`() async throws
+    {
         try await onLoop { eventLoop in
             var fixture = HubFixture(FeedLimits(), on: eventLoop)
             let (early, late) = (FakeClient(), FakeClient())
@@ -201,7 +204,10 @@ private struct HubFixture {
 
     /// Uses random positions with up to twelve changes, which the watcher misses by connecting late or being slow.
     @Test(arguments: 0..<12, ["", "&location=x", "&sku=s1&sku=last"])
-    func `a watcher catches up on more events than its queue can hold`(seed: UInt64, filter: String) async throws {
+    func `a watcher catches up on more events than its queue can hold`(
+        seed: UInt64,
+        filter: String
+    ) async throws {
         var random = SplitMix(seed: seed)
         let counts = (0..<40).map { _ in Int.random(in: 0...3, using: &random) == 0 ? 12 : 1 }
         let away = Int.random(in: 0..<counts.count, using: &random)
@@ -227,7 +233,8 @@ private struct HubFixture {
         #expect(events.compactMap(\.id) == (1...41).map(String.init))
     }
 
-    @Test func `a slow watcher is reset when the changes it needs have left the ring`() async throws {
+    @Test func `a slow watcher is reset when the changes it needs have left the ring`() async throws
+    {
         let events = try await sent(through: 10_011) { fixture, client in
             let watcher = try fixture.follow("after=0&mode=log", client)
             client.canTakeMore = false
@@ -290,7 +297,9 @@ private struct HubFixture {
         }
     }
 
-    @Test func `a lagging hub skips superseded events, except for watchers in log mode`() async throws {
+    @Test func `a lagging hub skips superseded events, except for watchers in log mode`()
+        async throws
+    {
         try await onLoop { eventLoop in
             var fixture = HubFixture(FeedLimits(), on: eventLoop)
             let (latest, log) = (FakeClient(), FakeClient())

@@ -102,7 +102,8 @@ import Testing
     }
 
     /// Uses random lists with invalid entries, split into several headers at random points.
-    @Test func `forwarded addresses to the left of the client or of an invalid entry are ignored`() throws
+    @Test func `forwarded addresses to the left of the client or of an invalid entry are ignored`()
+        throws
     {
         var random = SplitMix(seed: 7)
         let proxies = try TrustedProxies("10.0.0.0/8")

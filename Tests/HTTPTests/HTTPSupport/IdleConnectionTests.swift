@@ -11,7 +11,9 @@ struct `idle connections at a server that is full` {
         "HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nIdempotency-Key: k\r\n"
         + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n"
 
-    @Test func `a full node evicts an idle connection, but not one in the middle of a request`() async throws {
+    @Test func `a full node evicts an idle connection, but not one in the middle of a request`()
+        async throws
+    {
         let limits = changed {
             $0.connectionsMax = 2
             $0.evictionIdleTime = .milliseconds(20)
@@ -35,7 +37,10 @@ struct `idle connections at a server that is full` {
         }
     }
 
-    @Test func `a full till server evicts an idle connection, but not one in the middle of a request`() async throws {
+    @Test
+    func `a full till server evicts an idle connection, but not one in the middle of a request`()
+        async throws
+    {
         var limits = TillLimits()
         limits.listener.connectionsMax = 3
         limits.listener.evictionIdleTime = .milliseconds(20)
@@ -57,7 +62,9 @@ struct `idle connections at a server that is full` {
         }
     }
 
-    @Test func `a till that doesn't read its replies is disconnected, which frees its slot`() async throws {
+    @Test func `a till that doesn't read its replies is disconnected, which frees its slot`()
+        async throws
+    {
         var limits = TillLimits()
         limits.listener.connectionsMax = 1
         limits.listener.idleTimeout = .seconds(1)

@@ -19,7 +19,10 @@ struct JSONReaderTests {
         ("\"\u{FEFF}\"", .text("\u{FEFF}")),
         ("[true , null,]", .list([.bool(true), .null])), (#"1, "a": 2,"#, .integer(1)),
     ])
-    func `the JSON reader parses numbers, escapes and lists correctly`(text: String, value: BodyValue) throws {
+    func `the JSON reader parses numbers, escapes and lists correctly`(
+        text: String,
+        value: BodyValue
+    ) throws {
         #expect(try read(#"{"a": \#(text)}"#.utf8) == .object(["a": value]))
     }
 
@@ -30,7 +33,10 @@ struct JSONReaderTests {
         ],
         ["", "\u{FEFF}", "\r\n"]
     )
-    func `the JSON reader accepts UTF-8, UTF-16 and UTF-32`(encoding: String.Encoding, start: String) throws {
+    func `the JSON reader accepts UTF-8, UTF-16 and UTF-32`(
+        encoding: String.Encoding,
+        start: String
+    ) throws {
         let bytes = try #require((start + #"{"chá":"🍵"}"#).data(using: encoding))
         #expect(try read(bytes) == .object(["chá": .text("🍵")]))
     }

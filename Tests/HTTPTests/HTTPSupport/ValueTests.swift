@@ -27,7 +27,8 @@ import Testing
         (Int64(0), UInt64(0)), (1, 1), (1_000_000, 1), (1_000_001, 2), (-5, 0),
         (.max, 9_223_372_036_855),
     ])
-    func `durations are rounded up to whole milliseconds`(nanoseconds: Int64, milliseconds: UInt64) {
+    func `durations are rounded up to whole milliseconds`(nanoseconds: Int64, milliseconds: UInt64)
+    {
         #expect(TimeAmount.nanoseconds(nanoseconds).millisecondsRoundedUp == milliseconds)
     }
 

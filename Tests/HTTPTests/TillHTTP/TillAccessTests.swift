@@ -105,7 +105,9 @@ import TillHTTP
         }
     }
 
-    @Test func `the till page can sign in with a cookie, even without TLS, and sign out`() async throws {
+    @Test func `the till page can sign in with a cookie, even without TLS, and sign out`()
+        async throws
+    {
         try await withTill(authorizer: Self.authorizer(Self.book())) { server in
             func signIn(_ token: String, _ more: String...) async throws -> TestResponse {
                 try await server.get(

@@ -79,7 +79,7 @@ import TillHTTP
         Malformed(
             body: "{\"lines\":[{\"sku\":\"a\",\"counted\":1},"
                 + "{\"sku\":\"b\",\"counted\":1,\"book\":2}]}",
-            contains: "must have a book in all of them or in none",
+            contains: "must either all have a book value or all omit it",
             path: "/v1/counts"
         ),
         Malformed(body: "{\"sku\":\"a\"}", contains: "price is required", path: "/v1/prices"),
@@ -110,7 +110,7 @@ import TillHTTP
             contains: "CROSS_ORIGIN",
             headers: TillTests.headers() + ["Origin: http://example.org"]
         ),
-        Malformed(body: good, contains: "no parameters", path: "/v1/sales?x=1"),
+        Malformed(body: good, contains: "no query parameters", path: "/v1/sales?x=1"),
         Malformed(body: good, status: 404, contains: "NOT_FOUND", path: "/v1/holds"),
         Malformed(
             body: "{}",
@@ -130,7 +130,7 @@ import TillHTTP
             contains: "TRANSFER_NOT_FOUND",
             path: "/v1/transfers/t-1/arrive"
         ),
-        Malformed(body: good, status: 405, contains: "allowed are GET, HEAD", path: "/v1/status"),
+        Malformed(body: good, status: 405, contains: "methods are GET, HEAD", path: "/v1/status"),
         Malformed(
             body: "{\"lines\":\"" + String(repeating: "x", count: 70_000) + "\"}",
             status: 413,

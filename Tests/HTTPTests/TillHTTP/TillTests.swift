@@ -23,7 +23,8 @@ import TillHTTP
         try await server.get(path, method: "POST", headers: Self.headers(key), body: body)
     }
 
-    @Test func `a till sale returns a receipt, and a retry with the same key doesn't sell again`() async throws
+    @Test func `a till sale returns a receipt, and a retry with the same key doesn't sell again`()
+        async throws
     {
         let agent = FakeTillService()
         try await withTill(agent) { server in
@@ -66,7 +67,9 @@ import TillHTTP
         }
     }
 
-    @Test func `an offline sale beyond the allotment is refused with the units left and the outage's start`()
+    @Test
+    func
+        `an offline sale beyond the allotment is refused with the units left and the outage's start`()
         async throws
     {
         try await withTill { server in
@@ -80,7 +83,10 @@ import TillHTTP
         }
     }
 
-    @Test func `with the overdraw policy, a sale beyond the allotment succeeds and reports the excess`() async throws {
+    @Test
+    func `with the overdraw policy, a sale beyond the allotment succeeds and reports the excess`()
+        async throws
+    {
         try await withTill(FakeTillService(policy: .overdraw)) { server in
             let body = "{\"lines\":[{\"sku\":\"TEA-250\",\"quantity\":4}]}"
             let sold = try await post(server, "/v1/sales", body)
@@ -89,7 +95,8 @@ import TillHTTP
         }
     }
 
-    @Test func `the till API records receipts, returns, damage, write-offs, adjustments and counts`()
+    @Test
+    func `the till API records receipts, returns, damage, write-offs, adjustments and counts`()
         async throws
     {
         let agent = FakeTillService()
@@ -141,7 +148,9 @@ import TillHTTP
         }
     }
 
-    @Test func `the till API searches and lists items, and returns 404 for an unknown SKU`() async throws {
+    @Test func `the till API searches and lists items, and returns 404 for an unknown SKU`()
+        async throws
+    {
         try await withTill { server in
             let found = try await server.get("/v1/items?q=green")
             #expect(
@@ -158,7 +167,9 @@ import TillHTTP
         }
     }
 
-    @Test func `the agent's status and metrics show the unsent facts and the remaining allotment`() async throws {
+    @Test func `the agent's status and metrics show the unsent facts and the remaining allotment`()
+        async throws
+    {
         try await withTill { server in
             _ = try await post(server, "/v1/sales", Self.sale)
             let status = try await server.get("/v1/status").body
@@ -217,7 +228,9 @@ import TillHTTP
         }
     }
 
-    @Test func `the till page is served at the root with a strict Content-Security-Policy`() async throws {
+    @Test func `the till page is served at the root with a strict Content-Security-Policy`()
+        async throws
+    {
         try await withTill { server in
             let page = try await server.get("/")
             #expect(page.status == 200)

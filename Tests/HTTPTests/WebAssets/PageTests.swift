@@ -25,7 +25,9 @@ import Testing
     }
 
     @Test(arguments: ["/", "/cart", "/item/a", "/item/a%2Fb", "/ops", "/?q=tea"])
-    func `each page's security headers allow resources only from its own server`(path: String) async throws {
+    func `each page's security headers allow resources only from its own server`(
+        path: String
+    ) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(path)
             #expect(response.status == 200)
@@ -71,7 +73,9 @@ import Testing
         }
     }
 
-    @Test func `an asset is served with its content type, and gets 304 for a matching ETag`() async throws {
+    @Test func `an asset is served with its content type, and gets 304 for a matching ETag`()
+        async throws
+    {
         try await withServer(FakeNode()) { server in
             for (name, type) in [
                 ("store.js", "text/javascript; charset=utf-8"),

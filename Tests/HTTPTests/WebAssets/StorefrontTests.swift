@@ -28,7 +28,10 @@ import WebAssets
         (#""recipient":{"name":"a"}"#, "recipient.contact"),
         (#""recipient":{"name":"a","contact":"b","address":"\n"}"#, "recipient.address"),
     ])
-    func `an order with an invalid reference or recipient gets 400`(members: String, complaint: String) async throws {
+    func `an order with an invalid reference or recipient gets 400`(
+        members: String,
+        complaint: String
+    ) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(
                 "/v1/holds/\(HoldTests.reservation):confirm",

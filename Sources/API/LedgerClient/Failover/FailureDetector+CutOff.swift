@@ -47,7 +47,7 @@ extension FailureDetector {
     }
 }
 
-/// What a node reports about its contact with the cluster.
+/// A node's report on its contact with the cluster.
 struct NodeHealth {
     var hasLeader: Bool
     /// The node's staleness bound, or the maximum duration if the node doesn't know it.

@@ -71,7 +71,7 @@ extension ByteBuffer {
     private mutating func writeStock(_ stock: StockChange, _ scope: FeedRecord.Scope) {
         let location = scope == .atLocation ? stock.atLocation?.location : nil
         guard let availability = scope == .overall ? stock.overall : stock.atLocation?.availability
-        else { preconditionFailure("only a face that the record has is encoded") }
+        else { preconditionFailure("the record must have the scope that is being encoded") }
         writeEntry(stock.sku, availability, stock.version, at: location)
     }
 }

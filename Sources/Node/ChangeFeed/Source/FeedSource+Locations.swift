@@ -52,7 +52,7 @@ extension FeedSource {
                 case .success(let found):
                     source.fetched = found.value
                     if found.value == nil {
-                        source.retryBatch("location \(id) is not there")
+                        source.retryBatch("location \(id) was not found")
                     } else {
                         source.continueBatch()
                     }

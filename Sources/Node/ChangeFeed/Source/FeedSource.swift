@@ -89,7 +89,7 @@ final class FeedSource {
         guard applied > ring.progress.position.rawValue + limits.refillPositions else {
             return requestChanges()
         }
-        restart(to: Position(applied - limits.refillPositions), "nobody followed for long")
+        restart(to: Position(applied - limits.refillPositions), "the feed was idle for a long time")
     }
 
     func stop() { isStopped = true }
@@ -131,7 +131,7 @@ final class FeedSource {
         case .success(let batch):
             let published = ring.progress.position
             if batch.applied.rawValue > published.rawValue + limits.lagMax {
-                restart(to: batch.applied, "too far behind")
+                restart(to: batch.applied, "the feed fell too far behind")
                 return
             }
             cursor = .sequence(batch.next)
@@ -167,9 +167,15 @@ final class FeedSource {
     private func retry(after failure: QueryFailure) {
         // The node has installed a snapshot that lacks these rows.
         if case .notKept = failure {
-            return restart(to: node.status.applied, "rows have left the database")
+            return restart(
+                to: node.status.applied,
+                "the journal rows are no longer in the database"
+            )
         }
-        logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
+        logger.debug(
+            "the change feed failed to read and will retry",
+            metadata: ["feed.error": "\(failure)"]
+        )
         // The staleness bound isn't renewed while reads fail, so it keeps growing.
         schedule(limits.retry)
     }
@@ -182,7 +188,7 @@ final class FeedSource {
     /// Skips ahead to a position, dropping the changes before it, which resets the watchers.
     func restart(to position: Position, _ reason: String) {
         logger.info(
-            "feed begins anew",
+            "the change feed skipped ahead; its watchers are reset",
             metadata: ["feed.position": "\(position.rawValue)", "feed.reason": "\(reason)"]
         )
         ring.clear(at: position)
@@ -224,7 +230,10 @@ final class FeedSource {
 
     /// Schedules the batch to continue where it stopped, after a fetch has failed.
     func retryBatch(_ failure: String) {
-        logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
+        logger.debug(
+            "the change feed failed to read and will retry",
+            metadata: ["feed.error": "\(failure)"]
+        )
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         eventLoop.scheduleTask(in: limits.retry) { bound.value.continueBatch() }
     }

@@ -8,7 +8,11 @@ extension FeedHub {
     /// Admits and starts a watcher, or throws if the node has too many.
     package func open(_ watcher: Watcher) throws(HTTPProblem) {
         guard metrics.admit(max: limits.watchersMax) else {
-            throw HTTPProblem(.overloaded, detail: "too many follow the changes of this node")
+            throw HTTPProblem(
+                .overloaded,
+                detail:
+                    "this node has reached its limit of change feed watchers; retry, or use another node"
+            )
         }
         wakeSource()
         insert(watcher)

@@ -44,7 +44,7 @@ package struct FeedRequest: Sendable {
         }
         let pairs = max(fields.skus.count, 1) * max(fields.locations.count, 1)
         guard pairs <= limits.keysMax else {
-            let what = "at most \(limits.keysMax) pairs of SKU and location are allowed"
+            let what = "and sku may form at most \(limits.keysMax) pairs"
             throw .invalid("location", what)
         }
         form = isPoll ? .poll(wait: fields.wait ?? limits.pollWait) : .stream
@@ -92,7 +92,7 @@ package struct FeedRequest: Sendable {
                 guard requested <= limits.pollWaitMax else {
                     throw .invalid(
                         name,
-                        "must be \(limits.pollWaitMax.nanoseconds / 1_000_000_000)s at most"
+                        "must be at most \(limits.pollWaitMax.nanoseconds / 1_000_000_000)s"
                     )
                 }
                 wait = requested
@@ -111,7 +111,7 @@ package struct FeedRequest: Sendable {
             // Duplicates are ignored.
             guard seen.insert(parameter + "=" + text).inserted else { return }
             guard names.count < limits.keysMax else {
-                throw .invalid(parameter, "at most \(limits.keysMax) are allowed")
+                throw .invalid(parameter, "is given too often; the limit is \(limits.keysMax)")
             }
             names.append(id)
         }

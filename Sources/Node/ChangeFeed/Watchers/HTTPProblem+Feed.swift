@@ -10,8 +10,8 @@ extension HTTPProblem {
         let beginsWithState = !request.filter.skus.isEmpty && request.mode == .latest
         let how =
             beginsWithState
-            ? "begin anew without a cursor, which tells the present state first"
-            : "begin anew: read /v1/items, then go on after the Estoque-Position of its first page"
+            ? "reconnect without a cursor to get the current state first"
+            : "to start over, read /v1/items, then resume after the Estoque-Position of its first page"
         var problem = HTTPProblem(
             .feedCompacted,
             detail: "the oldest cursor that can be served is \(progress.floor.rawValue); \(how)"

@@ -16,7 +16,11 @@ package enum LocalHost {
         guard isListeningLocally else { return }
         let host = authority.map(host)
         guard let host, isLocal(String(host)) else {
-            throw HTTPProblem(.hostUnknown, detail: "this server is localhost, and nothing else")
+            throw HTTPProblem(
+                .hostUnknown,
+                detail:
+                    "this server listens only on this machine; open it as localhost or 127.0.0.1"
+            )
         }
     }
 

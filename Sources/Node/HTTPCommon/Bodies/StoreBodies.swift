@@ -14,7 +14,7 @@ extension ByteBuffer {
         case .conflicts(let rows):
             writeList("{\"conflicts\":", rows) { $0.writeConflict($1) }
         case .quarantined, .allotments, .levels, .offers, .reservations, .transfers:
-            preconditionFailure("stores or conflicts were asked for")
+            preconditionFailure("the page must be a list of stores or conflicts")
         }
         writeText(",\"nextPageToken\":", list.nextPageToken)
         writeStaticString("}\n")

@@ -28,7 +28,7 @@ extension ByteBuffer {
             writeOffer(offer)
         case .version(let version): writeNumber("version", Int64(clamping: version))
         case .store, .facts, .allotments, .done, .batch, .refused:
-            preconditionFailure("shops write nothing that is answered so")
+            preconditionFailure("no HTTP write has this kind of outcome")
         }
         writeStaticString("}\n")
     }

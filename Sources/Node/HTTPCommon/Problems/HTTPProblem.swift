@@ -55,7 +55,7 @@ package struct HTTPProblem: Error, Equatable, Sendable {
 
     /// The resource does not support the request's method.
     package static func methodNotAllowed(allow: String) -> HTTPProblem {
-        var problem = HTTPProblem(.methodNotAllowed, detail: "allowed are \(allow)")
+        var problem = HTTPProblem(.methodNotAllowed, detail: "the allowed methods are \(allow)")
         problem.allow = allow
         return problem
     }

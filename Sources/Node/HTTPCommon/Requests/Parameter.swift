@@ -30,7 +30,12 @@ package enum Parameter {
                 by: nanosecondsPerUnit
             ),
             nanoseconds <= stalenessMax.nanoseconds
-        else { throw .invalid(name, "must be 0 to 24 h in ms, or with a unit: 500ms, 2s") }
+        else {
+            throw .invalid(
+                name,
+                "must be a duration of at most 24 h, in ms or with a unit, such as 500ms or 2s"
+            )
+        }
         return .nanoseconds(nanoseconds)
     }
 

@@ -17,7 +17,10 @@ extension HTTPRequest {
     /// Returns the required `Idempotency-Key` header as the request id, which makes retries safe.
     package func idempotencyKey() throws(HTTPProblem) -> Ledger.RequestID {
         guard let text = self[header: "idempotency-key"] else {
-            throw .invalid("Idempotency-Key", "is required: a name for the request, such as a UUID")
+            throw .invalid(
+                "Idempotency-Key",
+                "is required: send a unique id for the request, such as a UUID"
+            )
         }
         guard let id = Ledger.RequestID(text) else {
             throw .invalid("Idempotency-Key", Ledger.RequestID.rule.words)

@@ -221,7 +221,7 @@ package struct ShopBody {
             else {
                 throw line.problem(
                     "damaged",
-                    "must be 0 to counted, which includes the damaged units"
+                    "must be between 0 and counted, which includes the damaged units"
                 )
             }
             damaged.append(ItemLine(sku: try line.identifier("sku"), quantity: units))
@@ -234,7 +234,7 @@ package struct ShopBody {
         let lines = try lines(countMembers)
         let withBook = lines.count { $0.value("book") != nil }
         guard withBook == 0 || withBook == lines.count else {
-            throw members.problem("lines", "must have a book in all of them or in none")
+            throw members.problem("lines", "must either all have a book value or all omit it")
         }
         return withBook == 0
     }

@@ -1,4 +1,4 @@
-/// Which requests a connection may make, depending on whether it got a slot when it was accepted.
+/// The class of a connection, which limits the requests that it may make once the server is full.
 enum AdmissionClass: Equatable {
     /// The connection has a slot, and may make any request.
     case served

@@ -3,7 +3,7 @@ import HTTPSupport
 import NIOCore
 import NIOHTTP1
 
-/// What ``ConnectionHandler`` remembers about a request until it has sent the reply.
+/// The state that ``ConnectionHandler`` keeps for a request until it has sent the reply.
 struct RequestContext {
     let number: UInt64
     let head: HTTPRequestHead

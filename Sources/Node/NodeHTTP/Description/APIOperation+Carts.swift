@@ -10,14 +10,14 @@ extension APIOperation {
             method: "post",
             group: .carts,
             id: "takeHold",
-            summary: "Takes a hold on all lines, or on none",
+            summary: "Places a hold on all lines, or on none",
             description: """
-                A line without a location is placed where the ledger finds it. A location that does not sell \
-                online has nothing for carts (INSUFFICIENT_STOCK with 0 `available`), as its availability says. With `replaces`, that hold of the \
-                same cart is given back in the same step. The same `requestId` has the same answer, so that a \
-                request without one is sent again. There are no accounts: a hold belongs to whoever knows the \
-                `cart`, a random secret, of which the ledger has a digest only. Pages of other origins may not \
-                ask. A node may limit what callers without a name hold (TOO_MANY_HOLDS).
+                For a line without a location, the ledger chooses one. A location that does not sell online has no \
+                stock for carts (INSUFFICIENT_STOCK with 0 `available`). `replaces` releases another hold of the same \
+                cart in the same step. The same `requestId` always gets the same answer, so it is safe to retry. \
+                Shoppers have no accounts: a hold belongs to whoever knows `cart`, a random secret of which the \
+                ledger stores only a digest. Cross-origin requests are rejected. A node may limit the holds of \
+                anonymous callers (TOO_MANY_HOLDS).
                 """,
             example: "/v1/holds",
             status: 201,
@@ -31,10 +31,10 @@ extension APIOperation {
             method: "post",
             group: .carts,
             id: "changeHold",
-            summary: "Extends, confirms or gives back a hold",
+            summary: "Extends, confirms or releases a hold",
             description: """
-                The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order` or `recipient`, and takes what \
-                has expired again if it is still there) or `:release`.
+                End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes \
+                `order` or `recipient`, and reserves an expired hold's stock again if it is still available.
                 """,
             example: "/v1/holds/2c80e766-d348-43e6-847c-fe45112c746e:extend",
             content: .json("HoldAnswer"),
@@ -46,10 +46,11 @@ extension APIOperation {
             path: "/v1/cluster",
             group: .operations,
             id: "getCluster",
-            summary: "The node, its leader, the members, and the node's counters",
+            summary:
+                "The status of this node, its leader and the members, with this node's counters",
             description: """
-                Each member tells its own state; it is asked at most twice a second, however many look, and one \
-                that does not answer in time is said to be silent.
+                Each member reports its own status, and is queried at most twice a second however many clients call \
+                this. A member that does not reply in time has a null `state`.
                 """,
             example: "/v1/cluster",
             content: .json("Cluster")
@@ -59,8 +60,8 @@ extension APIOperation {
             path: "/v1/cluster/history",
             group: .operations,
             id: "getClusterHistory",
-            summary: "The node's last hour, a point a second",
-            description: "It is kept in memory, so it begins anew with each start.",
+            summary: "The node's key metrics over the last hour, one point per second",
+            description: "The history is kept in memory, so a restart clears it.",
             example: "/v1/cluster/history",
             content: .json("ClusterHistory")
         ),
@@ -70,10 +71,10 @@ extension APIOperation {
             method: "post",
             group: .operations,
             id: "signIn",
-            summary: "Signs a browser in by a token, or out again",
+            summary: "Signs a browser in with a token, or signs it out",
             description: """
-                Where nodes are started with `--access roles`, who asks is known by `Authorization: Bearer`, by a \
-                certificate, or by the cookie that this sets. Scripts can't read it.
+                A node started with `--access roles` identifies callers by `Authorization: Bearer`, by a certificate, \
+                or by the cookie that this request sets. Scripts can't read the cookie.
                 """,
             example: "/v1/session",
             content: .json("Session"),
@@ -90,7 +91,10 @@ extension APIOperation {
             id: "getPage",
             summary: "The storefront",
             description:
-                "So are `/item/{sku}`, `/order/{reservation}` and `/cart`; `/ops` is the operations page.",
+                """
+                `/item/{sku}`, `/order/{reservation}` and `/cart` serve the storefront too. `/ops` is the operations \
+                page.
+                """,
             example: "/",
             content: .other("text/html")
         ),
@@ -99,7 +103,7 @@ extension APIOperation {
             path: "/assets/{file}",
             group: .pages,
             id: "getPageFile",
-            summary: "What the pages are made of",
+            summary: "The pages' scripts, styles and images",
             example: "/assets/base.css",
             content: .other("text/css"),
             problems: [.notFound]

@@ -10,11 +10,11 @@ extension APIOperation {
             path: "/v1/availability",
             group: .channel,
             id: "getAvailability",
-            summary: "What can be sold of up to 100 items",
+            summary: "The availability of up to 100 items",
             description: """
-                Over all locations that sell online together, or at one of them. An unknown or archived \
-                SKU is an entry with status UNKNOWN_ITEM, not a failed request. The price is the one \
-                that holds at the location asked for.
+                Counts the stock of all locations that sell online, or of the one in `location`, whose own price then \
+                applies. An unknown or archived SKU gets an entry with the status UNKNOWN_ITEM, and does not fail the \
+                request.
                 """,
             example: "/v1/availability?sku=earl-grey&sku=oolong",
             content: .json("AvailabilityList"),
@@ -26,8 +26,9 @@ extension APIOperation {
             method: "post",
             group: .channel,
             id: "batchGetAvailability",
-            summary: "The same for up to 1,000 items",
-            description: "For lists that are too long for a URL. The answer is not for caches.",
+            summary: "The availability of up to 1,000 items",
+            description:
+                "Use this for lists that are too long for a URL. The response is not cacheable.",
             example: "/v1/availability:batchGet",
             content: .json("AvailabilityList"),
             body: "BatchGet",
@@ -39,7 +40,7 @@ extension APIOperation {
             group: .channel,
             id: "getItem",
             summary: "One item of the catalogue",
-            description: "Archived items are found too, and say so in their state.",
+            description: "Archived items are returned too, with the state ARCHIVED.",
             example: "/v1/items/earl-grey",
             content: .json("Item"),
             problems: [.itemNotFound]
@@ -51,8 +52,8 @@ extension APIOperation {
             id: "listItemLocations",
             summary: "Where an item can be picked up",
             description: """
-                The locations that sell online and have the item, or had it once, in the order of their \
-                ids. What is kept back as safety stock is not offered.
+                Lists the locations that sell online and have ever stocked the item, sorted by id. The quantities \
+                exclude safety stock.
                 """,
             example: "/v1/items/earl-grey/locations",
             content: .json("ItemLocations"),
@@ -63,10 +64,10 @@ extension APIOperation {
             path: "/v1/items",
             group: .channel,
             id: "listItems",
-            summary: "The catalogue, searched by title or SKU",
+            summary: "Lists or searches the catalogue, by title or SKU",
             description: """
-                All words of `q` must stand in the title, the last one perhaps only as the beginning of \
-                a word; case and accents don't matter. Archived items are left out.
+                The title must contain every word of `q`; the last word may be a prefix. Case and accents are \
+                ignored. Archived items are omitted.
                 """,
             example: "/v1/items?q=earl%20gr&page_size=20",
             content: .json("ItemList"),
@@ -78,7 +79,7 @@ extension APIOperation {
             group: .channel,
             id: "listLocations",
             summary: "All stores and warehouses",
-            description: "In the order of their creation, the closed ones too.",
+            description: "Sorted by creation, including closed locations.",
             example: "/v1/locations?page_size=100",
             content: .json("LocationList"),
             problems: [.tooManyRequests, .storeFailed]

@@ -11,14 +11,13 @@ extension APIOperation {
             path: "/v1/changes",
             group: .channel,
             id: "followChanges",
-            summary: "What changes, as a stream of server-sent events",
+            summary: "Streams changes as server-sent events",
             description: """
-                Events are `availability`, `price`, `item` and `location`; the data of each is the present \
-                state of what it is about, with `position` and `prev`. `prev` is the position of the event \
-                before, so that nothing can be missing unnoticed. An `id` is a position, valid on every \
-                node: come back with it, anywhere. Without a cursor the state of each SKU and location \
-                that is named comes first. A stream gets a `bookmark` each second, with the age; \
-                `reset` asks to begin anew, without a cursor.
+                The event types are `availability`, `price`, `item` and `location`. Each event's data is the current \
+                state of its subject, plus `position` and `prev`. `prev` is the previous event's position, so a \
+                client can detect a gap. An event's `id` is a position that you can resume from on any node. Without \
+                a cursor, the stream starts with the state of each requested SKU and location. A `bookmark` event \
+                reports the staleness bound every second. After a `reset` event, reconnect without a cursor.
                 """,
             example: "/v1/changes?sku=earl-grey&sku=oolong",
             content: .other("text/event-stream"),
@@ -29,8 +28,8 @@ extension APIOperation {
             path: "/v1/changes:poll",
             group: .channel,
             id: "pollChanges",
-            summary: "The same events as one answer, which waits for the first",
-            description: "Ask again with `next` as `after`.",
+            summary: "Waits for changes and returns them in one response (long poll)",
+            description: "The events are those of the stream. To continue, pass `next` as `after`.",
             example: "/v1/changes:poll?sku=earl-grey",
             content: .json("ChangeList"),
             problems: feedProblems

@@ -9,8 +9,8 @@ extension APIOperation {
             id: "getStock",
             summary: "The exact stock of an item at a location",
             description: """
-                Every bucket; all zeros where the item never had stock. With `as_of`, the stock after a \
-                position of the log or at a time, from the journal; `consistency` doesn't go with that.
+                Returns every quantity; all are zero if the location has never stocked the item. With `as_of`, \
+                returns the stock at a past position or time, and `consistency` must be omitted.
                 """,
             example: "/v1/stock/lisbon/earl-grey",
             content: .json("Stock"),
@@ -24,8 +24,8 @@ extension APIOperation {
             path: "/v1/offers/{location}/{sku}",
             group: .staff,
             id: "getOffer",
-            summary: "What is different about an item at a location",
-            description: "Not found where nothing is.",
+            summary: "An item's own price and attributes at a location",
+            description: "Returns 404 if the item has no offer at the location.",
             example: "/v1/offers/lisbon/earl-grey",
             content: .json("Offer"),
             problems: [.offerNotFound]
@@ -37,8 +37,8 @@ extension APIOperation {
             id: "listMovements",
             summary: "The journal: what happened, when, by whom and why",
             description: """
-                Asked by item, location or both, or by one of reservation, document, request, sale and \
-                transfer; without any of them, everything. Refused requests are told too.
+                Filter by item, location or both, or by exactly one of reservation, document, request, sale and \
+                transfer. Without a filter, all entries are listed. Refused requests are included.
                 """,
             example: "/v1/movements?sku=earl-grey&order=oldest_first",
             content: .json("MovementList"),
@@ -72,7 +72,7 @@ extension APIOperation {
             path: "/v1/sales/{sale}",
             group: .staff,
             id: "getSale",
-            summary: "A sale, and what came back of it",
+            summary: "A sale with its returned quantities",
             example: "/v1/sales/receipt-881",
             content: .json("Sale"),
             problems: [.saleNotFound, .volumeMissing]
@@ -82,8 +82,9 @@ extension APIOperation {
             path: "/v1/stores",
             group: .staff,
             id: "listStores",
-            summary: "The stores that have an agent, and how much of each is known",
-            description: "A store's agent sells while it is cut off, and tells afterwards.",
+            summary: "The stores that have an agent, and how up to date each one is",
+            description:
+                "A store's agent keeps selling while it is offline, and reports its sales afterwards.",
             example: "/v1/stores?page_size=50",
             content: .json("StoreList"),
             problems: [.tooManyRequests, .storeFailed]
@@ -103,8 +104,11 @@ extension APIOperation {
             path: "/v1/conflicts",
             group: .staff,
             id: "listConflicts",
-            summary: "What late facts left for people to look at",
-            description: "Of all stores, or with `location` of one. Who decides does so by gRPC.",
+            summary: "The open conflicts that stores' late facts have caused",
+            description: """
+                Lists the conflicts of all stores, or of the one in `location`. Conflicts are resolved through gRPC \
+                or the command line.
+                """,
             example: "/v1/conflicts?location=lisbon",
             content: .json("ConflictList"),
             problems: [.locationNotFound, .tooManyRequests, .storeFailed]
@@ -117,8 +121,8 @@ extension APIOperation {
             path: "/livez",
             group: .operations,
             id: "getLiveness",
-            summary: "Whether the process serves",
-            description: "Answered even when the node has all the connections that it serves.",
+            summary: "Whether the process is alive",
+            description: "Responds even when the node has reached its connection limit.",
             example: "/livez",
             content: .textOrJSON("Liveness")
         ),
@@ -127,8 +131,8 @@ extension APIOperation {
             path: "/readyz",
             group: .operations,
             id: "getReadiness",
-            summary: "Whether the node can read",
-            description: "It has loaded its own state.",
+            summary: "Whether the node can serve reads",
+            description: "Succeeds once the node has loaded its state.",
             example: "/readyz",
             content: .textOrJSON("Health")
         ),
@@ -149,8 +153,8 @@ extension APIOperation {
             path: "/readyz/write",
             group: .operations,
             id: "getWriteReadiness",
-            summary: "Whether the node can have something written",
-            description: "A leader is known, and this node refuses no writes.",
+            summary: "Whether the node can accept writes",
+            description: "Succeeds if the node knows a leader and is not refusing writes.",
             example: "/readyz/write",
             content: .textOrJSON("Health"),
             problems: [.notLeader, .writesRefused]
@@ -169,7 +173,7 @@ extension APIOperation {
             path: "/openapi.json",
             group: .operations,
             id: "getDescription",
-            summary: "This description",
+            summary: "The API's OpenAPI document",
             example: "/openapi.json",
             content: .json("Description")
         ),
@@ -178,7 +182,7 @@ extension APIOperation {
             path: "/docs",
             group: .operations,
             id: "getDocumentation",
-            summary: "This description for people",
+            summary: "The API reference as a web page",
             example: "/docs",
             content: .other("text/html")
         ),
@@ -187,7 +191,7 @@ extension APIOperation {
             path: "/docs/style.css",
             group: .operations,
             id: "getDocumentationStyle",
-            summary: "How that looks",
+            summary: "The style sheet of the API reference",
             example: "/docs/style.css",
             content: .other("text/css")
         ),

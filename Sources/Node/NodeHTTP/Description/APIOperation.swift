@@ -14,13 +14,17 @@ struct APIOperation: Sendable {
 
         var description: String {
             switch self {
-            case .channel: "What customers see, from any node, with its age stated."
-            case .carts: "Holds of customers, written to the log through any node."
+            case .channel:
+                "The catalogue and availability for customers. Any node answers, and states how stale its data may be."
+            case .carts: "Customers' holds on stock. Any node accepts these writes."
             case .shops:
-                "What a store's till writes, at any node: for those who are known, or at the address for staff."
-            case .staff: "Exact numbers, documents and the past."
-            case .operations: "The node's health, its cluster and this description."
-            case .pages: "What people look at; everything that it shows is read from here."
+                """
+                A store's sales and stock changes. Any node accepts them from authenticated callers, or at its staff \
+                address.
+                """
+            case .staff: "Exact stock, documents and history."
+            case .operations: "The node's health, its cluster's status and this reference."
+            case .pages: "The web pages, which get all their data from this API."
             }
         }
     }

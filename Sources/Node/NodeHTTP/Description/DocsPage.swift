@@ -39,7 +39,7 @@ struct DocsPage {
             <main id="main" tabindex="-1">
             <h1 id="title">\(Self.words("HTTP API"))</h1>
             <p class="introduction">\(Self.words(OpenAPI.introduction))</p>
-            <p>\(Self.words("The same for programs")): <a href="/openapi.json">openapi.json</a>.</p>
+            <p>\(Self.words("OpenAPI document")): <a href="/openapi.json">openapi.json</a>.</p>
             <p id="found" role="status"></p>
 
             """
@@ -88,12 +88,14 @@ struct DocsPage {
                 "<noscript><p>For example: <a href=\"\(example)\">\(example)</a></p></noscript>\n"
         }
         if let body = operation.body {
-            html += "<p>\(Self.words("Takes")) <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
+            html +=
+                "<p>\(Self.words("Request body:")) <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
         }
         switch operation.content {
         case .json(let schema), .textOrJSON(let schema):
-            html += "<p>\(Self.words("Gives")) <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
-        case .other(let type): html += "<p>\(Self.words("Gives")) <code>\(type)</code>.</p>\n"
+            html +=
+                "<p>\(Self.words("Response:")) <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
+        case .other(let type): html += "<p>\(Self.words("Response:")) <code>\(type)</code>.</p>\n"
         }
         problems(operation)
         html += "</article>\n"
@@ -119,7 +121,7 @@ struct DocsPage {
     }
 
     private mutating func problems(_ operation: APIOperation) {
-        html += "<details><summary>\(Self.words("Problems"))</summary>\n<dl>\n"
+        html += "<details><summary>\(Self.words("Errors"))</summary>\n<dl>\n"
         for reason in OpenAPI.problems(of: operation) {
             html += "<dt>\(reason.status) <code>\(reason.httpName)</code></dt>"
             html += "<dd>\(Self.words(reason.title, portuguese: reason.portuguese)).</dd>\n"

@@ -33,25 +33,25 @@ extension OpenAPI {
         ),
         "HoldAnswer": answer,
         "SessionRequest": closed([
-            "token": typed("string", "Empty to sign out.")
+            "token": typed("string", "The access token, or an empty string to sign out.")
         ]),
         "Session": closed(["name": optionalText, "role": optionalText]),
         "Cluster": closed([
-            "cluster": typed("string", "The cluster's identity."),
+            "cluster": typed("string", "The cluster's id."),
             "node": ref("NodeState"),
-            "leader": nullable("object", "A NodeState; null when none answers."),
+            "leader": nullable("object", "The leader's NodeState; null if no leader replies."),
             "configurationPosition": ["type": "integer"],
-            "joint": typed("boolean", "Two majorities decide together."),
+            "joint": typed("boolean", "Whether a membership change is in joint consensus."),
             "joining": optionalText,
             "transferTarget": optionalText,
             "members": list(of: "Member"),
             "ports": ref("Ports"),
             "uptimeMs": ["type": "integer"],
-            "clocksDisputed": typed("boolean", "No majority of the voters' clocks agrees."),
+            "clocksDisputed": typed("boolean", "Whether no majority of the voters' clocks agrees."),
             "recent": list(of: "Vitals"),
             "counters": [
                 "type": "object", "additionalProperties": ["type": "number"],
-                "description": "The node's own, by their names in `/metrics`.",
+                "description": "This node's counters, by their names in `/metrics`.",
             ],
             "requests": ref("Durations"),
             "http": ref("Durations"),
@@ -61,7 +61,7 @@ extension OpenAPI {
             "role": oneOf(["leader", "follower", "candidate", "learner"]),
             "term": ["type": "integer"],
             "leader": optionalText,
-            "position": typed("integer", "What is applied, and shown to readers."),
+            "position": typed("integer", "The last applied position, which reads reflect."),
             "commit": ["type": "integer"],
             "stored": ["type": "integer"],
             "logFirst": ["type": "integer"],
@@ -69,8 +69,8 @@ extension OpenAPI {
             "stalenessMs": [
                 "type": ["integer", "null"],
                 "description": """
-                An upper bound on the age of what it shows, when this answer is written; of other nodes the \
-                time since they were asked is in it. Null when unknown.
+                The node's staleness bound at the time of this response; for other nodes it includes the time \
+                since they were queried. Null if unknown.
                 """,
             ],
             "ready": ["type": "boolean"],
@@ -79,16 +79,17 @@ extension OpenAPI {
         "Ports": closed([
             "certificatesEndSeconds": nullable(
                 "integer",
-                "When the node has no valid certificate any more, since 1970."
+                "When the node's last certificate expires, in seconds since 1970."
             ),
             "plaintext": [
                 "type": "array", "items": ["type": "string"],
                 "description":
-                    "Addresses open to other machines where everything passes in the clear.",
+                    "Addresses that other machines can reach and that don't use TLS.",
             ],
             "unguarded": [
                 "type": "array", "items": ["type": "string"],
-                "description": "Those where whoever comes may do everything.",
+                "description":
+                    "Addresses that other machines can reach and that have no access control.",
             ],
         ]),
         "Member": closed([
@@ -98,25 +99,40 @@ extension OpenAPI {
             "connection": ["type": "string"],
             "mode": optionalText,
             "version": optionalText,
-            "position": nullable("integer", "What the leader knows that it has."),
-            "lag": nullable("integer", "Entries of the leader's log that it lacks."),
-            "silentMs": nullable("integer", "So long the leader has heard nothing of it."),
+            "position": nullable(
+                "integer",
+                "The last position that the leader knows the member to have."
+            ),
+            "lag": nullable(
+                "integer",
+                "The number of the leader's log entries that the member lacks."
+            ),
+            "silentMs": nullable(
+                "integer",
+                "The time since the leader's last message from the member."
+            ),
             "state": nullable(
                 "object",
-                "A NodeState, told by the member itself; null when it does not answer."
+                "The NodeState that the member itself reports; null if it does not reply."
             ),
-            "unansweredMs": nullable("integer", "So long this node has asked it in vain."),
-            "disconnectedMs": nullable("integer", "So long this node has had no connection to it."),
+            "unansweredMs": nullable(
+                "integer",
+                "For how long the member has failed to answer this node's status queries."
+            ),
+            "disconnectedMs": nullable(
+                "integer",
+                "For how long this node has had no connection to the member."
+            ),
             "clockAheadMs": typed(
                 "integer",
-                "Ahead of the others' clocks, below 0 behind; 0 within a second."
+                "How far the member's clock is ahead of the others; negative if behind, and 0 if within a second."
             ),
             "url": optionalText,
         ]),
         "Durations": closed([
             "boundsSeconds": [
                 "type": "array", "items": ["type": "number"],
-                "description": "Upper bounds; a last bucket without one follows.",
+                "description": "The buckets' upper bounds. One more bucket has no bound.",
             ],
             "counts": ["type": "array", "items": ["type": "integer"]],
             "sumSeconds": ["type": "number"],
@@ -146,21 +162,22 @@ extension OpenAPI {
     )
 
     private static let uuid: JSONValue = [
-        "type": "string", "format": "uuid", "description": "In lower case.",
+        "type": "string", "format": "uuid", "description": "A UUID in lower case.",
     ]
     private static let secret: JSONValue = [
         "type": "string", "pattern": "^[!-~]{22,128}$",
-        "description": "Random, and told to nobody: it is the right to change the cart's holds.",
+        "description":
+            "A random secret that authorizes changes to the cart's holds. Don't share it.",
     ]
     private static let ttl: JSONValue = [
         "type": "integer", "minimum": 1, "maximum": 1_800_000,
-        "description": "How long from now, in ms; ten minutes when it is left out.",
+        "description": "The hold's lifetime from now, in ms. The default is ten minutes.",
     ]
 
     private static let recipient = closed(
         [
             "name": ["type": "string"], "contact": ["type": "string"],
-            "address": typed("string", "Left out when it is picked up."),
+            "address": typed("string", "The delivery address. Omit it for a pickup."),
         ],
         optional: ["address"]
     )
@@ -169,6 +186,9 @@ extension OpenAPI {
         "hold": ref("Reservation"),
         "time": ref("Time"),
         "position": ["type": "integer"],
-        "replayed": typed("boolean", "The same request was answered before."),
+        "replayed": typed(
+            "boolean",
+            "Whether this repeats the answer to an earlier request with the same id."
+        ),
     ])
 }

@@ -26,7 +26,7 @@ extension OpenAPI {
                 "facets": [
                     "type": "object",
                     "additionalProperties": ["type": "array", "items": ["type": "string"]],
-                    "description": "The values of attributes, by their names.",
+                    "description": "The attribute values among the results, by attribute name.",
                 ],
                 "nextPageToken": ref("PageToken"),
             ],
@@ -43,25 +43,30 @@ extension OpenAPI {
                 "name": ["type": "string"],
                 "kind": oneOf(kinds),
                 "status": oneOf(stockWords),
-                "incoming": typed("boolean", "More is on its way there."),
+                "incoming": typed("boolean", "Whether more units are in transit to the location."),
             ] + available,
             optional: ["incoming"]
         ),
         "Location": shown(Location.self, more: ["agent": ref("Heard")]),
         "Heard": closed([
             "lastSeen": ref("Time"),
-            "silentMs": count("By the ledger's time; a store that sells cut off is silent."),
+            "silentMs": count(
+                "The time since the agent was last seen, by the ledger's clock. It grows while the store is offline."
+            ),
         ]),
         "LocationList": page("locations", of: "Location"),
         "ChangeList": closed([
             "events": list(of: "Change"),
-            "next": count("The cursor behind these, for `after`."),
+            "next": count("The cursor to pass as `after` in the next poll."),
         ]),
         "Change": closed([
             "event": oneOf(["availability", "price", "item", "location"]),
             "data": typed(
                 "object",
-                "An Availability (at a location with `location`), a price, an Item or a Location, with `position` and `prev`."
+                """
+                An Availability (with `location` if it is for one location), a price, an Item or a Location, plus \
+                `position` and `prev`.
+                """
             ),
         ]),
     ]
@@ -72,11 +77,14 @@ extension OpenAPI {
             "type": "integer", "minimum": 0, "maximum": 100,
             "description": "Units on the shelf as the ledger last knew it, up to 100.",
         ],
-        "availableCapped": typed("boolean", "There may be more than `available`."),
+        "availableCapped": typed(
+            "boolean",
+            "Whether there may be more units than `available` shows."
+        ),
         "guaranteed": [
             "type": "integer", "minimum": 0, "maximum": 100,
             "description":
-                "The part of `available` that can be promised without asking any store.",
+                "The part of `available` that can be reserved without contacting any store.",
         ],
         "connected": typed(
             "boolean",

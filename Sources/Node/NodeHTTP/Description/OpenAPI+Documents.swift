@@ -66,7 +66,10 @@ extension OpenAPI {
                 "time": ref("Time"),
                 "kind": oneOf(kinds),
                 "request": optionalText,
-                "batchIndex": typed("integer", "Of a part of a batch: which one it was."),
+                "batchIndex": typed(
+                    "integer",
+                    "The command's index, if it was part of an atomic batch."
+                ),
                 "actor": optionalText,
                 "refused": ["type": "boolean"],
                 "refusal": ref("Problem"),

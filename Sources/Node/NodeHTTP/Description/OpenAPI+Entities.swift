@@ -14,7 +14,8 @@ extension OpenAPI {
 
     static func edit<Thing: Entity>(_ thing: Thing.Type) -> JSONValue {
         let names = Thing.fields.map(\.jsonName)
-        let about = "Replaces just these, of one that exists. Without it `\(names[0])` is required."
+        let about =
+            "Updates only these members of an existing record. Without `only`, `\(names[0])` is required."
         let only: JSONValue = ["type": "array", "items": oneOf(names), "description": .text(about)]
         return closed(
             properties(thing).adding([.init(name: "only", value: only)]),

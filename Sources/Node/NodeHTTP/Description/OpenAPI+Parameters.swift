@@ -35,42 +35,48 @@ extension OpenAPI {
 
     private static func meaning(of name: String, _ route: Route) -> String {
         switch name {
-        case "sku" where isRepeated(name, route): "An item; may be repeated."
-        case "location" where isRepeated(name, route): "A location; may be repeated."
+        case "sku" where isRepeated(name, route): "An item's SKU; may be repeated."
+        case "location" where isRepeated(name, route): "A location's id; may be repeated."
         case "mode":
-            "`latest`: of each key the last change, after its present state; `log`: each change in order."
+            """
+            `latest` (the default) sends the current state first, and may skip superseded changes. `log` sends every \
+            change in order.
+            """
         case "after":
-            "Everything up to this position is known; a `Last-Event-ID` header wins over it."
-        case "wait": "How long to wait for a change, at most 60 s; 20 s when it is left out."
-        case "sku": "An item."
-        case "location": "A location."
-        case "consistency": "What the answer promises; `stale` when it is left out."
+            "The cursor: only changes after this position are sent. A `Last-Event-ID` header overrides it."
+        case "wait": "How long to wait for a change, at most 60 s. The default is 20 s."
+        case "sku": "An item's SKU."
+        case "location": "A location's id."
+        case "consistency": "The consistency that the read requires. The default is `stale`."
         case "max_staleness":
-            "With `bounded`: the greatest age, in ms or with a unit, at most 24 h."
-        case "min_position": "With `session`: a position of the log that the answer must include."
-        case "page_size": "Entries in a page; 100 when it is left out."
+            "With `bounded`: the maximum staleness, in ms or with a unit (`500ms`, `2s`), at most 24 h."
+        case "min_position": "With `session`: the log position that the response must include."
+        case "page_size": "The maximum number of entries in a page. The default is 100."
         case "page_token":
-            "The `nextPageToken` of the page before. All else must be asked as it was then."
-        case "q": "Words of the title."
+            "The previous page's `nextPageToken`. The other parameters must stay the same."
+        case "q": "Words that the title must contain."
         case "match":
-            "`forgiving`: `q` finds plurals, beginnings of SKUs and words that are a letter off too."
-        case "attribute": "`name:value`, which an item must have; may be repeated."
-        case "sort": "The order; prices are compared within each currency."
+            "With `forgiving`, `q` also matches plurals, SKU prefixes and words with one wrong letter."
+        case "attribute": "An attribute that items must have, as `name:value`; may be repeated."
+        case "sort": "The sort order. Prices are compared within each currency."
         case "facets":
-            "Whether the answer lists the attributes to choose from among all that is found."
-        case "sku_prefix": "What the SKU begins with."
-        case "as_of": "A position, or a time (RFC 3339)."
-        case "from": "Not before this time (RFC 3339)."
-        case "until": "Before this time (RFC 3339)."
-        case "order": "`newest_first` when it is left out."
+            "Whether the response also lists the attribute values of all matching items."
+        case "sku_prefix": "A prefix that the SKU must have."
+        case "as_of": "A past log position, or a time (RFC 3339)."
+        case "from": "Only entries at or after this time (RFC 3339)."
+        case "until": "Only entries before this time (RFC 3339)."
+        case "order": "The default is `newest_first`."
         case "reservation": "The id of a reservation."
         case "document": "The reference of a document."
         case "request": "The id of a request."
         case "sale": "The id of a sale."
         case "transfer": "The id of a transfer."
-        case "hold": "The id of a reservation, a UUID, with what is to become of it behind a colon."
+        case "hold": "The reservation's id (a UUID), followed by a colon and the action."
         case "Idempotency-Key":
-            "Names the request, such as a UUID: sent again under the same name it is done once, and answered the same."
+            """
+            A unique id for the request, such as a UUID. A retry with the same key is applied only once, and gets the \
+            same answer.
+            """
         case "file": "The name of a file."
         default: preconditionFailure("the parameter \(name) is not described")
         }

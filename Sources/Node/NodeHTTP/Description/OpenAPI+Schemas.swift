@@ -13,25 +13,29 @@ extension OpenAPI {
         ],
         "SKU": [
             "type": "string",
-            "description": "1 to 64 bytes of letters, digits and signs, with single spaces inside.",
+            "description":
+                "1 to 64 bytes of letters, digits and symbols, with single spaces inside.",
             "pattern": "^[^ ]+( [^ ]+)*$",
         ],
         "Quantity": [
             "type": "integer", "format": "int64",
-            "description": "Units; signed where facts may overtake.",
+            "description":
+                "A number of units. It can be negative, such as after a store's late sale.",
         ],
-        "Version": count("Rises with each change of what is told here; 0 for what isn't there."),
+        "Version": count(
+            "Increases with each change of the record; 0 if the record doesn't exist."
+        ),
         "Time": [
             "type": "string", "format": "date-time",
-            "description": "The log's time in UTC, to the microsecond.",
+            "description": "A time by the ledger's clock, in UTC, with microseconds.",
         ],
         "Price": [
-            "description": "Null for what has no price.",
+            "description": "Null if there is no price.",
             "type": ["object", "null"],
             "properties": [
                 "amount": [
                     "type": "integer", "format": "int64",
-                    "description": "Minor units, such as cents.",
+                    "description": "In minor units, such as cents.",
                 ],
                 "currency": [
                     "type": "string", "pattern": "^[A-Z]{3}$", "description": "ISO 4217.",
@@ -43,7 +47,10 @@ extension OpenAPI {
         "Attributes": [
             "type": "object", "additionalProperties": ["type": "string"],
         ],
-        "PageToken": nullable("string", "Asks for the next page; null behind the last."),
+        "PageToken": nullable(
+            "string",
+            "Pass it as `page_token` to get the next page; null on the last page."
+        ),
         "Problem": closed(
             [
                 "type": [
@@ -54,27 +61,33 @@ extension OpenAPI {
                 "status": ["type": "integer"],
                 "reason": oneOf(Reason.all.map(\.httpName)),
                 "detail": ["type": "string"],
-                "parameter": typed("string", "The parameter that is wrong."),
+                "parameter": typed("string", "The name of the invalid parameter."),
                 "stalenessMs": nullable(
                     "integer",
-                    "With STALE: the age that the node could have given."
+                    "With STALE: the node's current staleness bound."
                 ),
-                "position": typed("integer", "With SESSION_AHEAD: how far the node is."),
+                "position": typed(
+                    "integer",
+                    "With SESSION_AHEAD: the position that the node has reached."
+                ),
                 "violations": [
-                    "type": "array", "description": "Every field that is wrong.",
+                    "type": "array", "description": "Every invalid field.",
                     "items": closed([
                         "field": ["type": "string"], "description": ["type": "string"],
                     ]),
                 ],
                 "lines": [
                     "type": "array", "items": shortage,
-                    "description": "With INSUFFICIENT_STOCK: the lines that can't be had.",
+                    "description": "With INSUFFICIENT_STOCK: the lines that lack stock.",
                 ],
                 "sku": ref("SKU"),
                 "location": ref("Identifier"),
                 "reservation": ref("Identifier"),
-                "state": typed("string", "With RESERVATION_CLOSED: what has become of it."),
-                "limit": typed("string", "With HOLD_QUOTA_EXCEEDED."),
+                "state": typed("string", "With RESERVATION_CLOSED: the reservation's state."),
+                "limit": typed(
+                    "string",
+                    "With HOLD_QUOTA_EXCEEDED: the maximum number of open holds."
+                ),
             ],
             optional: [
                 "detail", "parameter", "stalenessMs", "position", "violations", "lines", "sku",

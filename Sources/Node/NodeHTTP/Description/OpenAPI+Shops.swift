@@ -12,7 +12,7 @@ extension OpenAPI {
                 "sku": ref("SKU"),
                 "quantity": [
                     "type": "integer", "format": "int64",
-                    "description": "The difference; below 0 for what is missing.",
+                    "description": "The change in units; negative for missing stock.",
                 ],
             ]),
             also: ["reason", "document", "really"]
@@ -63,13 +63,17 @@ extension OpenAPI {
                 "time": ref("Time"),
                 "position": [
                     "type": "integer", "format": "int64",
-                    "description": "A `session` read with it as `min_position` includes the write.",
+                    "description":
+                        "The write's log position. Pass it as `min_position` of a `session` read to see the write.",
                 ],
-                "replayed": typed("boolean", "The same request was answered before."),
-                "sale": nullable("string", "Of a sale: its name."),
+                "replayed": typed(
+                    "boolean",
+                    "Whether this repeats the answer to an earlier request with the same id."
+                ),
+                "sale": nullable("string", "For a sale: its id."),
                 "lines": [
                     "type": "array", "items": ref("Stock"),
-                    "description": "The stock that it left.",
+                    "description": "The stock levels after the write.",
                 ],
                 "returnedOf": ref("Sale"),
                 "reservation": ref("Reservation"),
@@ -87,7 +91,10 @@ extension OpenAPI {
     private static let noneOrMore: JSONValue = [
         "type": "integer", "format": "int64", "minimum": 0,
     ]
-    private static let really = typed("boolean", "Also beyond the location's `quantityBound`.")
+    private static let really = typed(
+        "boolean",
+        "Confirms quantities that exceed the location's `quantityBound`."
+    )
     private static let line = closed(["sku": ref("SKU"), "quantity": units])
 
     private static func lines(of line: JSONValue) -> JSONValue {

@@ -8,33 +8,37 @@ extension OpenAPI {
         "Store": closed([
             "location": ref("Identifier"),
             "state": oneOf(["ACTIVE", "FROZEN"]),
-            "epoch": count("Raised when rights are revoked or another agent takes over."),
+            "epoch": count("Increases when allotments are revoked or another agent takes over."),
             "instance": ref("Identifier"),
-            "lastFact": count("The last fact that was taken in; 0: none yet."),
+            "lastFact": count(
+                "The sequence number of the last fact accepted; 0 if there is none yet."
+            ),
             "lastSeen": ref("Time"),
-            "silentMs": count("Since then, by the ledger's time."),
+            "silentMs": count("The time since `lastSeen`, by the ledger's clock."),
             "knownThrough": nullable(
                 "string",
-                "Everything that happened at the store until then is known."
+                "The ledger has every fact that happened at the store up to this time."
             ),
             "ageMs": nullable(
                 "integer",
-                "Since then, by the ledger's time; null: it never told all."
+                "The time since `knownThrough`, by the ledger's clock; null if the store has never been fully in sync."
             ),
             "allotted": ref("Quantity"),
-            "facts": count("Facts taken in."),
-            "openConflicts": count("Conflicts that are open; 1,000: that many or more."),
-            "quarantined": count("Facts that are put aside; 1,000: that many or more."),
-            "onlineShare": count("Percent of what is on hand that is never allotted."),
+            "facts": count("The number of facts accepted."),
+            "openConflicts": count("The number of open conflicts, capped at 1,000."),
+            "quarantined": count("The number of quarantined facts, capped at 1,000."),
+            "onlineShare": count(
+                "The percentage of the stock on hand that is never allotted to the store."
+            ),
             "releasesHolds": typed(
                 "boolean",
-                "Whether holds are released when a late fact has taken what they promised."
+                "Whether holds are released automatically when a late fact has taken their stock."
             ),
             "version": ref("Version"),
         ]),
         "StoreList": page("stores", of: "Store"),
         "Conflict": closed([
-            "conflict": typed("string", "Names it where it is decided."),
+            "conflict": typed("string", "The id with which the conflict is resolved."),
             "kind": oneOf(Conflict.Kind.allCases.map(\.word)),
             "location": ref("Identifier"),
             "sku": optionalText,
@@ -48,7 +52,7 @@ extension OpenAPI {
         ]),
         "ConflictList": page("conflicts", of: "Conflict"),
         "FactMark": [
-            "description": "Which fact of which store; null for no fact.",
+            "description": "Identifies one fact of one store; null if there is no fact.",
             "type": ["object", "null"],
             "properties": mark,
             "required": ["location", "epoch", "sequence"],
@@ -73,7 +77,7 @@ extension OpenAPI {
 
     private static let payment: JSONValue = {
         let amount: JSONValue = [
-            "type": "integer", "format": "int64", "description": "Minor units.",
+            "type": "integer", "format": "int64", "description": "In minor units, such as cents.",
         ]
         let parts: JSONValue = [
             "type": "array", "items": closed(["label": ref("Identifier"), "amount": amount]),

@@ -13,7 +13,9 @@ enum OpenAPI {
             "description": .text(introduction),
             "license": ["name": "Apache 2.0", "identifier": "Apache-2.0"],
         ],
-        "servers": [["url": "/", "description": "This node; any node of the cluster will do."]],
+        "servers": [
+            ["url": "/", "description": "This node. Any node of the cluster serves the same API."]
+        ],
         "tags": .array(
             APIOperation.Group.allCases.map {
                 ["name": .text($0.rawValue), "description": .text($0.description)]
@@ -26,11 +28,11 @@ enum OpenAPI {
     ]
 
     static let introduction = """
-        Every read may say what it must promise: `stale` (a consistent prefix of the log, with its age \
-        stated), `bounded` (no older than asked), `session` (includes a position that was seen before) or \
-        `linearizable` (everything acknowledged before it). What can't be had is refused with 503 and \
-        `Retry-After`, never given in silence. Errors are `application/problem+json` with a stable `type`. \
-        Everything that knows GET knows HEAD and OPTIONS.
+        Choose a consistency level for each read with `consistency=`: `stale` (whatever the node has, with its \
+        staleness bound), `bounded` (no staler than you allow), `session` (includes a position that you have seen) or \
+        `linearizable` (includes every write acknowledged before the read). A node that can't meet the level replies \
+        503 with `Retry-After`, and never falls back to a weaker one. Errors are `application/problem+json` with a \
+        stable `type`. Every GET route also supports HEAD and OPTIONS.
         """
 
     private static func describe(_ operation: APIOperation) -> JSONValue {
@@ -63,7 +65,9 @@ enum OpenAPI {
     private static func responses(of operation: APIOperation) -> JSONValue {
         var result: JSONValue = ["\(operation.status)": success(of: operation)]
         if operation.method == "get", operation.isRead || operation.route.isStatic {
-            result += ["304": ["description": "What the `If-None-Match` names is still so."]]
+            result += [
+                "304": ["description": "The resource still matches the ETag in `If-None-Match`."]
+            ]
         }
         let reasons = problems(of: operation)
         for status in Set(reasons.map(\.status)).sorted() {
@@ -129,18 +133,23 @@ enum OpenAPI {
 
     private static let headers: JSONValue = [
         "Estoque-Position": [
-            "description": "The answer contains every entry of the log up to here and none after.",
+            "description":
+                "The response reflects every log entry up to this position, and no later one.",
             "required": true,
             "schema": ["type": "integer", "format": "int64", "minimum": 0],
         ],
         "Estoque-Staleness-Ms": [
-            "description": "An upper bound on the answer's age in milliseconds, or `unknown`.",
+            "description":
+                "The most by which the response can be out of date, in milliseconds, or `unknown`.",
             "required": true,
             "schema": ["type": "string", "pattern": "^([0-9]+|unknown)$"],
         ],
         "Estoque-As-Of-Ms": [
             "description":
-                "When that age began, by the node's clock, in milliseconds since 1970: true of a copy in a cache, too. Absent when it is unknown.",
+                """
+            The time up to which the response is complete, by the node's clock, in milliseconds since 1970. It \
+            stays valid in a cached copy. Absent if unknown.
+            """,
             "schema": ["type": "integer", "format": "int64", "minimum": 0],
         ],
         "Estoque-Node": [
@@ -149,23 +158,23 @@ enum OpenAPI {
             "schema": ["type": "string"],
         ],
         "Estoque-Role": [
-            "description": "Its part in the cluster.",
+            "description": "The Raft role of the node that answered.",
             "required": true,
             "schema": [
                 "type": "string", "enum": ["leader", "follower", "candidate", "learner"],
             ],
         ],
         "Age": [
-            "description": "The same age in whole seconds, for caches; absent when it is unknown.",
+            "description": "The staleness bound in whole seconds, for caches; absent if unknown.",
             "schema": ["type": "integer", "minimum": 0],
         ],
         "ETag": [
-            "description": "Names what the body says; send it back as `If-None-Match`.",
+            "description": "Identifies the body's content; send it back in `If-None-Match`.",
             "required": true,
             "schema": ["type": "string"],
         ],
         "Retry-After": [
-            "description": "Seconds after which another try makes sense.",
+            "description": "The number of seconds to wait before retrying.",
             "required": true,
             "schema": ["type": "integer", "minimum": 1],
         ],

@@ -32,7 +32,9 @@ final class HoldResponder: Sendable {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             try request.checkSendsJSON()
-            guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
+            guard target.query.isEmpty else {
+                throw .invalidQuery("this route accepts no query parameters")
+            }
             let count = inFlight.add(1, ordering: .relaxed).newValue
             defer { inFlight.subtract(1, ordering: .relaxed) }
             guard count <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
@@ -68,7 +70,7 @@ final class HoldResponder: Sendable {
         }
         let answer = try result.acceptedAnswer()
         guard case .reservation(let reservation) = answer.outcome else {
-            preconditionFailure("a command on a reservation is answered with it")
+            preconditionFailure("a reservation command's outcome is a reservation")
         }
         return Self.reply(reservation, answer, action)
     }

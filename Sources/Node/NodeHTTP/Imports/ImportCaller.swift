@@ -39,7 +39,10 @@ extension ImportCaller {
         ).flatMap { BearerToken(authorization: $0) }
         guard let token else {
             authorizer.recordDenial(.unauthenticated, of: nil, Self.routeLabel, from: origin)
-            throw HTTPProblem(.unauthenticated, detail: "who writes here is known by a token")
+            throw HTTPProblem(
+                .unauthenticated,
+                detail: "a token is required here; sign in, or send Authorization: Bearer"
+            )
         }
         do throws(Authorizer.AuthorizationError) {
             // An import looks up earlier imports in the history, and then sends its rows as commands.

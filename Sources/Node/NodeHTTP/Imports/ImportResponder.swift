@@ -93,7 +93,7 @@ final class ImportResponder: HTTPResponder {
         by caller: ImportCaller?
     ) async throws -> HTTPResponse {
         guard let name = query["name"], let kind = query["kind"] else {
-            throw HTTPProblem.invalidQuery("name and kind say what the file is")
+            throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
         }
         let upload = try await service.take(name, kind: kind, by: caller)
         do {
@@ -115,7 +115,11 @@ final class ImportResponder: HTTPResponder {
         for pair in QueryParameters(bytes) {
             guard let name = pair.name, let value = pair.value,
                 values.updateValue(value, forKey: name) == nil
-            else { throw HTTPProblem.invalidQuery("each parameter once, in UTF-8") }
+            else {
+                throw HTTPProblem.invalidQuery(
+                    "each parameter must be given only once, as percent-encoded UTF-8"
+                )
+            }
         }
         return values
     }

@@ -61,7 +61,7 @@ extension HTTPProblem {
         case .malformed(let what): self.init(.malformed, detail: what)
         case .busy(let what): self.init(.overloaded, detail: what)
         case .tooLong(let max):
-            self.init(.bodyTooLarge, detail: "at most \(max >> 20) MiB are taken")
+            self.init(.bodyTooLarge, detail: "the file must be at most \(max >> 20) MiB")
         case .failed(let what): self.init(.storeFailed, detail: what)
         }
     }

@@ -112,7 +112,7 @@ final class ClusterStatusCache: Sendable {
             }
             return (report, state.waiting)
         }
-        guard let report else { preconditionFailure("only what was begun is finished") }
+        guard let report else { preconditionFailure("a round of status queries must be in flight") }
         for continuation in waiting { continuation.resume(returning: report) }
     }
 }

@@ -7,10 +7,10 @@ extension BufferBudget {
         [
             .gauge("estoque_\(server)_buffer_bytes", bytes)
                 .help(
-                    "Answers that clients haven't taken, and requests that they haven't finished."
+                    "Memory held by unsent responses and partly received requests."
                 ),
             .counter("estoque_\(server)_connections_cut_off_total", cutOff)
-                .help("Connections closed because those took more than --buffer-memory."),
+                .help("Connections closed because their buffers exceeded --buffer-memory."),
         ]
     }
 }
@@ -20,7 +20,7 @@ extension ConnectionLimiter {
     package func samples(of server: String) -> [NodeMetrics.Sample] {
         [
             .counter("estoque_\(server)_connections_replaced_total", replaced)
-                .help("Idle connections closed because a new one found no place.")
+                .help("Idle connections closed to make room for new ones at the connection limit.")
         ]
     }
 }

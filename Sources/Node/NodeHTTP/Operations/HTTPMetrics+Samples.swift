@@ -13,15 +13,15 @@ extension HTTPMetrics {
                         counts.requests[route.index * Self.classes + index],
                         labels: [("route", route.label), ("class", "\(index + 1)xx")]
                     )
-                    .help("Requests answered, by route and class of status.")
+                    .help("Requests answered, by route and status class.")
                 )
             }
         }
         samples += [
             .gauge("estoque_http_requests_in_flight", counts.inFlight)
-                .help("Requests that have arrived and are not answered."),
+                .help("Requests received and not yet answered."),
             .counter("estoque_http_requests_abandoned_total", counts.abandoned)
-                .help("Requests whose connection was lost before the answer was out."),
+                .help("Requests whose connection closed before the response was sent."),
             .counter("estoque_http_requests_malformed_total", counts.malformed)
                 .help("Requests that could not be parsed."),
             .gauge("estoque_http_connections", counts.connections).help("Open connections."),
@@ -31,10 +31,10 @@ extension HTTPMetrics {
                 "estoque_http_connections_total",
                 .untyped,
                 Double(counts.connectionsTotal),
-                help: "The earlier name of estoque_http_connections_accepted_total."
+                help: "Deprecated: use estoque_http_connections_accepted_total."
             ),
             .counter("estoque_http_connections_refused_total", counts.connectionsRefused)
-                .help("Connections turned away because there were too many."),
+                .help("Connections rejected at the connection limit."),
         ]
         return samples
     }
@@ -49,7 +49,7 @@ extension HTTPMetrics {
             guard buckets.contains(where: { $0 > 0 }) else { return nil }
             return NodeMetrics.Histogram(
                 "estoque_http_request_duration_seconds",
-                help: "Time from a request's head to its answer, by route.",
+                help: "Time from receiving a request's headers to sending its response, by route.",
                 bounds: Self.bounds,
                 counts: buckets,
                 sum: Double(counts.nanoseconds[route.index]) / 1_000_000_000,

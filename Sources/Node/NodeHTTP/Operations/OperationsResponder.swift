@@ -152,10 +152,10 @@ struct OperationsResponder: HTTPResponder {
         guard !status.hasCaughtUp else { return nil }
         let cause =
             status.leader.map { "it is still catching up with the leader, \($0)" }
-            ?? "it reaches no leader, and 'estoque cluster status' shows why"
+            ?? "it can't reach a leader; run 'estoque cluster status' to see why"
         return HTTPProblem(
             .notReady,
-            detail: "This node has not been current since it started: \(cause)."
+            detail: "This node has not caught up since it started: \(cause)."
         )
     }
 

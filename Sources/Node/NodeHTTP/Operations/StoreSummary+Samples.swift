@@ -7,27 +7,33 @@ extension StoreSummary {
     var samples: [NodeMetrics.Sample] {
         let totals: [NodeMetrics.Sample] = [
             .gauge("estoque_store_agents", stores).help("Stores that have an agent."),
-            .gauge("estoque_store_frozen", frozen).help("Stores whose chain has forked."),
-            .gauge("estoque_store_silent", silent).help("Stores not heard of for over 60 s."),
+            .gauge("estoque_store_frozen", frozen).help(
+                "Stores that are frozen because their chain of facts has forked."
+            ),
+            .gauge("estoque_store_silent", silent).help("Stores with no contact for over 60 s."),
             .gauge("estoque_store_outdated", outdated)
-                .help("Stores of which what is known is older than 60 s, or that never told all."),
+                .help(
+                    "Stores whose data in the ledger is over 60 s old, or that have never been fully in sync."
+                ),
             .gauge("estoque_store_known_age_seconds_max", Double(ageMax.rawValue) / 1_000)
-                .help("Greatest age of what is known of a store that has told all once."),
-            .gauge("estoque_store_quarantined", quarantined).help("Facts that are put aside."),
+                .help(
+                    "Age of the most outdated store's data in the ledger, among stores that have been fully in sync."
+                ),
+            .gauge("estoque_store_quarantined", quarantined).help("Facts in quarantine."),
             .gauge("estoque_store_allotted_units", allottedUnits).help("Units allotted to stores."),
             .gauge("estoque_store_allotted_silent_units", allottedSilent)
-                .help("Units allotted to stores not heard of for over 60 s."),
+                .help("Units allotted to stores with no contact for over 60 s."),
             .counter("estoque_store_facts_total", facts)
-                .help("Facts of stores taken in, since the ledger began."),
+                .help("Facts accepted from stores since the ledger was created."),
             .counter("estoque_store_facts_conflicted_total", conflicted)
-                .help("Facts that left a conflict, since the ledger began."),
+                .help("Facts that opened a conflict since the ledger was created."),
             .counter("estoque_store_facts_set_aside_total", setAside)
-                .help("Facts that were put aside, since the ledger began."),
+                .help("Facts quarantined since the ledger was created."),
         ]
         return totals
             + openConflicts.map {
                 .gauge("estoque_store_conflicts", $0.count, labels: [("kind", $0.kind.label)])
-                    .help("Conflicts that are open, by kind.")
+                    .help("Open conflicts, by kind.")
             }
     }
 }

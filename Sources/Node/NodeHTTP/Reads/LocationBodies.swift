@@ -10,7 +10,7 @@ extension ByteBuffer {
     /// Writes `{"locations":[…],"nextPageToken":…}`, where the token is null on the last page.
     mutating func writeLocations(_ list: LedgerTablePage) {
         guard case .locations(let locations) = list.rows else {
-            preconditionFailure("locations were asked for")
+            preconditionFailure("the page must be a list of locations")
         }
         writeList("{\"locations\":", locations) { body, location in
             guard let seen = list.seen[location.id] else { return body.writeLocation(location) }

@@ -108,7 +108,7 @@ extension ReadService {
             }
             queries.levels(sku, at: location, asOf: moment, deadline: deadline, completion: done)
         case .storeTable, .store: queryStores(queries, request, position, deadline, finish)
-        default: preconditionFailure("not a question for the books")
+        default: preconditionFailure("not a database query")
         }
     }
 

@@ -39,7 +39,10 @@ extension ReadService {
         _ views: [ItemView?],
         _ freshness: Freshness
     ) -> Reply {
-        precondition(views.count == request.skus.count, "the node answers each SKU asked for")
+        precondition(
+            views.count == request.skus.count,
+            "the node returns one entry for each requested SKU"
+        )
         var body = ByteBuffer()
         if case .availability(let skus, let location) = request.resource {
             body.writeAvailability(
@@ -62,7 +65,7 @@ extension ReadService {
             let level = view.level(at: location)?.level ?? StockLevel()
             body.writeStock(level, sku: sku, at: location)
             body.writeStaticString("\n")
-        default: preconditionFailure("documents and pages come as bodies")
+        default: preconditionFailure("documents and lists arrive as encoded bodies")
         }
         return representation(body, request, freshness)
     }

@@ -34,7 +34,7 @@ extension ReadService {
                 deadline: deadline,
                 completion: Self.store(finish)
             )
-        default: preconditionFailure("not a question about stores")
+        default: preconditionFailure("not a query about stores")
         }
     }
 

@@ -10,11 +10,11 @@ enum BatchGetBody {
         // The JSON reader accepts a trailing comma, which is invalid JSON, so check for one here.
         let tail = body.readableBytesView.reversed().prefix { $0 != UInt8(ascii: "\"") }
         guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
-            throw .invalid("skus", "must come in a body like {\"skus\": [\"…\", …]}")
+            throw .invalid("skus", "must be sent in a JSON body like {\"skus\": [\"…\", …]}")
         }
         let texts = try BodyMembers(value, allowing: ["skus"]).texts(ifAny: "skus") ?? []
-        guard !texts.isEmpty else { throw .invalid("skus", "at least one is needed") }
-        guard texts.count <= max else { throw .invalid("skus", "at most \(max) are allowed") }
+        guard !texts.isEmpty else { throw .invalid("skus", "must have at least one SKU") }
+        guard texts.count <= max else { throw .invalid("skus", "must have at most \(max) SKUs") }
         var skus: [SKU] = []
         skus.reserveCapacity(texts.count)
         for text in texts { skus.append(try Parameter.identifier(text, "skus")) }

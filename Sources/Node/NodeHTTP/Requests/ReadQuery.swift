@@ -73,22 +73,22 @@ struct ReadQuery {
     func consistency() throws(HTTPProblem) -> Consistency {
         let consistencyName = consistencyName ?? "stale"
         if maxStaleness != nil, consistencyName != "bounded" {
-            throw .invalid("max_staleness", "goes with consistency=bounded only")
+            throw .invalid("max_staleness", "can only be used with consistency=bounded")
         }
         if minPosition != nil, consistencyName != "session" {
-            throw .invalid("min_position", "goes with consistency=session only")
+            throw .invalid("min_position", "can only be used with consistency=session")
         }
         switch consistencyName {
         case "stale": return .stale
         case "linearizable": return .linearizable
         case "bounded":
             guard let maxStaleness else {
-                throw .invalid("max_staleness", "is needed with consistency=bounded")
+                throw .invalid("max_staleness", "is required with consistency=bounded")
             }
             return .bounded(maxStaleness: maxStaleness)
         case "session":
             guard let minPosition else {
-                throw .invalid("min_position", "is needed with consistency=session")
+                throw .invalid("min_position", "is required with consistency=session")
             }
             return .session(minPosition: minPosition)
         default:
@@ -97,7 +97,9 @@ struct ReadQuery {
     }
 
     private mutating func add(sku text: String, max: Int) throws(HTTPProblem) {
-        guard skus.count < max else { throw .invalid("sku", "at most \(max) are allowed") }
+        guard skus.count < max else {
+            throw .invalid("sku", "is given too often; the limit is \(max)")
+        }
         skus.append(try Parameter.identifier(text, "sku"))
     }
 

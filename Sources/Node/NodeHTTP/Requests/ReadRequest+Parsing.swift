@@ -29,7 +29,7 @@ extension ReadRequest {
     ) throws(HTTPProblem) -> Resource {
         switch target.route {
         case .availability:
-            guard !query.skus.isEmpty else { throw .invalid("sku", "is needed at least once") }
+            guard !query.skus.isEmpty else { throw .invalid("sku", "is required") }
             return .availability(query.skus, at: query.location)
         case .availabilityBatch:
             let skus = try BatchGetBody.skus(in: body, max: limits.batchSKUsMax)
@@ -50,7 +50,7 @@ extension ReadRequest {
         let sku: SKU = try segment(target.segments.last, "sku")
         guard let text = query.others["as_of"] else { return .stock(location, sku) }
         guard try query.consistency() == .stale else {
-            throw .invalid("consistency", "has no effect with as_of")
+            throw .invalid("consistency", "can't be used with as_of")
         }
         return .stockAsOf(location, sku, try moment(text))
     }

@@ -101,7 +101,7 @@ extension ReadRequest {
             }
         }
         guard given.count == 1, query.skus.isEmpty, query.location == nil else {
-            throw .invalid(name, "can't be asked together with another subject")
+            throw .invalid(name, "can't be combined with another filter, other than from and until")
         }
         switch name {
         case "reservation": return .reservation(try Parameter.identifier(text, name))

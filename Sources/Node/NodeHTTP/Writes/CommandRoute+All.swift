@@ -8,9 +8,10 @@ extension CommandRoute {
             path: "/v1/sales",
             label: "sales",
             id: "sell",
-            summary: "Sells from the shelf, all lines or none",
+            summary: "Records a sale, for all lines or for none",
             description: """
-                With `sale`, which stands on the receipt, goods can come back later. What things were sold for isn't kept.
+                Set `sale` to the id on the receipt, so that goods can be returned later. Sale prices are not \
+                recorded.
                 """,
             body: "SaleRequest",
             read: shop { _ in .sale }
@@ -20,7 +21,7 @@ extension CommandRoute {
             path: "/v1/receipts",
             label: "receipts",
             id: "receiveGoods",
-            summary: "Takes in a delivery",
+            summary: "Records a delivery of goods",
             body: "ReceiptRequest",
             read: shop { _ in .receipt }
         ),
@@ -29,9 +30,9 @@ extension CommandRoute {
             path: "/v1/returns",
             label: "returns",
             id: "takeBack",
-            summary: "Takes back what was sold, or handed over for a reservation",
+            summary: "Records a return of goods from a sale or a reservation",
             description:
-                "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.",
+                "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location.",
             body: "ReturnRequest",
             read: shop { _ in .returnGoods }
         ),
@@ -40,9 +41,12 @@ extension CommandRoute {
             path: "/v1/counts",
             label: "counts",
             id: "count",
-            summary: "Corrects stock by what was counted",
+            summary: "Records a stock count",
             description:
-                "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.",
+                """
+                `book` is the stock on hand that was shown when counting began. The stock changes by the difference, \
+                so sales during the count are preserved.
+                """,
             body: "CountRequest",
             read: shop { _ in .count }
         ),
@@ -51,8 +55,8 @@ extension CommandRoute {
             path: "/v1/damage",
             label: "damage",
             id: "markDamaged",
-            summary: "Keeps goods that can't be sold apart",
-            description: "They stay on hand until they are written off.",
+            summary: "Marks goods as damaged, so that they can't be sold",
+            description: "The goods stay on hand until they are written off.",
             body: "StockRequest",
             read: shop { _ in .damage }
         ),
@@ -61,7 +65,7 @@ extension CommandRoute {
             path: "/v1/write-offs",
             label: "write_offs",
             id: "writeOff",
-            summary: "Writes off what was kept apart",
+            summary: "Writes off goods that are marked as damaged",
             body: "StockRequest",
             read: shop { _ in .writeOff }
         ),
@@ -71,7 +75,7 @@ extension CommandRoute {
             label: "adjustments",
             id: "adjust",
             summary: "Corrects stock by a difference, up or down",
-            description: "It needs a `reason`.",
+            description: "`reason` is required.",
             body: "AdjustmentRequest",
             read: shop { _ in .adjustment }
         ),
@@ -80,8 +84,8 @@ extension CommandRoute {
             path: "/v1/prices",
             label: "prices",
             id: "setPrice",
-            summary: "Sets what an item costs at a location",
-            description: "With null the item's own price holds there again.",
+            summary: "Sets an item's price at a location",
+            description: "A null `price` restores the item's catalogue price there.",
             body: "PriceRequest",
             read: shop { _ in .price }
         ),
@@ -90,9 +94,12 @@ extension CommandRoute {
             path: "/v1/pickups/{reservation}/fulfill",
             label: "pickup",
             id: "handOver",
-            summary: "Hands over what was reserved",
+            summary: "Hands over reserved goods",
             description:
-                "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.",
+                """
+                Without `lines`, everything that is still open is handed over, at any location. Give `location` only \
+                together with `lines`.
+                """,
             example: "/v1/pickups/2c80e766-d348-43e6-847c-fe45112c746e/fulfill",
             body: "PickUpRequest",
             read: shop { target throws(HTTPProblem) in .pickUp(try target.name()) }
@@ -120,8 +127,8 @@ extension CommandRoute {
             path: "/v1/transfers",
             label: "new_transfer",
             id: "createTransfer",
-            summary: "Plans to move goods to another location",
-            description: "Nothing moves before it is shipped.",
+            summary: "Creates a transfer of goods to another location",
+            description: "No stock moves until the transfer is shipped.",
             body: "TransferRequest",
             read: shop { _ in .transfer }
         ),
@@ -130,8 +137,8 @@ extension CommandRoute {
             path: "/v1/transfers/{transfer}/ship",
             label: "shipment",
             id: "shipTransfer",
-            summary: "Sends goods of a transfer on their way",
-            description: "Without `lines` everything that wasn't shipped yet.",
+            summary: "Ships the goods of a transfer",
+            description: "Without `lines`, everything that has not been shipped yet is shipped.",
             example: "/v1/transfers/t-1/ship",
             body: "ShipmentRequest",
             read: shop { target throws(HTTPProblem) in .ship(try target.name()) }
@@ -141,8 +148,9 @@ extension CommandRoute {
             path: "/v1/transfers/{transfer}/arrive",
             label: "arrival",
             id: "receiveTransfer",
-            summary: "Takes in goods of a transfer",
-            description: "Without `lines` everything on its way arrived, fit to be sold.",
+            summary: "Receives the goods of a transfer",
+            description:
+                "Without `lines`, everything in transit is received in saleable condition.",
             example: "/v1/transfers/t-1/arrive",
             body: "ArrivalRequest",
             read: shop { target throws(HTTPProblem) in .arrive(try target.name()) }
@@ -152,9 +160,12 @@ extension CommandRoute {
             path: "/v1/items:upsert",
             label: "item_upsert",
             id: "upsertItem",
-            summary: "Creates an item, or replaces all of it",
+            summary: "Creates or replaces an item",
             description:
-                "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.",
+                """
+                For admins. Omitted members are cleared, except the barcodes and the image, and the state defaults to \
+                ACTIVE. To update only some members, use `only`.
+                """,
             body: "ItemRequest",
             read: { body, _ throws(HTTPProblem) in try Item.command(of: body) }
         ),
@@ -163,9 +174,9 @@ extension CommandRoute {
             path: "/v1/locations:upsert",
             label: "location_upsert",
             id: "upsertLocation",
-            summary: "Creates a location, or replaces all of it",
+            summary: "Creates or replaces a location",
             description:
-                "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.",
+                "For admins. By default, a location is an ACTIVE STORE that sells online, with priority 100.",
             body: "LocationRequest",
             read: { body, _ throws(HTTPProblem) in try Location.command(of: body) }
         ),

@@ -15,7 +15,7 @@ extension Entity {
         if let only, only.isEmpty || !Set(only).isSubset(of: fields.map(\.jsonName)) {
             throw members.problem(
                 "only",
-                "must name some of " + fields.map(\.jsonName).joined(separator: ", ")
+                "must list one or more of " + fields.map(\.jsonName).joined(separator: ", ")
             )
         }
         for field in fields
@@ -44,7 +44,7 @@ extension Entity {
         case .ownPrice(let path): self[path] = try members.price()
         case .number(let path):
             guard let number = Int32(exactly: try members.integer(name)) else {
-                throw members.problem(name, "must be a number of 32 bits")
+                throw members.problem(name, "must be a 32-bit integer")
             }
             self[path] = number
         case .flag(let path): self[path] = try members.flag(name)

@@ -28,7 +28,8 @@ enum WriteAccess: Sendable {
         case .nobody:
             throw HTTPProblem(
                 .staffOnly,
-                detail: "ask at the node's --staff-address, or start it with --access roles"
+                detail:
+                    "send the request to the node's --staff-address, or start the node with --access roles"
             )
         case .everybody: return nil
         case .admitted(let authorizer):

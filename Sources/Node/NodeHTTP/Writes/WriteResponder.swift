@@ -32,12 +32,17 @@ final class WriteResponder: Sendable {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             let grant = try access.grant(for: request)
             try request.checkSendsJSON()
-            guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
+            guard target.query.isEmpty else {
+                throw .invalidQuery("this route accepts no query parameters")
+            }
             let id = try request.idempotencyKey()
             let count = inFlight.add(1, ordering: .relaxed).newValue
             defer { inFlight.subtract(1, ordering: .relaxed) }
             guard count <= limits.writesInFlightMax else {
-                throw HTTPProblem(.overloaded, detail: "too many writes are under way")
+                throw HTTPProblem(
+                    .overloaded,
+                    detail: "too many writes are in flight; retry shortly"
+                )
             }
             let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
             let command = try CommandRoute.command(of: target, value)

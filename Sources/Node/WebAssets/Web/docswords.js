@@ -25,270 +25,287 @@ Object.assign(words["pt-BR"], {
 export const portuguese = {
   "HTTP API": "API HTTP",
   "Search": "Buscar",
-  "The same for programs": "O mesmo para programas",
-  "Takes": "Recebe",
-  "Gives": "Devolve",
-  "Problems": "Problemas",
+  "OpenAPI document": "Documento OpenAPI",
+  "Request body:": "Corpo da requisição:",
+  "Response:": "Resposta:",
+  "Errors": "Erros",
   "Schemas": "Esquemas",
   "One of": "Um de",
   "list of": "lista de",
   "path": "caminho",
   "query": "consulta",
   "header": "cabeçalho",
-  "Every read may say what it must promise: `stale` (a consistent prefix of the log, with its age stated), `bounded` (no older than asked), `session` (includes a position that was seen before) or `linearizable` (everything acknowledged before it). What can't be had is refused with 503 and `Retry-After`, never given in silence. Errors are `application/problem+json` with a stable `type`. Everything that knows GET knows HEAD and OPTIONS.":
-    "Toda leitura pode dizer o que deve garantir: `stale` (um prefixo consistente do log, com a idade declarada), `bounded` (não mais antiga que o pedido), `session` (inclui uma posição já vista) ou `linearizable` (tudo o que foi confirmado antes dela). O que não pode ser garantido é recusado com 503 e `Retry-After`, nunca entregue em silêncio. Os erros são `application/problem+json` com um `type` estável. Tudo o que aceita GET aceita HEAD e OPTIONS.",
+  "Choose a consistency level for each read with `consistency=`: `stale` (whatever the node has, with its staleness bound), `bounded` (no staler than you allow), `session` (includes a position that you have seen) or `linearizable` (includes every write acknowledged before the read). A node that can't meet the level replies 503 with `Retry-After`, and never falls back to a weaker one. Errors are `application/problem+json` with a stable `type`. Every GET route also supports HEAD and OPTIONS.":
+    "Escolha o nível de consistência de cada leitura com `consistency=`: `stale` (o que o nó tiver, com a defasagem máxima informada), `bounded` (no máximo a defasagem que você permitir), `session` (inclui uma posição que você já viu) ou `linearizable` (inclui toda gravação confirmada antes da leitura). Um nó que não consegue atender o nível responde 503 com `Retry-After`, e nunca recorre a um nível mais fraco. Os erros são `application/problem+json` com um `type` estável. Toda rota GET também aceita HEAD e OPTIONS.",
   "Digital channel": "Canal digital",
-  "What customers see, from any node, with its age stated.": "O que os clientes veem, de qualquer nó, com a idade declarada.",
+  "The catalogue and availability for customers. Any node answers, and states how stale its data may be.":
+    "O catálogo e a disponibilidade para os clientes. Qualquer nó responde e informa a defasagem máxima dos dados.",
   "Carts": "Carrinhos",
-  "Holds of customers, written to the log through any node.": "Reservas de clientes, gravadas no log por qualquer nó.",
+  "Customers' holds on stock. Any node accepts these writes.": "As reservas de estoque dos clientes. Qualquer nó aceita estas gravações.",
   "Shops": "Lojas",
-  "What a store's till writes, at any node: for those who are known, or at the address for staff.":
-    "O que o caixa de uma loja grava, em qualquer nó: para quem é identificado, ou no endereço da equipe.",
+  "A store's sales and stock changes. Any node accepts them from authenticated callers, or at its staff address.":
+    "As vendas e movimentações de estoque de uma loja. Qualquer nó as aceita de usuários autenticados, ou no endereço da equipe.",
   "Staff": "Equipe",
-  "Exact numbers, documents and the past.": "Números exatos, documentos e o histórico.",
+  "Exact stock, documents and history.": "Estoque exato, documentos e histórico.",
   "Operations": "Operações",
-  "The node's health, its cluster and this description.": "A saúde do nó, seu cluster e esta descrição.",
+  "The node's health, its cluster's status and this reference.": "A saúde do nó, o estado do cluster e esta referência.",
   "Pages": "Páginas",
-  "What people look at; everything that it shows is read from here.": "O que as pessoas veem; tudo o que aparece é lido daqui.",
-  "What can be sold of up to 100 items": "O que pode ser vendido de até 100 produtos",
-  "Over all locations that sell online together, or at one of them. An unknown or archived SKU is an entry with status UNKNOWN_ITEM, not a failed request. The price is the one that holds at the location asked for.":
-    "Somando todos os locais que vendem online, ou em um deles. Um SKU desconhecido ou arquivado é uma entrada com status UNKNOWN_ITEM, não uma falha. O preço é o que vale no local consultado.",
-  "An item; may be repeated.": "Um produto; pode ser repetido.",
-  "A location.": "Um local.",
-  "What the answer promises; `stale` when it is left out.": "O que a resposta garante; `stale` se omitido.",
-  "With `bounded`: the greatest age, in ms or with a unit, at most 24 h.":
-    "Com `bounded`: a idade máxima, em ms ou com unidade, até 24 h.",
-  "With `session`: a position of the log that the answer must include.":
-    "Com `session`: uma posição do log que a resposta deve incluir.",
-  "The same for up to 1,000 items": "O mesmo para até 1.000 produtos",
-  "For lists that are too long for a URL. The answer is not for caches.":
-    "Para listas longas demais para uma URL. A resposta não vai para caches.",
+  "The web pages, which get all their data from this API.": "As páginas web, que obtêm todos os dados desta API.",
+  "The availability of up to 100 items": "A disponibilidade de até 100 produtos",
+  "Counts the stock of all locations that sell online, or of the one in `location`, whose own price then applies. An unknown or archived SKU gets an entry with the status UNKNOWN_ITEM, and does not fail the request.":
+    "Soma o estoque de todos os locais que vendem online, ou usa o de `location`, com o preço desse local. Um SKU desconhecido ou arquivado recebe uma entrada com status UNKNOWN_ITEM, sem que a requisição falhe.",
+  "An item's SKU; may be repeated.": "O SKU de um produto; pode ser repetido.",
+  "A location's id.": "O id de um local.",
+  "The consistency that the read requires. The default is `stale`.": "A consistência que a leitura exige. O padrão é `stale`.",
+  "With `bounded`: the maximum staleness, in ms or with a unit (`500ms`, `2s`), at most 24 h.":
+    "Com `bounded`: a defasagem máxima, em ms ou com unidade (`500ms`, `2s`), até 24 h.",
+  "With `session`: the log position that the response must include.": "Com `session`: a posição do log que a resposta deve incluir.",
+  "The availability of up to 1,000 items": "A disponibilidade de até 1.000 produtos",
+  "Use this for lists that are too long for a URL. The response is not cacheable.":
+    "Use para listas longas demais para uma URL. A resposta não pode ficar em cache.",
   "One item of the catalogue": "Um produto do catálogo",
-  "Archived items are found too, and say so in their state.": "Produtos arquivados também são encontrados, e seu estado diz isso.",
-  "An item.": "Um produto.",
+  "Archived items are returned too, with the state ARCHIVED.": "Produtos arquivados também são retornados, com o estado ARCHIVED.",
+  "An item's SKU.": "O SKU de um produto.",
   "Where an item can be picked up": "Onde um produto pode ser retirado",
-  "The locations that sell online and have the item, or had it once, in the order of their ids. What is kept back as safety stock is not offered.":
-    "Os locais que vendem online e têm ou já tiveram o produto, na ordem dos ids. O estoque de segurança não é oferecido.",
-  "Entries in a page; 100 when it is left out.": "Entradas por página; 100 se omitido.",
-  "The `nextPageToken` of the page before. All else must be asked as it was then.":
-    "O `nextPageToken` da página anterior. O resto da consulta deve ser igual.",
-  "The catalogue, searched by title or SKU": "O catálogo, com busca por título ou SKU",
-  "All words of `q` must stand in the title, the last one perhaps only as the beginning of a word; case and accents don't matter. Archived items are left out.":
-    "Todas as palavras de `q` devem estar no título; da última basta o começo. Maiúsculas e acentos não importam. Produtos arquivados ficam de fora.",
-  "Words of the title.": "Palavras do título.",
-  "What the SKU begins with.": "O começo do SKU.",
+  "Lists the locations that sell online and have ever stocked the item, sorted by id. The quantities exclude safety stock.":
+    "Lista os locais que vendem online e têm ou já tiveram o produto, ordenados por id. As quantidades não incluem o estoque de segurança.",
+  "The maximum number of entries in a page. The default is 100.": "O número máximo de entradas por página. O padrão é 100.",
+  "The previous page's `nextPageToken`. The other parameters must stay the same.":
+    "O `nextPageToken` da página anterior. Os demais parâmetros devem ser os mesmos.",
+  "Lists or searches the catalogue, by title or SKU": "Lista o catálogo ou busca nele, por título ou SKU",
+  "The title must contain every word of `q`; the last word may be a prefix. Case and accents are ignored. Archived items are omitted.":
+    "O título deve conter todas as palavras de `q`; da última basta o começo. Maiúsculas e acentos são ignorados. Produtos arquivados são omitidos.",
+  "Words that the title must contain.": "Palavras que o título deve conter.",
+  "A prefix that the SKU must have.": "O prefixo que o SKU deve ter.",
   "All stores and warehouses": "Todas as lojas e depósitos",
-  "In the order of their creation, the closed ones too.": "Na ordem de criação, inclusive os fechados.",
+  "Sorted by creation, including closed locations.": "Em ordem de criação, inclusive os locais fechados.",
   "One store or warehouse": "Uma loja ou um depósito",
-  "What changes, as a stream of server-sent events": "O que muda, como fluxo de server-sent events",
-  "Events are `availability`, `price`, `item` and `location`; the data of each is the present state of what it is about, with `position` and `prev`. `prev` is the position of the event before, so that nothing can be missing unnoticed. An `id` is a position, valid on every node: come back with it, anywhere. Without a cursor the state of each SKU and location that is named comes first. A stream gets a `bookmark` each second, with the age; `reset` asks to begin anew, without a cursor.":
-    "Os eventos são `availability`, `price`, `item` e `location`; cada um traz o estado atual do seu assunto, com `position` e `prev`. `prev` é a posição do evento anterior, para que nada falte sem ser notado. Um `id` é uma posição, válida em todos os nós: volte com ela a qualquer um. Sem cursor, vem primeiro o estado de cada SKU e local indicado. Um fluxo recebe um `bookmark` por segundo, com a idade; `reset` pede para recomeçar sem cursor.",
-  "A location; may be repeated.": "Um local; pode ser repetido.",
-  "`latest`: of each key the last change, after its present state; `log`: each change in order.":
-    "`latest`: a última mudança de cada chave, após seu estado atual; `log`: cada mudança, em ordem.",
-  "Everything up to this position is known; a `Last-Event-ID` header wins over it.":
-    "Tudo até esta posição é conhecido; o cabeçalho `Last-Event-ID` tem precedência.",
-  "The same events as one answer, which waits for the first": "Os mesmos eventos em uma resposta, que espera pelo primeiro",
-  "Ask again with `next` as `after`.": "Pergunte de novo com `next` como `after`.",
-  "How long to wait for a change, at most 60 s; 20 s when it is left out.":
-    "Quanto esperar por uma mudança, até 60 s; 20 s se omitido.",
-  "Takes a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
-  "A line without a location is placed where the ledger finds it. A location that does not sell online has nothing for carts (INSUFFICIENT_STOCK with 0 `available`), as its availability says. With `replaces`, that hold of the same cart is given back in the same step. The same `requestId` has the same answer, so that a request without one is sent again. There are no accounts: a hold belongs to whoever knows the `cart`, a random secret, of which the ledger has a digest only. Pages of other origins may not ask. A node may limit what callers without a name hold (TOO_MANY_HOLDS).":
-    "Uma linha sem local é reservada onde houver estoque. Um local que não vende online não tem nada para carrinhos (INSUFFICIENT_STOCK com `available` 0), como diz sua disponibilidade. Com `replaces`, essa reserva do mesmo carrinho é liberada no mesmo passo. O mesmo `requestId` tem a mesma resposta: uma requisição sem resposta pode ser reenviada. Não há contas: a reserva é de quem conhece o `cart`, um segredo aleatório do qual o livro só guarda um hash. Páginas de outras origens não podem pedir. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
-  "Extends, confirms or gives back a hold": "Prorroga, confirma ou libera uma reserva",
-  "The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order` or `recipient`, and takes what has expired again if it is still there) or `:release`.":
-    "O caminho termina em `:extend` (com `ttlMs`), `:confirm` (com `order` ou `recipient`; retoma o que venceu, se ainda houver) ou `:release`.",
-  "The id of a reservation, a UUID, with what is to become of it behind a colon.":
-    "O id de uma reserva, um UUID, com a ação após dois-pontos.",
-  "The node, its leader, the members, and the node's counters": "O nó, seu líder, os membros e os contadores do nó",
-  "Each member tells its own state; it is asked at most twice a second, however many look, and one that does not answer in time is said to be silent.":
-    "Cada membro informa seu estado; é consultado no máximo duas vezes por segundo, não importa quantos olhem, e quem não responde a tempo consta como calado.",
-  "The node's last hour, a point a second": "A última hora do nó, um ponto por segundo",
-  "It is kept in memory, so it begins anew with each start.": "Fica na memória, e por isso recomeça a cada reinício.",
-  "Signs a browser in by a token, or out again": "Abre a sessão de um navegador com um token, ou a encerra",
-  "Where nodes are started with `--access roles`, who asks is known by `Authorization: Bearer`, by a certificate, or by the cookie that this sets. Scripts can't read it.":
-    "Em nós iniciados com `--access roles`, quem pede é identificado por `Authorization: Bearer`, por certificado ou pelo cookie definido aqui. Scripts não conseguem lê-lo.",
+  "Streams changes as server-sent events": "Transmite as mudanças como server-sent events",
+  "The event types are `availability`, `price`, `item` and `location`. Each event's data is the current state of its subject, plus `position` and `prev`. `prev` is the previous event's position, so a client can detect a gap. An event's `id` is a position that you can resume from on any node. Without a cursor, the stream starts with the state of each requested SKU and location. A `bookmark` event reports the staleness bound every second. After a `reset` event, reconnect without a cursor.":
+    "Os tipos de evento são `availability`, `price`, `item` e `location`. Cada evento traz o estado atual do seu objeto, além de `position` e `prev`. `prev` é a posição do evento anterior, o que permite detectar lacunas. O `id` de um evento é uma posição a partir da qual se pode retomar em qualquer nó. Sem cursor, o fluxo começa com o estado de cada SKU e local solicitado. Um evento `bookmark` informa a defasagem máxima a cada segundo. Após um evento `reset`, reconecte sem cursor.",
+  "A location's id; may be repeated.": "O id de um local; pode ser repetido.",
+  "`latest` (the default) sends the current state first, and may skip superseded changes. `log` sends every change in order.":
+    "`latest` (o padrão) envia primeiro o estado atual e pode pular mudanças já superadas. `log` envia todas as mudanças, em ordem.",
+  "The cursor: only changes after this position are sent. A `Last-Event-ID` header overrides it.":
+    "O cursor: só as mudanças após esta posição são enviadas. O cabeçalho `Last-Event-ID` tem precedência.",
+  "Waits for changes and returns them in one response (long poll)": "Espera por mudanças e as retorna em uma só resposta (long polling)",
+  "The events are those of the stream. To continue, pass `next` as `after`.":
+    "Os eventos são os mesmos do fluxo. Para continuar, passe `next` como `after`.",
+  "How long to wait for a change, at most 60 s. The default is 20 s.": "Quanto esperar por uma mudança, no máximo 60 s. O padrão é 20 s.",
+  "Places a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
+  "For a line without a location, the ledger chooses one. A location that does not sell online has no stock for carts (INSUFFICIENT_STOCK with 0 `available`). `replaces` releases another hold of the same cart in the same step. The same `requestId` always gets the same answer, so it is safe to retry. Shoppers have no accounts: a hold belongs to whoever knows `cart`, a random secret of which the ledger stores only a digest. Cross-origin requests are rejected. A node may limit the holds of anonymous callers (TOO_MANY_HOLDS).":
+    "Para uma linha sem local, o sistema escolhe um. Um local que não vende online não tem estoque para carrinhos (INSUFFICIENT_STOCK com `available` 0). `replaces` libera outra reserva do mesmo carrinho no mesmo passo. O mesmo `requestId` sempre recebe a mesma resposta, então é seguro reenviar. Os clientes não têm conta: a reserva é de quem conhece `cart`, um segredo aleatório do qual o sistema só guarda um hash. Requisições de outras origens são recusadas. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
+  "Extends, confirms or releases a hold": "Prorroga, confirma ou libera uma reserva",
+  "End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes `order` or `recipient`, and reserves an expired hold's stock again if it is still available.":
+    "Termine o caminho com `:extend`, `:confirm` ou `:release`. `:extend` aceita `ttlMs`. `:confirm` aceita `order` ou `recipient` e, se a reserva expirou, reserva o estoque de novo caso ainda esteja disponível.",
+  "The reservation's id (a UUID), followed by a colon and the action.": "O id da reserva (um UUID), seguido de dois-pontos e da ação.",
+  "The status of this node, its leader and the members, with this node's counters":
+    "O estado deste nó, do líder e dos membros, com os contadores deste nó",
+  "Each member reports its own status, and is queried at most twice a second however many clients call this. A member that does not reply in time has a null `state`.":
+    "Cada membro informa o próprio estado e é consultado no máximo duas vezes por segundo, qualquer que seja o número de clientes. Um membro que não responde a tempo tem `state` nulo.",
+  "The node's key metrics over the last hour, one point per second": "As principais métricas do nó na última hora, um ponto por segundo",
+  "The history is kept in memory, so a restart clears it.": "O histórico fica na memória, então um reinício o apaga.",
+  "Signs a browser in with a token, or signs it out": "Abre a sessão de um navegador com um token, ou a encerra",
+  "A node started with `--access roles` identifies callers by `Authorization: Bearer`, by a certificate, or by the cookie that this request sets. Scripts can't read the cookie.":
+    "Um nó iniciado com `--access roles` identifica o usuário por `Authorization: Bearer`, por certificado ou pelo cookie que esta requisição define. Scripts não conseguem ler o cookie.",
   "The storefront": "A vitrine",
-  "So are `/item/{sku}`, `/order/{reservation}` and `/cart`; `/ops` is the operations page.":
-    "Assim como `/item/{sku}`, `/order/{reservation}` e `/cart`; `/ops` é a página de operações.",
-  "What the pages are made of": "Os arquivos das páginas",
+  "`/item/{sku}`, `/order/{reservation}` and `/cart` serve the storefront too. `/ops` is the operations page.":
+    "`/item/{sku}`, `/order/{reservation}` e `/cart` também servem a vitrine. `/ops` é a página de operações.",
+  "The pages' scripts, styles and images": "Os scripts, estilos e imagens das páginas",
   "The name of a file.": "O nome de um arquivo.",
-  "Sells from the shelf, all lines or none": "Vende da prateleira, todas as linhas ou nenhuma",
-  "With `sale`, which stands on the receipt, goods can come back later. What things were sold for isn't kept.":
-    "Com `sale`, que consta no recibo, a mercadoria pode ser devolvida depois. O valor da venda não é guardado.",
-  "Names the request, such as a UUID: sent again under the same name it is done once, and answered the same.":
-    "Identifica a requisição, por exemplo um UUID: reenviada com o mesmo nome, é feita uma só vez e tem a mesma resposta.",
-  "Takes in a delivery": "Recebe uma entrega",
-  "Takes back what was sold, or handed over for a reservation": "Aceita de volta o que foi vendido, ou entregue por uma reserva",
-  "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.":
-    "Indica `sale` ou `reservation`. `soldAt` é onde a linha foi vendida, se em outro local.",
-  "Corrects stock by what was counted": "Corrige o estoque pela contagem",
-  "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.":
-    "`book` é o estoque mostrado no início da contagem: o que foi vendido nesse meio-tempo continua vendido.",
-  "Keeps goods that can't be sold apart": "Separa mercadoria que não pode ser vendida",
-  "They stay on hand until they are written off.": "Ela continua no estoque até a baixa.",
-  "Writes off what was kept apart": "Dá baixa no que foi separado",
+  "Records a sale, for all lines or for none": "Registra uma venda, de todas as linhas ou de nenhuma",
+  "Set `sale` to the id on the receipt, so that goods can be returned later. Sale prices are not recorded.":
+    "Informe em `sale` o id que consta no recibo, para permitir devoluções depois. Os preços de venda não são registrados.",
+  "A unique id for the request, such as a UUID. A retry with the same key is applied only once, and gets the same answer.":
+    "Um id único para a requisição, como um UUID. Um reenvio com a mesma chave é aplicado uma só vez e recebe a mesma resposta.",
+  "Records a delivery of goods": "Registra o recebimento de mercadoria",
+  "Records a return of goods from a sale or a reservation": "Registra a devolução de mercadoria de uma venda ou reserva",
+  "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location.":
+    "Informe `sale` ou `reservation`. Use `soldAt` se a linha foi vendida em outro local.",
+  "Records a stock count": "Registra uma contagem de estoque",
+  "`book` is the stock on hand that was shown when counting began. The stock changes by the difference, so sales during the count are preserved.":
+    "`book` é o estoque físico mostrado no início da contagem. O estoque muda pela diferença, então as vendas feitas durante a contagem são preservadas.",
+  "Marks goods as damaged, so that they can't be sold": "Marca mercadoria como avariada, para que não seja vendida",
+  "The goods stay on hand until they are written off.": "A mercadoria continua no estoque físico até a baixa.",
+  "Writes off goods that are marked as damaged": "Dá baixa em mercadoria marcada como avariada",
   "Corrects stock by a difference, up or down": "Ajusta o estoque por uma diferença, para mais ou para menos",
-  "It needs a `reason`.": "Exige `reason`.",
-  "Sets what an item costs at a location": "Define o preço de um produto em um local",
-  "With null the item's own price holds there again.": "Com null, volta a valer ali o preço do produto.",
-  "Hands over what was reserved": "Entrega o que foi reservado",
-  "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.":
-    "Sem `lines`, tudo o que está em aberto, onde estiver; `location` acompanha `lines`.",
+  "`reason` is required.": "`reason` é obrigatório.",
+  "Sets an item's price at a location": "Define o preço de um produto em um local",
+  "A null `price` restores the item's catalogue price there.": "Com `price` nulo, o preço do catálogo volta a valer no local.",
+  "Hands over reserved goods": "Entrega a mercadoria reservada",
+  "Without `lines`, everything that is still open is handed over, at any location. Give `location` only together with `lines`.":
+    "Sem `lines`, entrega tudo o que ainda está em aberto, em qualquer local. Informe `location` apenas junto com `lines`.",
   "The id of a reservation.": "O id de uma reserva.",
   "Records that an order has been paid": "Registra que um pedido foi pago",
-  "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.": "A reserva deve estar confirmada ou entregue. `payment` é o id do pagamento no seu sistema.",
-  "Plans to move goods to another location": "Planeja uma transferência para outro local",
-  "Nothing moves before it is shipped.": "Nada se move antes do envio.",
-  "Sends goods of a transfer on their way": "Envia a mercadoria de uma transferência",
-  "Without `lines` everything that wasn't shipped yet.": "Sem `lines`, tudo o que ainda não foi enviado.",
+  "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.":
+    "A reserva deve estar confirmada ou entregue. `payment` é o id do pagamento no seu sistema.",
+  "Creates a transfer of goods to another location": "Cria uma transferência de mercadoria para outro local",
+  "No stock moves until the transfer is shipped.": "O estoque só muda quando a transferência é enviada.",
+  "Ships the goods of a transfer": "Envia a mercadoria de uma transferência",
+  "Without `lines`, everything that has not been shipped yet is shipped.": "Sem `lines`, envia tudo o que ainda não foi enviado.",
   "The id of a transfer.": "O id de uma transferência.",
-  "Takes in goods of a transfer": "Recebe a mercadoria de uma transferência",
-  "Without `lines` everything on its way arrived, fit to be sold.": "Sem `lines`, tudo o que estava a caminho chegou em bom estado.",
-  "Creates an item, or replaces all of it": "Cria um produto, ou o substitui por inteiro",
-  "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.":
-    "Para administradores. O que é omitido fica vazio, exceto códigos de barras e imagem, e o produto fica ACTIVE. Veja `only`.",
-  "Creates a location, or replaces all of it": "Cria um local, ou o substitui por inteiro",
-  "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.":
-    "Para administradores. Por padrão é STORE, ACTIVE, vende online e tem prioridade 100.",
+  "Receives the goods of a transfer": "Recebe a mercadoria de uma transferência",
+  "Without `lines`, everything in transit is received in saleable condition.":
+    "Sem `lines`, recebe tudo o que está em trânsito, em condição de venda.",
+  "Creates or replaces an item": "Cria ou substitui um produto",
+  "For admins. Omitted members are cleared, except the barcodes and the image, and the state defaults to ACTIVE. To update only some members, use `only`.":
+    "Para administradores. Os campos omitidos são apagados, exceto os códigos de barras e a imagem, e o estado padrão é ACTIVE. Para atualizar só alguns campos, use `only`.",
+  "Creates or replaces a location": "Cria ou substitui um local",
+  "For admins. By default, a location is an ACTIVE STORE that sells online, with priority 100.":
+    "Para administradores. Por padrão, um local é STORE, está ACTIVE, vende online e tem prioridade 100.",
   "The exact stock of an item at a location": "O estoque exato de um produto em um local",
-  "Every bucket; all zeros where the item never had stock. With `as_of`, the stock after a position of the log or at a time, from the journal; `consistency` doesn't go with that.":
-    "Todos os saldos; zeros onde o produto nunca teve estoque. Com `as_of`, o estoque após uma posição do log ou em um instante, pelo diário; não combina com `consistency`.",
-  "A position, or a time (RFC 3339).": "Uma posição ou um instante (RFC 3339).",
-  "What is different about an item at a location": "O que um produto tem de diferente em um local",
-  "Not found where nothing is.": "Não encontrado onde nada difere.",
+  "Returns every quantity; all are zero if the location has never stocked the item. With `as_of`, returns the stock at a past position or time, and `consistency` must be omitted.":
+    "Retorna todas as quantidades; são zero se o local nunca teve o produto. Com `as_of`, retorna o estoque em uma posição ou um instante do passado, e `consistency` deve ser omitido.",
+  "A past log position, or a time (RFC 3339).": "Uma posição passada do log, ou um instante (RFC 3339).",
+  "An item's own price and attributes at a location": "O preço e os atributos próprios de um produto em um local",
+  "Returns 404 if the item has no offer at the location.": "Retorna 404 se o produto não tem oferta no local.",
   "The journal: what happened, when, by whom and why": "O diário: o que aconteceu, quando, por quem e por quê",
-  "Asked by item, location or both, or by one of reservation, document, request, sale and transfer; without any of them, everything. Refused requests are told too.":
-    "Por produto, local ou ambos, ou por reserva, documento, requisição, venda ou transferência; sem nenhum deles, tudo. Requisições recusadas também aparecem.",
+  "Filter by item, location or both, or by exactly one of reservation, document, request, sale and transfer. Without a filter, all entries are listed. Refused requests are included.":
+    "Filtre por produto, local ou ambos, ou por apenas um entre reserva, documento, requisição, venda e transferência. Sem filtro, todas as entradas são listadas. Requisições recusadas são incluídas.",
   "The reference of a document.": "A referência de um documento.",
   "The id of a request.": "O id de uma requisição.",
   "The id of a sale.": "O id de uma venda.",
-  "Not before this time (RFC 3339).": "A partir deste instante (RFC 3339).",
-  "Before this time (RFC 3339).": "Antes deste instante (RFC 3339).",
-  "`newest_first` when it is left out.": "`newest_first` se omitido.",
+  "Only entries at or after this time (RFC 3339).": "Só entradas a partir deste instante (RFC 3339).",
+  "Only entries before this time (RFC 3339).": "Só entradas antes deste instante (RFC 3339).",
+  "The default is `newest_first`.": "O padrão é `newest_first`.",
   "A reservation with its lines": "Uma reserva com suas linhas",
   "A transfer between locations": "Uma transferência entre locais",
-  "A sale, and what came back of it": "Uma venda e suas devoluções",
-  "The stores that have an agent, and how much of each is known": "As lojas que têm agente, e quanto se sabe de cada uma",
-  "A store's agent sells while it is cut off, and tells afterwards.": "O agente de uma loja vende sem conexão e informa depois.",
+  "A sale with its returned quantities": "Uma venda com as quantidades devolvidas",
+  "The stores that have an agent, and how up to date each one is": "As lojas que têm agente, e quão atualizada está cada uma",
+  "A store's agent keeps selling while it is offline, and reports its sales afterwards.":
+    "O agente de uma loja continua vendendo sem conexão e informa as vendas depois.",
   "The agent of one store": "O agente de uma loja",
-  "What late facts left for people to look at": "O que fatos tardios deixaram para alguém conferir",
-  "Of all stores, or with `location` of one. Who decides does so by gRPC.":
-    "De todas as lojas ou, com `location`, de uma. As decisões são tomadas por gRPC.",
-  "Whether the process serves": "Se o processo atende",
-  "Answered even when the node has all the connections that it serves.": "Respondido mesmo com o nó no limite de conexões.",
-  "Whether the node can read": "Se o nó pode ler",
-  "It has loaded its own state.": "Ele carregou seu estado.",
+  "The open conflicts that stores' late facts have caused": "Os conflitos abertos causados por fatos tardios das lojas",
+  "Lists the conflicts of all stores, or of the one in `location`. Conflicts are resolved through gRPC or the command line.":
+    "Lista os conflitos de todas as lojas, ou da loja em `location`. Os conflitos são resolvidos por gRPC ou pela linha de comando.",
+  "Whether the process is alive": "Se o processo está ativo",
+  "Responds even when the node has reached its connection limit.": "Responde mesmo com o nó no limite de conexões.",
+  "Whether the node can serve reads": "Se o nó pode atender leituras",
+  "Succeeds once the node has loaded its state.": "Tem sucesso depois que o nó carrega seu estado.",
   "Whether the node has caught up since it started": "Se o nó se atualizou desde que foi iniciado",
-  "Wait for this before you restart the next node. A later outage does not change it.": "Espere por isto antes de reiniciar o próximo nó. Uma falha posterior não altera a resposta.",
-  "Whether the node can have something written": "Se o nó pode encaminhar gravações",
-  "A leader is known, and this node refuses no writes.": "Há um líder conhecido, e este nó não recusa gravações.",
+  "Wait for this before you restart the next node. A later outage does not change it.":
+    "Espere por isto antes de reiniciar o próximo nó. Uma falha posterior não altera a resposta.",
+  "Whether the node can accept writes": "Se o nó pode aceitar gravações",
+  "Succeeds if the node knows a leader and is not refusing writes.":
+    "Tem sucesso se o nó conhece um líder e não está recusando gravações.",
   "Counters and gauges for Prometheus": "Contadores e medidores para o Prometheus",
-  "This description": "Esta descrição",
-  "This description for people": "Esta descrição para pessoas",
-  "How that looks": "A folha de estilo dela",
+  "The API's OpenAPI document": "O documento OpenAPI da API",
+  "The API reference as a web page": "A referência da API como página web",
+  "The style sheet of the API reference": "A folha de estilo da referência da API",
   "1 to 64 printable ASCII characters without spaces.": "De 1 a 64 caracteres ASCII imprimíveis, sem espaços.",
-  "1 to 64 bytes of letters, digits and signs, with single spaces inside.":
-    "De 1 a 64 bytes de letras, dígitos e sinais, com espaços simples no meio.",
-  "Units; signed where facts may overtake.": "Unidades; com sinal onde fatos podem chegar fora de ordem.",
-  "Rises with each change of what is told here; 0 for what isn't there.":
-    "Sobe a cada mudança do que consta aqui; 0 para o que não existe.",
-  "The log's time in UTC, to the microsecond.": "A hora do log em UTC, em microssegundos.",
-  "Null for what has no price.": "Null para o que não tem preço.",
-  "Minor units, such as cents.": "Na menor unidade, como centavos.",
+  "1 to 64 bytes of letters, digits and symbols, with single spaces inside.":
+    "De 1 a 64 bytes de letras, dígitos e símbolos, com espaços simples no meio.",
+  "A number of units. It can be negative, such as after a store's late sale.":
+    "Um número de unidades. Pode ser negativo, por exemplo após uma venda informada com atraso.",
+  "Increases with each change of the record; 0 if the record doesn't exist.":
+    "Aumenta a cada mudança do registro; 0 se o registro não existe.",
+  "A time by the ledger's clock, in UTC, with microseconds.": "Um instante pelo relógio do sistema, em UTC, com microssegundos.",
+  "Null if there is no price.": "Nulo se não há preço.",
+  "In minor units, such as cents.": "Na menor unidade da moeda, como centavos.",
   "ISO 4217.": "ISO 4217.",
-  "Asks for the next page; null behind the last.": "Pede a próxima página; null após a última.",
-  "The parameter that is wrong.": "O parâmetro que está errado.",
-  "With STALE: the age that the node could have given.": "Com STALE: a idade que o nó poderia oferecer.",
-  "With SESSION_AHEAD: how far the node is.": "Com SESSION_AHEAD: até onde o nó chegou.",
-  "Every field that is wrong.": "Todos os campos errados.",
-  "With INSUFFICIENT_STOCK: the lines that can't be had.": "Com INSUFFICIENT_STOCK: as linhas em falta.",
-  "With RESERVATION_CLOSED: what has become of it.": "Com RESERVATION_CLOSED: o que aconteceu com ela.",
-  "With HOLD_QUOTA_EXCEEDED.": "Com HOLD_QUOTA_EXCEEDED.",
+  "Pass it as `page_token` to get the next page; null on the last page.":
+    "Passe como `page_token` para obter a próxima página; nulo na última página.",
+  "The name of the invalid parameter.": "O nome do parâmetro inválido.",
+  "With STALE: the node's current staleness bound.": "Com STALE: a defasagem máxima atual do nó.",
+  "With SESSION_AHEAD: the position that the node has reached.": "Com SESSION_AHEAD: a posição a que o nó chegou.",
+  "Every invalid field.": "Todos os campos inválidos.",
+  "With INSUFFICIENT_STOCK: the lines that lack stock.": "Com INSUFFICIENT_STOCK: as linhas sem estoque suficiente.",
+  "With RESERVATION_CLOSED: the reservation's state.": "Com RESERVATION_CLOSED: o estado da reserva.",
+  "With HOLD_QUOTA_EXCEEDED: the maximum number of open holds.": "Com HOLD_QUOTA_EXCEEDED: o número máximo de reservas abertas.",
   "Units on the shelf as the ledger last knew it, up to 100.": "Unidades na prateleira segundo o último registro, até 100.",
-  "The part of `available` that can be promised without asking any store.": "A parte de `available` que pode ser prometida sem consultar nenhuma loja.",
-  "False if a store is offline. Then only `guaranteed` units are sure to be reservable.": "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
-  "The stores' sales up to this time are included. Null without an agent, or before its first report.": "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
-  "There may be more than `available`.": "Pode haver mais que `available`.",
+  "The part of `available` that can be reserved without contacting any store.":
+    "A parte de `available` que pode ser reservada sem consultar nenhuma loja.",
+  "False if a store is offline. Then only `guaranteed` units are sure to be reservable.":
+    "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
+  "The stores' sales up to this time are included. Null without an agent, or before its first report.":
+    "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
+  "Whether there may be more units than `available` shows.": "Se pode haver mais unidades do que `available` mostra.",
   "What people call it.": "Como as pessoas o chamam.",
-  "Named properties.": "Propriedades com nome.",
-  "Where no offer says otherwise.": "Onde nenhuma oferta diz outra coisa.",
-  "Instead of the item's own.": "Em vez do preço do próprio item.",
-  "Over the item's own.": "Valem sobre as do próprio item.",
-  "ARCHIVED: no longer sold.": "ARCHIVED: fora de linha.",
-  "Each finds this item and no other.": "Cada um encontra este produto e nenhum outro.",
-  "The address of its picture.": "O endereço da imagem.",
-  "STORE unless it is said.": "STORE por padrão.",
-  "Lower is tried first when an order is placed.": "O menor é tentado primeiro ao alocar um pedido.",
-  "Whether the digital channel may sell its stock.": "Se o canal digital pode vender seu estoque.",
-  "DRAINING takes no goods or holds.": "DRAINING não aceita mercadoria nem reservas.",
-  "By the ledger's time; a store that sells cut off is silent.": "Pela hora do livro; uma loja que vende sem conexão fica calada.",
-  "The cursor behind these, for `after`.": "O cursor após estes, para `after`.",
-  "An Availability (at a location with `location`), a price, an Item or a Location, with `position` and `prev`.":
-    "Uma Availability (em um local, com `location`), um preço, um Item ou uma Location, com `position` e `prev`.",
-  "Of a part of a batch: which one it was.": "De uma parte de um lote: qual delas.",
-  "Raised when rights are revoked or another agent takes over.": "Sobe quando direitos são revogados ou outro agente assume.",
-  "The last fact that was taken in; 0: none yet.": "O último fato recebido; 0: nenhum ainda.",
-  "Since then, by the ledger's time.": "Desde então, pela hora do livro.",
-  "Everything that happened at the store until then is known.": "Tudo o que aconteceu na loja até então é conhecido.",
-  "Since then, by the ledger's time; null: it never told all.": "Desde então, pela hora do livro; null: nunca informou tudo.",
-  "Facts taken in.": "Fatos recebidos.",
-  "Conflicts that are open; 1,000: that many or more.": "Conflitos abertos; 1.000: esse número ou mais.",
-  "Facts that are put aside; 1,000: that many or more.": "Fatos postos de lado; 1.000: esse número ou mais.",
-  "Percent of what is on hand that is never allotted.": "Percentual do estoque que nunca é alocado.",
-  "Whether holds are released when a late fact has taken what they promised.":
-    "Se reservas são liberadas quando um fato tardio levou o que prometiam.",
-  "Names it where it is decided.": "Identifica-o na hora de decidir.",
-  "Which fact of which store; null for no fact.": "Qual fato de qual loja; null se nenhum.",
-  "In lower case.": "Em minúsculas.",
-  "Random, and told to nobody: it is the right to change the cart's holds.":
-    "Aleatório e secreto: é o direito de alterar as reservas do carrinho.",
-  "How long from now, in ms; ten minutes when it is left out.": "Por quanto tempo a partir de agora, em ms; dez minutos se omitido.",
-  "The same request was answered before.": "A mesma requisição já foi respondida.",
-  "Empty to sign out.": "Vazio para sair.",
-  "The cluster's identity.": "A identidade do cluster.",
-  "A NodeState; null when none answers.": "Um NodeState; null se nenhum responde.",
-  "Two majorities decide together.": "Duas maiorias decidem juntas.",
-  "No majority of the voters' clocks agrees.": "Não há maioria entre os relógios dos votantes.",
-  "The node's own, by their names in `/metrics`.": "Os do próprio nó, pelos nomes em `/metrics`.",
-  "What is applied, and shown to readers.": "O que está aplicado e visível aos leitores.",
-  "An upper bound on the age of what it shows, when this answer is written; of other nodes the time since they were asked is in it. Null when unknown.":
-    "Um limite para a idade do que ele mostra, no momento desta resposta; para outros nós, inclui o tempo desde a consulta. Null se desconhecido.",
-  "When the node has no valid certificate any more, since 1970.": "Quando o nó deixa de ter certificado válido, desde 1970.",
-  "Addresses open to other machines where everything passes in the clear.":
-    "Endereços abertos a outras máquinas em que tudo passa sem cifra.",
-  "Those where whoever comes may do everything.": "Aqueles em que qualquer um pode fazer tudo.",
-  "What the leader knows that it has.": "O que o líder sabe que ele tem.",
-  "Entries of the leader's log that it lacks.": "Entradas do log do líder que lhe faltam.",
-  "So long the leader has heard nothing of it.": "Há quanto tempo o líder não tem notícia dele.",
-  "A NodeState, told by the member itself; null when it does not answer.":
-    "Um NodeState informado pelo próprio membro; null se ele não responde.",
-  "So long this node has asked it in vain.": "Há quanto tempo este nó o consulta em vão.",
-  "So long this node has had no connection to it.": "Há quanto tempo este nó está sem conexão com ele.",
-  "Ahead of the others' clocks, below 0 behind; 0 within a second.":
-    "Adiantamento em relação aos outros relógios, negativo se atrasado; 0 até um segundo.",
-  "Upper bounds; a last bucket without one follows.": "Limites superiores; segue-se uma última faixa sem limite.",
-  "Replaces just these, of one that exists. Without it `title` is required.":
-    "Substitui só estes, de um que já existe. Sem isso, `title` é obrigatório.",
-  "Replaces just these, of one that exists. Without it `name` is required.":
-    "Substitui só estes, de um que já existe. Sem isso, `name` é obrigatório.",
-  "A `session` read with it as `min_position` includes the write.":
-    "Uma leitura `session` com ela como `min_position` inclui a gravação.",
-  "Of a sale: its name.": "De uma venda: seu nome.",
-  "Barcodes that mean several units, each as CODE=UNITS.":
-    "Códigos de barras que valem várias unidades, cada um como CÓDIGO=UNIDADES.",
+  "Named properties.": "As propriedades do produto, como nomes com valores.",
+  "Where no offer says otherwise.": "O preço padrão. Uma oferta o substitui em um local.",
+  "Instead of the item's own.": "O preço neste local, que substitui o preço do produto.",
+  "Over the item's own.": "Os atributos neste local, que substituem os do produto.",
+  "ARCHIVED: no longer sold.": "Um produto ARCHIVED não pode ser vendido.",
+  "Each finds this item and no other.": "Os códigos de barras do produto. Nenhum outro produto pode ter o mesmo código.",
+  "The address of its picture.": "A URL da imagem do produto.",
+  "STORE unless it is said.": "O tipo de local. O padrão é STORE.",
+  "Lower is tried first when an order is placed.": "A ordem em que o sistema escolhe um local para um pedido. Valores menores são tentados primeiro.",
+  "Whether the digital channel may sell its stock.": "Se o canal digital pode vender o estoque deste local.",
+  "DRAINING takes no goods or holds.": "Um local DRAINING não aceita novas mercadorias nem reservas.",
+  "The time since the agent was last seen, by the ledger's clock. It grows while the store is offline.":
+    "O tempo desde o último contato do agente, pelo relógio do sistema. Cresce enquanto a loja está sem conexão.",
+  "The cursor to pass as `after` in the next poll.": "O cursor a passar como `after` na próxima consulta.",
+  "An Availability (with `location` if it is for one location), a price, an Item or a Location, plus `position` and `prev`.":
+    "Uma Availability (com `location`, se for de um só local), um preço, um Item ou uma Location, além de `position` e `prev`.",
+  "The command's index, if it was part of an atomic batch.": "O índice do comando, se ele fez parte de um lote atômico.",
+  "Increases when allotments are revoked or another agent takes over.": "Aumenta quando cotas são revogadas ou outro agente assume.",
+  "The sequence number of the last fact accepted; 0 if there is none yet.":
+    "O número de sequência do último fato aceito; 0 se ainda não há nenhum.",
+  "The time since `lastSeen`, by the ledger's clock.": "O tempo desde `lastSeen`, pelo relógio do sistema.",
+  "The ledger has every fact that happened at the store up to this time.":
+    "O sistema tem todos os fatos ocorridos na loja até este instante.",
+  "The time since `knownThrough`, by the ledger's clock; null if the store has never been fully in sync.":
+    "O tempo desde `knownThrough`, pelo relógio do sistema; nulo se a loja nunca esteve totalmente sincronizada.",
+  "The number of facts accepted.": "O número de fatos aceitos.",
+  "The number of open conflicts, capped at 1,000.": "O número de conflitos abertos, limitado a 1.000.",
+  "The number of quarantined facts, capped at 1,000.": "O número de fatos em quarentena, limitado a 1.000.",
+  "The percentage of the stock on hand that is never allotted to the store.":
+    "O percentual do estoque físico que nunca entra na cota da loja.",
+  "Whether holds are released automatically when a late fact has taken their stock.":
+    "Se as reservas são liberadas automaticamente quando um fato tardio consome o estoque delas.",
+  "The id with which the conflict is resolved.": "O id usado para resolver o conflito.",
+  "Identifies one fact of one store; null if there is no fact.": "Identifica um fato de uma loja; nulo se não há fato.",
+  "A UUID in lower case.": "Um UUID em minúsculas.",
+  "A random secret that authorizes changes to the cart's holds. Don't share it.":
+    "Um segredo aleatório que autoriza alterar as reservas do carrinho. Não o compartilhe.",
+  "The hold's lifetime from now, in ms. The default is ten minutes.":
+    "A duração da reserva a partir de agora, em ms. O padrão é dez minutos.",
+  "Whether this repeats the answer to an earlier request with the same id.":
+    "Se esta é a resposta repetida de uma requisição anterior com o mesmo id.",
+  "The access token, or an empty string to sign out.": "O token de acesso, ou um texto vazio para sair.",
+  "The cluster's id.": "O id do cluster.",
+  "The leader's NodeState; null if no leader replies.": "O NodeState do líder; nulo se nenhum líder responde.",
+  "Whether a membership change is in joint consensus.": "Se uma mudança de membros está em consenso conjunto.",
+  "Whether no majority of the voters' clocks agrees.": "Se não há acordo entre a maioria dos relógios dos votantes.",
+  "This node's counters, by their names in `/metrics`.": "Os contadores deste nó, pelos nomes em `/metrics`.",
+  "The last applied position, which reads reflect.": "A última posição aplicada, que as leituras refletem.",
+  "The node's staleness bound at the time of this response; for other nodes it includes the time since they were queried. Null if unknown.":
+    "A defasagem máxima do nó no momento desta resposta; para outros nós, inclui o tempo desde a consulta. Nulo se desconhecida.",
+  "When the node's last certificate expires, in seconds since 1970.": "Quando o último certificado do nó expira, em segundos desde 1970.",
+  "Addresses that other machines can reach and that don't use TLS.": "Endereços acessíveis a outras máquinas e que não usam TLS.",
+  "Addresses that other machines can reach and that have no access control.":
+    "Endereços acessíveis a outras máquinas e sem controle de acesso.",
+  "The last position that the leader knows the member to have.": "A última posição que o líder sabe que o membro tem.",
+  "The number of the leader's log entries that the member lacks.": "O número de entradas do log do líder que faltam ao membro.",
+  "The time since the leader's last message from the member.": "O tempo desde a última mensagem que o líder recebeu do membro.",
+  "The NodeState that the member itself reports; null if it does not reply.":
+    "O NodeState informado pelo próprio membro; nulo se ele não responde.",
+  "For how long the member has failed to answer this node's status queries.":
+    "Há quanto tempo o membro não responde às consultas de estado deste nó.",
+  "For how long this node has had no connection to the member.": "Há quanto tempo este nó está sem conexão com o membro.",
+  "How far the member's clock is ahead of the others; negative if behind, and 0 if within a second.":
+    "Quanto o relógio do membro está adiantado em relação aos outros; negativo se atrasado, e 0 se a diferença é menor que um segundo.",
+  "The buckets' upper bounds. One more bucket has no bound.": "Os limites superiores das faixas. Há mais uma faixa, sem limite.",
+  "Updates only these members of an existing record. Without `only`, `title` is required.":
+    "Atualiza só estes campos de um registro existente. Sem `only`, `title` é obrigatório.",
+  "Updates only these members of an existing record. Without `only`, `name` is required.":
+    "Atualiza só estes campos de um registro existente. Sem `only`, `name` é obrigatório.",
+  "The write's log position. Pass it as `min_position` of a `session` read to see the write.":
+    "A posição da gravação no log. Passe como `min_position` de uma leitura `session` para ver a gravação.",
+  "For a sale: its id.": "Para uma venda: o id dela.",
+  "Barcodes that mean several units, each as CODE=UNITS.": "Códigos de barras de embalagens com várias unidades, cada um no formato CÓDIGO=UNIDADES.",
   "A line that changes stock by more must say `really`; 0: no bound.":
-    "Uma linha que altere o estoque em mais que isso exige `really`; 0: sem limite.",
-  "Also beyond the location's `quantityBound`.": "Mesmo acima do `quantityBound` do local.",
-  "Left out when it is picked up.": "Omitido em caso de retirada.",
-  "The values of attributes, by their names.": "Os valores dos atributos, por nome.",
-  "More is on its way there.": "Há mais a caminho.",
-  "`forgiving`: `q` finds plurals, beginnings of SKUs and words that are a letter off too.":
-    "`forgiving`: `q` também encontra plurais, começos de SKU e palavras com uma letra errada.",
-  "`name:value`, which an item must have; may be repeated.": "`nome:valor` que o produto deve ter; pode ser repetido.",
-  "The order; prices are compared within each currency.": "A ordem; os preços são comparados dentro de cada moeda.",
-  "Whether the answer lists the attributes to choose from among all that is found.":
-    "Se a resposta lista os atributos disponíveis em tudo o que foi encontrado.",
-  "Minor units.": "Na menor unidade.",
-  "The stock that it left.": "O estoque que restou.",
+    "A maior alteração de estoque que uma linha pode fazer sem `really`. 0 significa sem limite.",
+  "Confirms quantities that exceed the location's `quantityBound`.": "Confirma quantidades acima do `quantityBound` do local.",
+  "The delivery address. Omit it for a pickup.": "O endereço de entrega. Omita em caso de retirada.",
+  "The attribute values among the results, by attribute name.": "Os valores de atributos entre os resultados, por nome de atributo.",
+  "Whether more units are in transit to the location.": "Se há mais unidades a caminho do local.",
+  "With `forgiving`, `q` also matches plurals, SKU prefixes and words with one wrong letter.":
+    "Com `forgiving`, `q` também encontra plurais, começos de SKU e palavras com uma letra errada.",
+  "An attribute that items must have, as `name:value`; may be repeated.":
+    "Um atributo que os produtos devem ter, como `nome:valor`; pode ser repetido.",
+  "The sort order. Prices are compared within each currency.": "A ordenação. Os preços são comparados dentro de cada moeda.",
+  "Whether the response also lists the attribute values of all matching items.":
+    "Se a resposta também lista os valores de atributos de todos os produtos encontrados.",
+  "The stock levels after the write.": "Os níveis de estoque após a gravação.",
 };

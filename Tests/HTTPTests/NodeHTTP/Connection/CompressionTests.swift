@@ -33,7 +33,9 @@ import Testing
         }
     }
 
-    @Test func `the ETag of either the plain or the gzipped body gets a 304 with that same ETag`() async throws {
+    @Test func `the ETag of either the plain or the gzipped body gets a 304 with that same ETag`()
+        async throws
+    {
         try await withServer(FakeNode()) { server in
             for headers in [[], [Self.zipped]] {
                 let first = try await server.get(target(30), headers: headers)
@@ -69,7 +71,8 @@ import Testing
         "Accept-Encoding: identity", "Accept-Encoding: gzip;q=0", "Accept-Encoding:",
         "Accept-Encoding: *;q=0", "Accept-Encoding: gzip;q=0.0, *", "Accept-Encoding: br",
     ])
-    func `a client that doesn't accept gzip gets an uncompressed body`(header: String) async throws {
+    func `a client that doesn't accept gzip gets an uncompressed body`(header: String) async throws
+    {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target(50), headers: [header])
             #expect(response.headers["content-encoding"] == nil)
@@ -108,7 +111,8 @@ import Testing
         }
     }
 
-    @Test func `a body is sent uncompressed when too many compressions are in flight`() async throws {
+    @Test func `a body is sent uncompressed when too many compressions are in flight`() async throws
+    {
         let limits = changed { $0.compressionsMax = 0 }
         try await withServer(FakeNode(), limits: limits) { server in
             let response = try await server.get(target(100), headers: [Self.zipped])

@@ -4,7 +4,9 @@ import TestSupport
 import Testing
 
 @Suite struct `connections` {
-    @Test func `pipelined requests are answered in order, whichever handler serves them`() async throws {
+    @Test func `pipelined requests are answered in order, whichever handler serves them`()
+        async throws
+    {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -33,7 +35,9 @@ import Testing
     }
 
     @Test(arguments: ["Connection: close", "Connection: Close"])
-    func `a request with Connection close is answered and then the connection is closed`(header: String) async throws {
+    func `a request with Connection close is answered and then the connection is closed`(
+        header: String
+    ) async throws {
         try await withServer(FakeNode()) { server in
             for target in ["/v1/items/b", "/nowhere"] {
                 try await server.connect { connection in
@@ -138,7 +142,9 @@ import Testing
     }
 
     @Test(arguments: ["/v1/availability:batchGet", "/nowhere"])
-    func `a chunked body over the size limit gets an error, and its connection is closed`(target: String) async throws {
+    func `a chunked body over the size limit gets an error, and its connection is closed`(
+        target: String
+    ) async throws {
         try await withServer(FakeNode(), limits: changed { $0.bodyBytesMax = 1_000 }) { server in
             try await server.connect { connection in
                 try await connection.send(
@@ -152,7 +158,9 @@ import Testing
         }
     }
 
-    @Test func `a request answered before its body ends is counted once in the metrics`() async throws {
+    @Test func `a request answered before its body ends is counted once in the metrics`()
+        async throws
+    {
         try await withServer(FakeNode()) { server in
             try await server.connect { connection in
                 try await connection.send(
@@ -238,7 +246,8 @@ import Testing
         }
     }
 
-    @Test func `a connection that keeps making requests outlives the client timeout`() async throws {
+    @Test func `a connection that keeps making requests outlives the client timeout`() async throws
+    {
         try await withServer(FakeNode(), limits: changed { $0.clientTimeout = .seconds(2) }) {
             server in
             try await server.connect { connection in
@@ -250,7 +259,9 @@ import Testing
         }
     }
 
-    @Test func `the server stops answering a client that doesn't read its replies, until it does`() async throws {
+    @Test func `the server stops answering a client that doesn't read its replies, until it does`()
+        async throws
+    {
         let node = FakeNode()
         let target =
             "/v1/availability?"
@@ -329,7 +340,9 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...8)
-    func `corrupted and truncated requests never crash the server or leak connections`(seed: UInt64) async throws {
+    func `corrupted and truncated requests never crash the server or leak connections`(
+        seed: UInt64
+    ) async throws {
         let node = FakeNode()
         node.put("a")
         let whole =

@@ -47,7 +47,11 @@ import Testing
     }
 
     @Test(arguments: [(20_000, 9_488, 256), (4_096, 1_536, 256), (1_024, 384, 64), (64, 24, 4)])
-    func `the connection limits use at most half of the file descriptors`(files: Int, served: Int, spare: Int) {
+    func `the connection limits use at most half of the file descriptors`(
+        files: Int,
+        served: Int,
+        spare: Int
+    ) {
         let limits = changed { $0.fit(files: files) }
         #expect(limits.connectionsMax == served)
         #expect(limits.spareConnectionsMax == spare)
@@ -102,7 +106,9 @@ import Testing
     }
 
     @Test(arguments: ["", "GET /v1/items/a HTTP/1.1\r\nHost:"])
-    func `a connection's first request has a shorter timeout than later ones`(bytes: String) async throws {
+    func `a connection's first request has a shorter timeout than later ones`(
+        bytes: String
+    ) async throws {
         let limits = changed {
             $0.firstRequestTimeout = .milliseconds(30)
             $0.clientTimeout = .seconds(60)
@@ -115,7 +121,9 @@ import Testing
         }
     }
 
-    @Test func `a connection whose headers trickle in slowly is closed at the timeout`() async throws {
+    @Test func `a connection whose headers trickle in slowly is closed at the timeout`()
+        async throws
+    {
         let limits = changed { $0.firstRequestTimeout = .milliseconds(300) }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { connection in
@@ -159,7 +167,10 @@ import Testing
         }
     }
 
-    @Test func `a client with too many database queries gets 429, while its other reads are served`() async throws {
+    @Test
+    func `a client with too many database queries gets 429, while its other reads are served`()
+        async throws
+    {
         let node = FakeNode()
         node.with { $0.books.items[nil] = ItemPage(items: [], nextPageToken: nil) }
         node.with { $0.books.isHeld = true }

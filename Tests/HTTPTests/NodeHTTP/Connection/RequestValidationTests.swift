@@ -68,7 +68,10 @@ import Testing
         ("/v1/movements?reservation=r&sku=a", "reservation"),
         ("/v1/movements?document=d&request=r", "document"),
     ])
-    func `an invalid parameter gets 400 with the parameter's name`(target: String, parameter: String) async throws {
+    func `an invalid parameter gets 400 with the parameter's name`(
+        target: String,
+        parameter: String
+    ) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target)
             #expect(response.status == 400)
@@ -115,7 +118,9 @@ import Testing
     }
 
     @Test(arguments: ["/v1/availability?sku=a", "/readyz"])
-    func `a CORS preflight for a read returns the allowed methods and origin`(target: String) async throws {
+    func `a CORS preflight for a read returns the allowed methods and origin`(
+        target: String
+    ) async throws {
         try await withServer(FakeNode()) { server in
             let response = try await server.get(target, method: "OPTIONS")
             #expect(response.status == 204)

@@ -34,7 +34,9 @@ import Testing
         #expect(methods.filter { $0 != "head" && $0 != "options" } == [operation.method])
     }
 
-    @Test func `the server accepts every documented query parameter and rejects an unknown one`() async throws {
+    @Test func `the server accepts every documented query parameter and rejects an unknown one`()
+        async throws
+    {
         try await withServer(FakeNode()) { server in
             for operation in APIOperation.all where operation.isRead {
                 let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
@@ -55,7 +57,9 @@ import Testing
         }
     }
 
-    @Test func `real responses match their schemas, and every documented property occurs`() async throws {
+    @Test func `real responses match their schemas, and every documented property occurs`()
+        async throws
+    {
         let node = FakeNode.stocked()
         ClusterEndpointTests.join(node)
         var check = SchemaCheck()
@@ -236,7 +240,9 @@ import Testing
     }
 
     @Test(arguments: ["/openapi.json", "/docs", "/docs/style.css"])
-    func `the API reference is served with caching, ETags and HEAD support`(target: String) async throws {
+    func `the API reference is served with caching, ETags and HEAD support`(
+        target: String
+    ) async throws {
         try await withServer(FakeNode()) { server in
             let plain = try await server.get(target)
             #expect(plain.status == 200)
@@ -251,7 +257,11 @@ import Testing
         }
     }
 
-    @Test func `the reference page lists every operation and schema, and loads nothing from other origins`() async throws {
+    @Test
+    func
+        `the reference page lists every operation and schema, and loads nothing from other origins`()
+        async throws
+    {
         try await withServer(FakeNode()) { server in
             let page = try await server.get("/docs")
             #expect(page.headers["content-type"] == "text/html; charset=utf-8")

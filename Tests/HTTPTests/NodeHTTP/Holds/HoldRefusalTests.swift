@@ -116,7 +116,7 @@ import Testing
         ),
         Malformed(body: taking(""), status: 404, contains: "NOT_FOUND", path: "/v1/holds/\(id)"),
         Malformed(body: taking(HoldTests.lines), contains: "lines is not known here", path: extend),
-        Malformed(body: good, contains: "no parameters", path: "/v1/holds?ttl=1"),
+        Malformed(body: good, contains: "no query parameters", path: "/v1/holds?ttl=1"),
         Malformed(body: good, status: 415, contains: "UNSUPPORTED_MEDIA_TYPE", headers: []),
         Malformed(
             body: good,
@@ -127,7 +127,9 @@ import Testing
     ]
 
     @Test(arguments: malformed)
-    func `an invalid hold request gets a specific error and is never submitted`(_ one: Malformed) async throws {
+    func `an invalid hold request gets a specific error and is never submitted`(
+        _ one: Malformed
+    ) async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             let response = try await server.get(
@@ -171,7 +173,9 @@ import Testing
         ["Origin: http://test"], ["Origin: https://TEST", "Sec-Fetch-Site: same-origin"], [],
         ["Sec-Fetch-Site: none"], ["Origin: https://shop.example", "Sec-Fetch-Site: same-origin"],
     ])
-    func `hold requests from the same origin or from non-browser clients are accepted`(headers: [String]) async throws {
+    func `hold requests from the same origin or from non-browser clients are accepted`(
+        headers: [String]
+    ) async throws {
         let node = FakeNode()
         try await withServer(node) { server in
             _ = try await server.get(
@@ -245,7 +249,9 @@ import Testing
     ]
 
     @Test(arguments: refusals)
-    func `a ledger refusal of a hold becomes an HTTP problem with its reason and details`(_ one: Refused) async throws {
+    func `a ledger refusal of a hold becomes an HTTP problem with its reason and details`(
+        _ one: Refused
+    ) async throws {
         let node = FakeNode()
         node.with { $0.submitResult = .answered(HoldTests.answer(.refused(one.refusal))) }
         try await withServer(node) { server in

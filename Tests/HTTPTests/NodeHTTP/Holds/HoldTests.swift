@@ -88,7 +88,9 @@ import Testing
     }
 
     @Test(arguments: ["extend", "confirm", "release"])
-    func `a cart can change its own hold, but gets 404 for another cart's`(action: String) async throws {
+    func `a cart can change its own hold, but gets 404 for another cart's`(
+        action: String
+    ) async throws {
         let node = FakeNode()
         node.with {
             $0.books.reservation = Self.held()

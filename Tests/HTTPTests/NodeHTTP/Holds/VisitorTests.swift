@@ -90,7 +90,9 @@ import Testing
         #expect(node.with { $0.submitted.count } == 5)
     }
 
-    @Test func `visitors together can hold only their share of an item's online stock`() async throws {
+    @Test func `visitors together can hold only their share of an item's online stock`()
+        async throws
+    {
         let node = Self.willing()
         node.put("a", levels: [level("l", onHand: 10), level("m", onHand: 90, online: false)])
         let limits = Self.limits(VisitorLimits(sharePercentMax: 50))
@@ -110,7 +112,8 @@ import Testing
         }
     }
 
-    @Test func `a visitor's hold is refused if the node can't read the item's stock`() async throws {
+    @Test func `a visitor's hold is refused if the node can't read the item's stock`() async throws
+    {
         let node = Self.willing()
         node.with {
             $0.servesView = false
@@ -151,7 +154,9 @@ import Testing
     @Test(arguments: [
         "X-Forwarded-For: 203.0.113.9", "Estoque-Client: 203.0.113.9", "Estoque-Caller: till",
     ])
-    func `a visitor can't evade the limit by forging address or caller headers`(header: String) async throws {
+    func `a visitor can't evade the limit by forging address or caller headers`(
+        header: String
+    ) async throws {
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
         try await withServer(Self.willing(), limits: limits) { server in
             let first = try await Self.take(1, server)
@@ -191,7 +196,9 @@ import Testing
     }
 
     @Test(arguments: ["release", "confirm"])
-    func `a released or confirmed hold stops counting against the visitor's limit`(action: String) async throws {
+    func `a released or confirmed hold stops counting against the visitor's limit`(
+        action: String
+    ) async throws {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
         try await withServer(node, limits: limits) { server in
@@ -222,7 +229,8 @@ import Testing
         }
     }
 
-    @Test func `a hold that ended on another node stops counting when the limit is reached`() async throws
+    @Test func `a hold that ended on another node stops counting when the limit is reached`()
+        async throws
     {
         let node = Self.willing()
         let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))

@@ -92,7 +92,9 @@ import Testing
         ).status
     }
 
-    @Test func `the staff address accepts stores' writes from authorized callers only`() async throws {
+    @Test func `the staff address accepts stores' writes from authorized callers only`()
+        async throws
+    {
         for authorizer in [nil, staff.authorizer] {
             let node = FakeNode()
             node.with { $0.submitResult = .answered(HoldTests.answer(.levels([]))) }
@@ -113,7 +115,9 @@ import Testing
         }
     }
 
-    @Test func `with access control only the admin and store roles can use the import API`() async throws {
+    @Test func `with access control only the admin and store roles can use the import API`()
+        async throws
+    {
         try await withPage(staff.authorizer) { server in
             for (method, path) in Self.asked {
                 for (role, token) in staff.tokens {
@@ -167,7 +171,9 @@ import Testing
         }
     }
 
-    @Test func `the import API returns NOT_READY until the node has loaded its grants`() async throws {
+    @Test func `the import API returns NOT_READY until the node has loaded its grants`()
+        async throws
+    {
         let empty = Authorizer(GrantTable(), logger: Logger(label: "test")) {
             "it has just started"
         } certificateName: { _ in

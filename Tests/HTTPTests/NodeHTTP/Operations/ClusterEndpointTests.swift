@@ -11,7 +11,9 @@ import Testing
 
 /// Tests `/v1/cluster`, which the operations page polls every second.
 @Suite struct ClusterEndpointTests {
-    @Test func `the cluster endpoint reports the node, the leader, the members and the counters`() async throws {
+    @Test func `the cluster endpoint reports the node, the leader, the members and the counters`()
+        async throws
+    {
         let node = FakeNode()
         Self.join(node)
         node.with {
@@ -47,7 +49,8 @@ import Testing
         }
     }
 
-    @Test func `the cluster endpoint includes each member's own status and staleness`() async throws {
+    @Test func `the cluster endpoint includes each member's own status and staleness`() async throws
+    {
         let node = FakeNode()
         Self.join(node)
         try await withServer(node) { server in
@@ -81,7 +84,8 @@ import Testing
         #expect(node.with { $0.statusAsked } == ["n2", "n3"])
     }
 
-    @Test func `a cached status adds the elapsed time to its staleness without overflowing`() throws {
+    @Test func `a cached status adds the elapsed time to its staleness without overflowing`() throws
+    {
         let asked = NIODeadline.uptimeNanoseconds(1_000)
         var report = ClusterStatusCache.Report(requestedAt: asked)
         report.answers["n3"] = Self.status("n3", .follower, 48, staleness: .nanoseconds(5))
@@ -98,7 +102,9 @@ import Testing
         #expect(report.status(of: "n4", at: asked)?.id == nil)
     }
 
-    @Test func `the cluster endpoint reports for how long a member has failed to answer`() async throws {
+    @Test func `the cluster endpoint reports for how long a member has failed to answer`()
+        async throws
+    {
         let node = FakeNode()
         Self.join(node)
         node.with { $0.others["n3"] = nil }
@@ -126,7 +132,9 @@ import Testing
         }
     }
 
-    @Test func `without a leader the cluster endpoint still lists the members, with unknown lag`() async throws {
+    @Test func `without a leader the cluster endpoint still lists the members, with unknown lag`()
+        async throws
+    {
         let node = FakeNode()
         Self.join(node)
         for leader in [nil, "n2"] as [NodeID?] {
@@ -156,7 +164,9 @@ import Testing
         #expect(node.with { $0.statusAsked } == [])
     }
 
-    @Test func `the leader's status is queried even if it has been removed from the members`() async throws {
+    @Test func `the leader's status is queried even if it has been removed from the members`()
+        async throws
+    {
         let node = FakeNode()
         Self.join(node)
         node.with { state in state.members.removeAll { $0.id == "n2" } }
@@ -167,7 +177,9 @@ import Testing
         #expect(node.with { $0.statusAsked } == ["n2", "n3"])
     }
 
-    @Test func `the reported HTTP latency excludes feed polls and cluster status requests`() async throws {
+    @Test func `the reported HTTP latency excludes feed polls and cluster status requests`()
+        async throws
+    {
         try await withServer(FakeNode()) { server in
             let poll = try await server.get("/v1/changes:poll?wait=0")
             let read = try await server.get("/v1/availability?sku=a")

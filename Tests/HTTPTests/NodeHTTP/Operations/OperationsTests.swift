@@ -53,7 +53,9 @@ import Testing
         }
     }
 
-    @Test func `the write readiness probe fails without a leader or if the node refuses writes`() async throws {
+    @Test func `the write readiness probe fails without a leader or if the node refuses writes`()
+        async throws
+    {
         let node = FakeNode()
         try await withServer(node) { server in
             #expect(try await server.get("/readyz/write").status == 200)

@@ -30,7 +30,9 @@ import Testing
         return summary
     }
 
-    @Test func `the store metrics are totals over all stores, without a label for each store`() async throws {
+    @Test func `the store metrics are totals over all stores, without a label for each store`()
+        async throws
+    {
         let node = FakeNode()
         node.with { $0.books.storeSummary = .success(Self.summary) }
         try await withServer(node) { server in
@@ -63,7 +65,10 @@ import Testing
         }
     }
 
-    @Test func `the store summary is queried once per interval, and callers wait only until a timeout`() async {
+    @Test
+    func `the store summary is queried once per interval, and callers wait only until a timeout`()
+        async
+    {
         let node = FakeNode()
         node.with { $0.books.storeSummary = .success(Self.summary) }
         let watch = StoreSummaryCache(node: node, interval: .hours(1), timeout: .hours(1))

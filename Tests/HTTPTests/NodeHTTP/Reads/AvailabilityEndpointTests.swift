@@ -31,7 +31,9 @@ import Testing
         }
     }
 
-    @Test func `an availability response has position, node, staleness and caching headers`() async throws {
+    @Test func `an availability response has position, node, staleness and caching headers`()
+        async throws
+    {
         let node = FakeNode()
         node.put("a")
         node.with { $0.stamp.staleness = .milliseconds(2_400) }

@@ -7,7 +7,9 @@ import TestSupport
 import Testing
 
 @Suite struct `levels of consistency` {
-    @Test func `a bounded read within its limit is answered from the view, and isn't cacheable`() async throws {
+    @Test func `a bounded read within its limit is answered from the view, and isn't cacheable`()
+        async throws
+    {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -21,7 +23,9 @@ import Testing
     }
 
     @Test(arguments: [TimeAmount.milliseconds(501), nil])
-    func `a bounded read on a node that is too stale gets 503 with the staleness`(age: TimeAmount?) async throws {
+    func `a bounded read on a node that is too stale gets 503 with the staleness`(
+        age: TimeAmount?
+    ) async throws {
         let node = FakeNode()
         node.with { $0.stamp.staleness = age }
         try await withServer(node) { server in
@@ -38,7 +42,10 @@ import Testing
         }
     }
 
-    @Test func `checking that a location exists doesn't cost a linearizable read a second quorum round`() async throws {
+    @Test
+    func `checking that a location exists doesn't cost a linearizable read a second quorum round`()
+        async throws
+    {
         let node = FakeNode()
         node.put("a")
         try await withServer(node) { server in
@@ -49,7 +56,10 @@ import Testing
         }
     }
 
-    @Test func `a session read uses the view if its position has been reached, and otherwise the node`() async throws {
+    @Test
+    func `a session read uses the view if its position has been reached, and otherwise the node`()
+        async throws
+    {
         let node = FakeNode()
         try await withServer(node) { server in
             let path = "/v1/availability?sku=a&consistency=session&min_position="
@@ -159,7 +169,10 @@ import Testing
     @Test(arguments: [
         ("consistency=linearizable", "no-quorum"), ("consistency=stale", "overloaded"),
     ])
-    func `a read gets 503 at its timeout if the node never answers`(query: String, type: String) async throws {
+    func `a read gets 503 at its timeout if the node never answers`(
+        query: String,
+        type: String
+    ) async throws {
         let node = FakeNode()
         node.with {
             $0.servesView = false

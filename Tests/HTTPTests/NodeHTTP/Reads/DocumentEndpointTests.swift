@@ -44,7 +44,10 @@ import Testing
             """
         ),
     ])
-    func `reservations, transfers, sales and offers are returned with all their fields`(target: String, body: String) async throws {
+    func `reservations, transfers, sales and offers are returned with all their fields`(
+        target: String,
+        body: String
+    ) async throws {
         try await withServer(FakeNode.documented()) { server in
             let response = try await server.get(target)
             #expect(response.status == 200)
@@ -79,7 +82,9 @@ import Testing
         }
     }
 
-    @Test func `a reservation's response includes the ledger's time, for computing its expiry`() async throws {
+    @Test func `a reservation's response includes the ledger's time, for computing its expiry`()
+        async throws
+    {
         let node = FakeNode.documented()
         node.with { $0.clocks.ledgerTime = LogTime(microseconds: 900_000) }
         try await withServer(node) { server in

@@ -70,7 +70,9 @@ import Testing
         }
     }
 
-    @Test func `an item's locations are paged, with tokens that are valid only for that item`() async throws {
+    @Test func `an item's locations are paged, with tokens that are valid only for that item`()
+        async throws
+    {
         let node = FakeNode()
         let levels = (0..<7).map { level("s\($0)", onHand: 1) }
         node.put("a", levels: levels)
@@ -103,7 +105,9 @@ import Testing
         }
     }
 
-    @Test func `availability uses a location's own price only when that location is requested`() async throws {
+    @Test func `availability uses a location's own price only when that location is requested`()
+        async throws
+    {
         let node = FakeNode()
         node.put("a", levels: [level("s1", onHand: 9)], offers: [offer("a", "s2", 1_500)])
         try await withServer(node) { server in
@@ -114,7 +118,9 @@ import Testing
         }
     }
 
-    @Test func `an unknown location gets 404, and a location already known needs no lookup`() async throws {
+    @Test func `an unknown location gets 404, and a location already known needs no lookup`()
+        async throws
+    {
         let node = FakeNode()
         node.put("a", levels: [level("s1", onHand: 9)])
         node.with {

@@ -125,7 +125,10 @@ import Testing
         ("17", AsOf.position(Position(17))),
         ("1970-01-01T00:00:05.25Z", .time(LogTime(microseconds: 5_250_000))),
     ])
-    func `the stock endpoint returns past stock as of a position or a time`(text: String, moment: AsOf) async throws {
+    func `the stock endpoint returns past stock as of a position or a time`(
+        text: String,
+        moment: AsOf
+    ) async throws {
         let node = FakeNode()
         let past = LevelView(sku: "a", location: "s1", level: level("s1", onHand: 3).level)
         node.with { $0.books.levels = .success([past]) }

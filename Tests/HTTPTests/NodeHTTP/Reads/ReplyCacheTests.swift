@@ -17,7 +17,9 @@ import Testing
         return node
     }
 
-    @Test func `a cached reply is reused with a fresh stamp until one of its items changes`() async throws {
+    @Test func `a cached reply is reused with a fresh stamp until one of its items changes`()
+        async throws
+    {
         let node = node()
         try await withServer(node) { server in
             let first = try await server.get(page)
@@ -42,7 +44,8 @@ import Testing
         }
     }
 
-    @Test func `a cached reply is rebuilt when the stores' sales watermark advances`() async throws {
+    @Test func `a cached reply is rebuilt when the stores' sales watermark advances`() async throws
+    {
         let node = node()
         var shelf = level("x", onHand: 3)
         var agent = StoreAgent(
@@ -65,7 +68,8 @@ import Testing
         }
     }
 
-    @Test func `the reply cache still enforces bounded and linearizable consistency`() async throws {
+    @Test func `the reply cache still enforces bounded and linearizable consistency`() async throws
+    {
         let node = node()
         try await withServer(node) { server in
             let bounded = page + "&consistency=bounded&max_staleness=10s"

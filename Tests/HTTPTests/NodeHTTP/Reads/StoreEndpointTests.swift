@@ -40,7 +40,9 @@ import Testing
         }
     }
 
-    @Test func `conflicts are listed with all their fields, for all stores or for one`() async throws {
+    @Test func `conflicts are listed with all their fields, for all stores or for one`()
+        async throws
+    {
         try await withServer(FakeNode.stocked()) { server in
             let conflict = """
                 {"conflict":"7-100000002-9-c8","kind":"UNMATCHED","location":"s1","sku":"tea",\

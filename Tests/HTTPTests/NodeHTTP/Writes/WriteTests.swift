@@ -26,7 +26,9 @@ import Testing
         return node
     }
 
-    @Test func `each write body becomes the expected command, with the caller as its actor`() async throws {
+    @Test func `each write body becomes the expected command, with the caller as its actor`()
+        async throws
+    {
         let node = Self.arriving()
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
@@ -60,7 +62,9 @@ import Testing
         }
     }
 
-    @Test func `only admins and stores may write, and only admins may edit the catalogue`() async throws {
+    @Test func `only admins and stores may write, and only admins may edit the catalogue`()
+        async throws
+    {
         let node = Self.arriving()
         try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
@@ -121,7 +125,7 @@ import Testing
             "/v1/pickups/r-1/fulfill", "{\"location\":\"s1\"}",
             "lines are required with a location"
         ),
-        ("/v1/receipts?location=s1", sale, "no parameters are known here"),
+        ("/v1/receipts?location=s1", sale, "this route accepts no query parameters"),
     ])
     func `an invalid write body gets 400 with the member's name`(
         path: String,
@@ -187,7 +191,9 @@ import Testing
         }
     }
 
-    @Test func `a node without access control rejects stores' writes on its public port`() async throws {
+    @Test func `a node without access control rejects stores' writes on its public port`()
+        async throws
+    {
         let node = FakeNode()
         try await withServer(node) { server in
             for sample in WriteSample.all() {
