@@ -94,6 +94,27 @@ import Testing
         #expect(retry.retryDelay.nanos == 250_000_000)
     }
 
+    @Test(arguments: [1, 64])
+    func `a truncated list of shortages fits into 2 KiB even with the longest numbers`(
+        nameLength: Int
+    ) throws {
+        let name = String(repeating: "x", count: nameLength)
+        // Negative numbers have the longest encoding.
+        var shortage = Shortage(
+            sku: SKU(unchecked: name),
+            location: LocationID(unchecked: name),
+            requested: .min,
+            available: .min
+        )
+        shortage.unreachable = .min
+        let shortages = [Shortage](repeating: shortage, count: 1_000)
+        let bytes = Problem(.insufficientStock(shortages)).statusBytes()
+        let status = try RPCStatus(serializedBytes: bytes)
+        let detail = try #require(status.details.last)
+        #expect(detail.value.count > 1_024)
+        #expect(detail.value.count <= 2_048)
+    }
+
     @Test func `a gRPC status stays within 4 KiB however long its lists are`() throws {
         let long = String(repeating: "x", count: 64)
         let shortages = (0..<1_000).map { _ in

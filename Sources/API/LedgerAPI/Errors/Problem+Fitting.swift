@@ -55,9 +55,9 @@ extension Problem.Detail {
     }
 
     private static func cut(_ shortages: [Shortage]) -> [Shortage] {
-        // The requested and available quantities take at most ten bytes each.
+        // The requested, available and unreachable quantities take at most ten bytes each.
         Problem.fitting(shortages) { shortage in
-            shortage.sku.text.utf8.count + (shortage.location?.text.utf8.count ?? 0) + 20
+            shortage.sku.text.utf8.count + (shortage.location?.text.utf8.count ?? 0) + 30
         }
     }
 }
