@@ -28,7 +28,7 @@ extension ClusterTests {
                 try await stopped.expectRefusal(flags: ["--cluster": "another"]) { data in
                     [
                         data, "belongs to another cluster", "nothing was changed",
-                        "start each of its nodes with --cluster-id \(id)",
+                        "start each node with --cluster-id \(id)",
                     ]
                 }
                 try await stopped.expectRefusal(flags: ["--id": "n1"]) { _ in
@@ -40,7 +40,7 @@ extension ClusterTests {
                 }
                 try await stopped.expectRefusal { data in
                     try FileManager.default.removeItem(atPath: data + "/log")
-                    return ["log and database don't fit together", "copied while its node ran"]
+                    return ["the log and the database don't match", "copied while its node ran"]
                 }
                 try await stopped.expectRefusal { data in
                     for suffix in ["-wal", "-shm"] {

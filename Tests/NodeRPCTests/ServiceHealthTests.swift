@@ -77,7 +77,7 @@ import Testing
             else { return nil }
             return problem.message
         }
-        #expect(message() == "too much is in flight")
+        #expect(message() == "the node has too many requests in flight; retry shortly")
         node.with { $0.status.writeRefusal = "the log's disk is full" }
         #expect(message() == "n1 can't write: the log's disk is full")
     }

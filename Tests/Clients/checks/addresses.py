@@ -42,12 +42,12 @@ def nodes_and_commands_find_a_name_whose_lookup_takes_longer_than_a_connection_m
             own.wait_ready(node, 30)
         listed = run(own, "item", "list", "--node", f"slow.test:{leader}", "--timeout", "30s")
         assert listed.returncode == 0, listed
-        for host, words in (("silent.test", "no name server has said where"), ("other.test", "no machine is known by the name")):
+        for host, words in (("silent.test", "no name server answered the lookup of"), ("other.test", "unknown host name")):
             refused = run(own, "item", "list", "--node", f"{host}:{leader}", "--timeout", "2s")
             assert f"{words} {host}" in refused.stderr, refused
         start = run(own, "node", "start", "--id", "a", "--data", names / "a", "--members", f"a=silent.test:{port}",
                     "--peer-address", f"silent.test:{port}", "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3")
-        assert "no name server knows that name, or none answers; say --peer-listen 0.0.0.0" in start.stderr, start
+        assert "the host name can't be resolved; use --peer-listen 0.0.0.0" in start.stderr, start
 
 
 @check

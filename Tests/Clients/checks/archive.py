@@ -60,7 +60,7 @@ def an_archive_is_restored_to_its_end_or_to_before_a_mistake_and_damage_is_named
     assert [(one["position"], one["kind"], one["request"]["lines"][0]["quantity"]) for one in listed] \
         == [(mistake, "sell", "90"), (last, "sell", "2")], listed
     assert "archive ends" in restore(own, folder, "failed", "--to-position", last + 1_000, code=1)
-    assert "later than that" in restore(own, folder, "failed", "--to-position", first["position"] - 1, code=1)
+    assert "later than --to-position or --until" in restore(own, folder, "failed", "--to-position", first["position"] - 1, code=1)
 
     pieces = [piece for piece in sorted(folder.glob("*.entries"))
               if int(piece.name.split("-")[1]) <= mistake <= int(piece.name.split("-")[2])]
@@ -81,7 +81,7 @@ def an_archive_command_that_fails_is_tried_again_and_old_generations_go(cluster)
     folder = cluster.nodes[0].directory / "by command"
     with cluster.alone("archiving", "--archive-command", f'cp -t "{folder}" "$1"', "--archive-seconds", "1") as node:
         sku, location = stocked(node, 100)
-        eventually(lambda: "--archive-command ended with 1: cp:" in node.log, 20, "the log says why")
+        eventually(lambda: "--archive-command exited with 1: cp:" in node.log, 20, "the log says why")
         assert samples(exposition(node))["estoque_archive_position"] == 0
         folder.mkdir()
         (folder / "mine.backup").write_text("somebody's own")
@@ -124,12 +124,12 @@ def a_node_starts_without_a_share_that_it_has_used_and_not_with_a_wrong_path(clu
         sku, location = stocked(node, 100)
         kill(node)
         node.start(own.binary, own.members, settings=("--volumes", f"{share}-mistyped"))
-        assert node.process.wait(30) == 2 and "there is no such directory" in node.log, node.log
+        assert node.process.wait(30) == 2 and "the directory doesn't exist" in node.log, node.log
         node.channel.close()
         share.rmdir()
         own.start(lambda node: ("--volumes", share))
         ask(node, "Sell", lines=[line(sku, location, 1)])
-        assert "the directory of volumes is out of reach" in node.log and not share.exists(), node.log
+        assert "the volumes directory is unreachable" in node.log and not share.exists(), node.log
 
 
 @check

@@ -121,7 +121,7 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
                    "--peer-address", new.peer, code=code)
 
     with founded(cluster, directory, "r1", restore) as first:
-        assert "holds something" in restore(first, code=1)
+        assert "is not empty" in restore(first, code=1)
         left = level(first, sku, location)
         assert 100_000 - sold[0] <= left.on_hand <= 100_000 - sold_before, (left, sold, sold_before)
         assert left.reserved == 5, left
@@ -146,7 +146,7 @@ def a_node_says_that_it_gives_one_backup_at_a_time(cluster):
                 assert len(list(call)) > 1
             except grpc.RpcError:
                 refusals.append(call.details())
-        assert all("gives one backup at a time" in words for words in refusals), refusals
+        assert all("runs one backup at a time" in words for words in refusals), refusals
         return len(refusals) == 1
 
     eventually(second_is_refused, 60, "two backups meet")
@@ -165,11 +165,11 @@ def a_restore_that_was_cut_off_is_named_by_the_next_one_and_by_a_node(cluster):
         cut_off.stdin.flush()
         eventually((half / "ledger.sqlite").exists, 20, "the restore has begun")
         cut_off.kill()
-    assert "was cut off" in run(cluster, "restore", file, *there, code=1)
+    assert "was interrupted" in run(cluster, "restore", file, *there, code=1)
     start = subprocess.run([cluster.binary, "node", "start", "--members", "r0=127.0.0.1:1", *there,
                             "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3"],
                            capture_output=True, text=True, timeout=20)
-    assert start.returncode == 1 and "was cut off" in start.stderr, start
+    assert start.returncode == 1 and "was interrupted" in start.stderr, start
 
 
 @check

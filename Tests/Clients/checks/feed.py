@@ -245,7 +245,7 @@ def the_terminal_follows_a_stream_at_another_node_after_a_kill(cluster):
         cluster.wait_ready(victim, 30)
     assert watching.returncode == 0, notes
     assert [entry["position"] for entry in told] == sold, (told, sold)
-    assert "going on elsewhere" in notes, notes
+    assert "trying the next node" in notes, notes
 
 
 @check

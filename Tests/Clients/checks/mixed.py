@@ -33,7 +33,7 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
 
         run(cluster, "cluster", "transfer-leader", "v2", *at(first))
         with joined(cluster, first, "v3") as new:
-            assert "took a copy" in old.log and "installed a copy" in old.log and "installed a copy" in new.log
+            assert "took a copy" in old.log and "installed a copy" in old.log and "installed a snapshot" in new.log
             for program in (released, cluster):
                 restart(new, program)
                 cluster.wait_ready(new, 30)

@@ -259,7 +259,7 @@ def the_audit_trail_shows_who_granted_revoked_backed_up_and_changed_members(clus
         revocation = ("access", "revoke", "porto-till", "--request-id", new_id())
         assert "Done" in run(*revocation).stdout
         retried = run(*revocation)
-        assert "applied before" in retried.stdout and not retried.stderr, retried
+        assert "was already applied" in retried.stdout and not retried.stderr, retried
         again = json.loads(run("access", "revoke", "porto-till", "--output", "json").stdout)
         assert again["hadAccess"] is False, again
         history = run("history", "--document", "porto-till", "--min-position", str(again["position"])).stdout

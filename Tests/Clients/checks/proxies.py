@@ -83,7 +83,7 @@ def the_settings_for_proxies_carry_hundreds_of_open_storefronts(cluster):
 @check
 def the_settings_for_proxies_outlast_the_longest_poll(cluster):
     refusal = http_ask(cluster.nodes[0], "/v1/changes:poll?sku=tea&wait=1000s").body.decode()
-    longest = int(re.search(r"must be (\d+)s at most", refusal)[1])
+    longest = int(re.search(r"must be at most (\d+)s", refusal)[1])
     for name, setting in (("nginx", "proxy_read_timeout"), ("haproxy", "timeout client"), ("haproxy", "timeout server")):
         seconds = re.search(rf"^ *{setting} (\d+)s", (SETTINGS / FILES[name]).read_text(), re.M)
         assert seconds and int(seconds[1]) > longest, (name, setting)

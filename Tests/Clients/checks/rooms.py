@@ -36,7 +36,7 @@ def a_node_that_is_full_says_where_there_is_room(cluster):
                 stack.callback(ledger_pb2_grpc.LedgerServiceStub(channel).Session(iter(requests.get, None)).cancel)
                 status(channel)
             alone = ("location", "upsert", "x", "--name", "X", "--node", f"127.0.0.1:{full.rpc_port}")
-            eventually(lambda: "there is room at full2, full3" in run(own, *alone, "--timeout", "1s", code=69).replace(
+            eventually(lambda: "there are free slots at full2, full3" in run(own, *alone, "--timeout", "1s", code=69).replace(
                 "full3, full2", "full2, full3"), 20, "the others are named")
             run(own, *alone[:-1], f"{alone[-1]},127.0.0.1:{own.nodes[1].rpc_port}")
         run(own, *alone)
@@ -78,7 +78,7 @@ def a_crowd_at_every_port_leaves_a_node_files_of_its_own(cluster):
     staff = reserved.getsockname()[1]
     with reserved, contextlib.ExitStack() as crowd, cluster.alone(
             "few-files", "--staff-address", f"127.0.0.1:{staff}", files=256) as node:
-        assert "fewer connections are taken" in node.log and "files.limit=256" in node.log, node.log
+        assert "fewer connections are accepted" in node.log and "files.limit=256" in node.log, node.log
         eventually(lambda: listens(staff), 10, "the staff's port")
         for port, count in ((node.http_port, 200), (staff, 100), (node.rpc_port, 200)):
             for _ in range(count):

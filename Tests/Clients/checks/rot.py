@@ -32,7 +32,7 @@ def heals(own, node, damage):
     """`damage` is found and mended; then the new file has its sums."""
     known = len(node.log)
     damage()
-    eventually(lambda: "installed a copy" in node.log[known:] or node.process.poll(), 60, f"{node.name} is healed")
+    eventually(lambda: "installed a snapshot" in node.log[known:] or node.process.poll(), 60, f"{node.name} is healed")
     assert "database is damaged" in node.log[known:], node.log
     own.wait_ready(node, 30)
     patrols = counted(node, "patrols")
@@ -84,7 +84,7 @@ def rot_in_a_majority_is_named_and_halts_until_a_sound_node_is_back(cluster):
             assert "a majority are damaged (m1, m2)" in node.log and "estoque restore" in node.log, node.log
             subprocess.run([own.binary, "node", "clear-halt", "--data", database(node).parent], check=True, capture_output=True)
         own.start()
-        eventually(lambda: all("installed a copy" in node.log for node in damaged), 60, "both are healed")
+        eventually(lambda: all("installed a snapshot" in node.log for node in damaged), 60, "both are healed")
         assert [level(node, sku, location).on_hand for node in own.nodes] == [100] * 3
         assert is_well(own)
 

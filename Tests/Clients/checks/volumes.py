@@ -109,7 +109,7 @@ def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cl
         # The first delivery is in a volume, so only the node that has dropped it can't recognize it.
         delivery = shop.directory / "delivery.csv"
         delivery.write_text("sku,location,receive\ntea,shop,100\n")
-        assert "came in before" in shop("import", "stock", delivery, code=1)
+        assert "were imported before" in shop("import", "stock", delivery, code=1)
         assert "--accept-short-history" in shop("import", "stock", delivery, at=dropper, code=1)
         assert shop("import", "stock", delivery, "--accept-short-history", "--dry-run", at=dropper)["lines"]["imported"] == 1
 

@@ -31,7 +31,7 @@ import Testing
         (["--clients", "0"], "--clients"), (["--clients", "10001"], "--clients"),
         (["--mode", "batch", "--batch", "0"], "--batch"),
         (["--mode", "batch", "--batch", "8193"], "--batch"),
-        (["--batch", "4"], "--batch is for"), (["--skus", "0"], "--skus"),
+        (["--batch", "4"], "--batch requires"), (["--skus", "0"], "--skus"),
         (["--mode", "batch", "--batch", "8192", "--clients", "100"], "--clients times --batch"),
         (["--locations", "1001"], "--locations"),
         (["--skus", "100000", "--locations", "10"], "--skus times --locations"),

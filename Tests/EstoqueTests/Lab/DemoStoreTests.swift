@@ -41,7 +41,7 @@ import Testing
         #expect(
             score.text == "faro cut off since 1:01.0: 1 sold, 1 refused, 1 in the outbox"
         )
-        #expect(score.meanwhileText == "1 sold meanwhile, 1 refused for lack of rights")
+        #expect(score.meanwhileText == "1 sold offline, 1 refused for exceeding the allotment")
         #expect(score.sold == 2)
     }
 

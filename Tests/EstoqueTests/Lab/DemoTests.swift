@@ -163,7 +163,7 @@ import Testing
             #expect(text.contains("is back, caught up"))
             #expect(text.contains("faro is cut off"))
             #expect(text.contains("faro is connected again"))
-            #expect(text.contains("faro has told everything"))
+            #expect(text.contains("faro has synced its offline sales"))
             #expect(text.contains("ok  tills"))
             #expect(text.contains("ok  facts"))
             #expect(text.contains("The books balance."))

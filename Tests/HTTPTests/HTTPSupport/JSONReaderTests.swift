@@ -42,12 +42,12 @@ struct JSONReaderTests {
     }
 
     @Test(arguments: [
-        ("", "ends too soon"), ("[]", "has something else at byte 1"),
-        (#"{"a":01}"#, "has something else at byte 7"), (#"{"a":"b"#, "ends too soon"),
-        (#"{"a":[1 2]}"#, "has something else at byte 9"),
-        ("{} {}", "has something else at byte 4"),
-        (#"{"a":"\ud800"}"#, "has half a character at byte 13"),
-        (#"{"a":"pão"}"#, "has a text that is not UTF-8 at byte 7"),
+        ("", "ends too soon"), ("[]", "has an unexpected character at byte 1"),
+        (#"{"a":01}"#, "has an unexpected character at byte 7"), (#"{"a":"b"#, "ends too soon"),
+        (#"{"a":[1 2]}"#, "has an unexpected character at byte 9"),
+        ("{} {}", "has an unexpected character at byte 4"),
+        (#"{"a":"\ud800"}"#, "has an unpaired surrogate at byte 13"),
+        (#"{"a":"pão"}"#, "has a string that is not UTF-8 at byte 7"),
         (#"{"a":"# + String(repeating: "[", count: 16), "is nested too deeply at byte 21"),
     ])
     func `a JSON error gives its cause and byte offset`(latin1: String, cause: String) throws {

@@ -64,7 +64,7 @@ import Testing
             #expect(refused.headers["retry-after"] == "60")
             #expect(refused.body.contains("\"reason\":\"TOO_MANY_HOLDS\""))
             #expect(
-                refused.body.contains("this address has 2 holds open; confirm or give back one")
+                refused.body.contains("this address has 2 holds open; confirm or release one")
             )
             #expect(node.with { $0.submitted.count } == 4)
             #expect(try await Self.take(3, server, replaces: 2).status == 201)
@@ -102,7 +102,9 @@ import Testing
                 #expect(try await Self.take(1, server, units: 4).status == 201)
                 let refused = try await Self.take(2, server, units: 2)
                 #expect(refused.status == 429)
-                #expect(refused.body.contains("so much of a is in carts that 1 more may be held"))
+                #expect(
+                    refused.body.contains("too much of a is in carts, so only 1 more may be held")
+                )
                 #expect(refused.body.contains("\"sku\":\"a\""))
                 #expect(try await Self.take(2, server).status == 201)
                 #expect(try await Self.take(3, server).status == 429)
