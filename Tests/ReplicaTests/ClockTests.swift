@@ -204,7 +204,7 @@ private let days: Int64 = 3 * 86_400 * second
     ) throws {
         var cluster = try TestCluster(count)
         // The other nodes act like an older release, which doesn't answer clock queries.
-        cluster.tellsNoTime = Set(cluster.ids)
+        cluster.nodesWithoutClockQueries = Set(cluster.ids)
         let leader = try cluster.electLeader()
         cluster.run(ticks: 600)
         _ = try unwrap(cluster.execute(.item("tea"), id: "q1", at: leader)?.answer)

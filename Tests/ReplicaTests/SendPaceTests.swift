@@ -122,7 +122,7 @@ struct SendPaceTests {
     {
         var leader = try Leader()
         leader.record("n2", match: 9)
-        #expect(leader.proposalMin == SendPace.worthAWrite)
+        #expect(leader.proposalMin == SendPace.batchRequestsMin)
         var later = leader
         later.now = later.now.advanced(byNanoseconds: SendPace.hold)
         #expect(later.proposalMin == 1)

@@ -61,7 +61,7 @@ struct IndexCheck {
                 (0..<(try IdentityLeaf.count(bytes))).map { IdentityLeaf.entry(bytes, at: $0) }
             }
         } catch {
-            try walk.survive(error, what(), &check)
+            try walk.reportDamage(error, what(), &check)
             return []
         }
     }
@@ -180,7 +180,7 @@ struct IndexCheck {
                 }
             } catch {
                 let what = "leaf \(prefix) of segment \(number) of the journal index"
-                try walk.survive(error, what, &check)
+                try walk.reportDamage(error, what, &check)
             }
             if let first = found.first, first.term.prefix != prefix {
                 check.fault(
@@ -210,7 +210,7 @@ struct IndexCheck {
                     }
                 }
             } catch {
-                try walk.survive(
+                try walk.reportDamage(
                     error,
                     "the pending journal index entries from row \(first)",
                     &check

@@ -89,7 +89,7 @@ extension VerifyWalk {
                 }
                 try visitMade(row, &sides, &visitor)
             } catch {
-                try survive(error, "journal row \(sequence)", &visitor)
+                try reportDamage(error, "journal row \(sequence)", &visitor)
             }
         }
         if expected != header.journalSequence + 1 {
@@ -151,7 +151,7 @@ extension VerifyWalk {
             newest = carried
             last = (carrier, later.logTime)
         case .failure(let error):
-            try survive(error, "reservation \(created.id)", &visitor)
+            try reportDamage(error, "reservation \(created.id)", &visitor)
             return
         }
         guard newest.id == created.id else {

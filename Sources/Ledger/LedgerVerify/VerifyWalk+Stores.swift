@@ -25,7 +25,7 @@ extension VerifyWalk {
                 let names = names(of: key, &visitor)
                 visitor.visit(record, key: key, names: names, name: name)
             } catch {
-                try survive(error, "the store record for \(name)", &visitor)
+                try reportDamage(error, "the store record for \(name)", &visitor)
             }
         }
     }

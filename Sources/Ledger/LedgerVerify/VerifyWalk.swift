@@ -131,7 +131,7 @@ final class VerifyWalk {
                 skuHashes.append(SlotHash.of(item.sku.text))
                 visitor.visit(item, key: key)
             } catch {
-                try survive(error, "item \(key.rawValue)", &visitor)
+                try reportDamage(error, "item \(key.rawValue)", &visitor)
                 skuHashes.append(0)
             }
         }
@@ -159,7 +159,7 @@ final class VerifyWalk {
                 locationHashes.append(SlotHash.of(location.id.text))
                 visitor.visit(location, key: key)
             } catch {
-                try survive(error, "location \(key.rawValue)", &visitor)
+                try reportDamage(error, "location \(key.rawValue)", &visitor)
                 locationHashes.append(0)
             }
         }
@@ -239,7 +239,7 @@ final class VerifyWalk {
             do throws(DatabaseError) {
                 visitor.visit(try RowReader.offer(statement, 1), key: key)
             } catch {
-                try survive(error, "the offer of \(describe(key))", &visitor)
+                try reportDamage(error, "the offer of \(describe(key))", &visitor)
             }
         }
     }
@@ -253,7 +253,7 @@ final class VerifyWalk {
     }
 
     /// Reports a damaged row as a fault so that the walk can continue, and rethrows any other error.
-    func survive(
+    func reportDamage(
         _ error: DatabaseError,
         _ what: String,
         _ visitor: inout some VerifyVisitor

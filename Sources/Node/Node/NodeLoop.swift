@@ -115,7 +115,7 @@ final class NodeLoop {
     // MARK: - Shared by the parts
 
     /// Whether the ledger state is unreadable, because it is damaged or a snapshot is being installed.
-    var isStateAway: Bool { snapshotReceiver.pendingInstall != nil || health.isDamaged }
+    var isStateUnavailable: Bool { snapshotReceiver.pendingInstall != nil || health.isDamaged }
 
     /// The current ledger time, less the tolerated clock skew of one second, so that it is ahead of no node's clock.
     var ledgerTime: LogTime {
@@ -271,7 +271,7 @@ final class NodeLoop {
             done()
             return
         }
-        if !isStateAway {
+        if !isStateUnavailable {
             if core.entriesAheadOfLog > 0 || core.owesLastAnswers, .now() < latest {
                 eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(1)) { [self] in
                     stop(by: latest, done)

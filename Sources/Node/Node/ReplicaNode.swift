@@ -126,14 +126,14 @@ package final class ReplicaNode: LedgerNode {
                 return completion(.failure(.overloaded))
             }
             loop.reads.dryRunBytes += bytes
-            tryOut(request, deadline: deadline) { [self] result in
+            dryRun(request, deadline: deadline) { [self] result in
                 self.loop.value.reads.dryRunBytes -= bytes
                 completion(result)
             }
         }
     }
 
-    private func tryOut(
+    private func dryRun(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
@@ -177,7 +177,7 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.reads.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
+            loop.reads.whenScheduled(toRead: consistency, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
                 loop.reads.readItems(skus, deadline: deadline) { completion(consistency.check($0)) }
             }
@@ -201,7 +201,7 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.reads.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
+            loop.reads.whenScheduled(toRead: consistency, deadline: deadline) { failure in
                 let found =
                     failure.map { .failure($0) } ?? consistency.check(loop.reads.find(lookup))
                 guard case .success(let read) = found, read.value == nil, let name = lookup.retired,

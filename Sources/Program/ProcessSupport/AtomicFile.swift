@@ -164,7 +164,7 @@ package final class AtomicFile {
         in directory: String,
         _ permissions: FilePermissions
     ) throws -> (FileDescriptor, name: String?) {
-        let nameless = open(directory, withoutName | O_RDWR | O_CLOEXEC, permissions.rawValue)
+        let nameless = open(directory, temporaryFileFlag | O_RDWR | O_CLOEXEC, permissions.rawValue)
         if nameless >= 0 {
             if access(link(to: nameless), F_OK) == 0 {
                 return (FileDescriptor(rawValue: nameless), nil)
@@ -182,7 +182,7 @@ package final class AtomicFile {
     }
 
     /// `O_TMPFILE`, a macro that Swift does not import.
-    private static let withoutName = O_DIRECTORY | 0o20_000_000
+    private static let temporaryFileFlag = O_DIRECTORY | 0o20_000_000
 
     private static func draftName(in directory: String) -> String {
         directory + "/.estoque-" + String(UInt64.random(in: .min ... .max), radix: 16) + ".tmp"

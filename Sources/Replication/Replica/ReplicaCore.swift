@@ -242,7 +242,7 @@ public struct ReplicaCore<Machine: StateMachine> {
         case .chunkRead(let peer, let position, let chunk):
             send(chunk, of: position, to: peer)
         case .fetchBegun(let position, let offset), .chunkWritten(let position, let offset):
-            fetchGoesOn(at: position, offset: offset, now: now)
+            resumeFetch(at: position, offset: offset, now: now)
         case .fetchCompleted(let position):
             endFetch(of: position, succeeded: true)
         case .fetchFailed(let position):
@@ -311,7 +311,7 @@ public struct ReplicaCore<Machine: StateMachine> {
         if halted == nil {
             // Applying can give Raft more to do, and can make a tick due to expire holds.
             if applying { applyCommitted(now: now, isCongested: isCongested, until: isTimeUp) }
-            recallAnswers(until: isTimeUp)
+            lookUpAwaitedAnswers(until: isTimeUp)
             noteLogTime(now: now)
             proposeTickIfDue(now: now)
             flushRaft()

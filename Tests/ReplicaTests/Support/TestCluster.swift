@@ -27,7 +27,7 @@ struct TestCluster {
     /// The error of each node's wall clock, in microseconds.
     var wallErrors: [NodeID: Int64] = [:]
     /// The nodes that act like the first protocol version, and so get no clock queries.
-    var tellsNoTime: Set<NodeID> = []
+    var nodesWithoutClockQueries: Set<NodeID> = []
     /// Whether replies to clock queries are dropped.
     var losesTimes = false
     /// The minimum number of queued requests for which a leader makes a proposal.
@@ -152,7 +152,9 @@ struct TestCluster {
             deliver(.raft(envelope), from: id, to: envelope.to)
         }
         for (peer, message) in effects.peerMessages where !cut.contains(id) && !cut.contains(peer) {
-            if isLost(message) || (message.version > 1 && tellsNoTime.contains(peer)) { continue }
+            if isLost(message) || (message.version > 1 && nodesWithoutClockQueries.contains(peer)) {
+                continue
+            }
             deliver(.peer(message, from: id), from: id, to: peer)
         }
         for verdict in effects.verdicts {

@@ -55,7 +55,7 @@ import Testing
             .map { SimulationOptions(seed: $0, nodes: 3, operations: 300, steps: 30_000) }
             .first { options in
                 let world = World(options)
-                world.heedsReminders = false
+                world.haltsOnDiskRollback = false
                 return world.plan.faults.contains(.rewind) && (try? world.run()) == nil
             }
         let reminded = broken.map(SimulationRun.run)

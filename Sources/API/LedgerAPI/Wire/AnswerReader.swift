@@ -4,12 +4,12 @@ import SwiftProtobuf
 
 /// Decodes common answers directly into ledger values, which is faster than using the generated messages.
 ///
-/// It throws `UnusualMessage` for anything else, including refusals and problems.
+/// It throws `SlowPathRequired` for anything else, including refusals and problems.
 enum AnswerReader {
     static func answer(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Answer {
+    ) throws(SlowPathRequired) -> Answer {
         var position: UInt64?
         var logTime: UInt64?
         var replayed: Bool?
@@ -25,10 +25,10 @@ enum AnswerReader {
                 try setOnce(&outcome, .levels(levels(bytes, cursor.block(bytes))))
             case FieldKey.block(6):
                 try setOnce(&outcome, .reservation(reservation(bytes, cursor.block(bytes))))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let outcome else { throw UnusualMessage() }
+        guard let outcome else { throw SlowPathRequired() }
         return Answer(
             position: Position(position ?? 0),
             logTime: LogTime(microseconds: logTime ?? 0),
@@ -40,7 +40,7 @@ enum AnswerReader {
     private static func reservation(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Reservation {
+    ) throws(SlowPathRequired) -> Reservation {
         var id: ReservationID?
         var owner: Owner?
         var state: Reservation.State?
@@ -61,10 +61,10 @@ enum AnswerReader {
             case FieldKey.number(6): try setOnce(&maxExpireTime, cursor.varint(bytes))
             case FieldKey.block(7): try setOnce(&order, cursor.identifier(bytes))
             case FieldKey.number(8): try setOnce(&version, cursor.varint(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let id, let owner, let state else { throw UnusualMessage() }
+        guard let id, let owner, let state else { throw SlowPathRequired() }
         return Reservation(
             id: id,
             owner: owner,
@@ -80,7 +80,7 @@ enum AnswerReader {
     private static func line(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> ReservationLine {
+    ) throws(SlowPathRequired) -> ReservationLine {
         var sku: SKU?
         var location: LocationID?
         // The counts in field order: requested, fulfilled, released, returned.
@@ -94,10 +94,10 @@ enum AnswerReader {
             case FieldKey.number(4): try setOnce(&counts.1, cursor.varint(bytes))
             case FieldKey.number(5): try setOnce(&counts.2, cursor.varint(bytes))
             case FieldKey.number(6): try setOnce(&counts.3, cursor.varint(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let sku, let location else { throw UnusualMessage() }
+        guard let sku, let location else { throw SlowPathRequired() }
         var line = ReservationLine(
             sku: sku,
             location: location,
@@ -112,11 +112,11 @@ enum AnswerReader {
     private static func levels(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> [LevelView] {
+    ) throws(SlowPathRequired) -> [LevelView] {
         var views: [LevelView] = []
         var cursor = ProtobufCursor(range)
         while let key = try cursor.key(bytes) {
-            guard key == FieldKey.block(1) else { throw UnusualMessage() }
+            guard key == FieldKey.block(1) else { throw SlowPathRequired() }
             views.append(try level(bytes, cursor.block(bytes)))
         }
         return views
@@ -125,7 +125,7 @@ enum AnswerReader {
     private static func level(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> LevelView {
+    ) throws(SlowPathRequired) -> LevelView {
         var sku: SKU?
         var location: LocationID?
         var level = StockLevel()
@@ -133,7 +133,7 @@ enum AnswerReader {
         // Accepts each field only once and in ascending order, which is how encoders write them.
         var last: UInt8 = 0
         while let key = try cursor.key(bytes) {
-            guard key > last else { throw UnusualMessage() }
+            guard key > last else { throw SlowPathRequired() }
             last = key
             switch key {
             case FieldKey.block(1): sku = try cursor.identifier(bytes)
@@ -148,17 +148,17 @@ enum AnswerReader {
             case FieldKey.number(10): level.version = try cursor.varint(bytes)
             // `available` and `available_online` are derived from the other fields, so they are skipped.
             case FieldKey.number(11), FieldKey.number(12): _ = try cursor.varint(bytes)
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let sku, let location else { throw UnusualMessage() }
+        guard let sku, let location else { throw SlowPathRequired() }
         return LevelView(sku: sku, location: location, level: level)
     }
 
     private static func quantity(
         _ cursor: inout ProtobufCursor,
         _ bytes: RawSpan
-    ) throws(UnusualMessage) -> Quantity {
+    ) throws(SlowPathRequired) -> Quantity {
         Quantity(bitPattern: try cursor.varint(bytes))
     }
 }

@@ -60,14 +60,14 @@ extension ProtobufCursor {
     /// Skips one field and returns its number, and its range if it is length-delimited; throws at the message's end.
     fileprivate mutating func field(
         _ bytes: RawSpan
-    ) throws(UnusualMessage) -> (number: UInt64, block: Range<Int>?) {
+    ) throws(SlowPathRequired) -> (number: UInt64, block: Range<Int>?) {
         let key = try varint(bytes)
         switch key & 7 {
         case 0: _ = try varint(bytes)
         case 1: _ = try skip(8, bytes)
         case 2: return (key >> 3, try block(bytes))
         case 5: _ = try skip(4, bytes)
-        default: throw UnusualMessage()
+        default: throw SlowPathRequired()
         }
         return (key >> 3, nil)
     }

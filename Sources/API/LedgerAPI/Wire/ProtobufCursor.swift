@@ -5,12 +5,12 @@ import Ledger
 ///
 /// The caller then decodes the same bytes with the generated messages, which handle all of protobuf and report what is
 /// wrong.
-struct UnusualMessage: ReadingError {
+struct SlowPathRequired: ReadingError {
     static func ended(at offset: Int) -> Self { Self() }
     static func goesOn(at offset: Int, by count: Int) -> Self { Self() }
 }
 
-typealias ProtobufCursor = Cursor<UnusualMessage>
+typealias ProtobufCursor = Cursor<SlowPathRequired>
 
 /// Reads fields in protobuf's binary format.
 extension ProtobufCursor {
@@ -20,39 +20,39 @@ extension ProtobufCursor {
     /// Reads the next field's key (its number and wire type), or returns nil at the end of the message.
     ///
     /// Only one-byte keys are supported, because the messages decoded here use no field number above 15.
-    mutating func key(_ bytes: RawSpan) throws(UnusualMessage) -> UInt8? {
+    mutating func key(_ bytes: RawSpan) throws(SlowPathRequired) -> UInt8? {
         guard remaining(in: bytes) > 0 else { return nil }
         let byte = try byte(bytes)
-        guard byte & 0x80 == 0 else { throw UnusualMessage() }
+        guard byte & 0x80 == 0 else { throw SlowPathRequired() }
         return byte
     }
 
-    mutating func varint(_ bytes: RawSpan) throws(UnusualMessage) -> UInt64 {
-        guard let number = try base128(bytes) else { throw UnusualMessage() }
+    mutating func varint(_ bytes: RawSpan) throws(SlowPathRequired) -> UInt64 {
+        guard let number = try base128(bytes) else { throw SlowPathRequired() }
         return number.value
     }
 
-    mutating func flag(_ bytes: RawSpan) throws(UnusualMessage) -> Bool {
+    mutating func flag(_ bytes: RawSpan) throws(SlowPathRequired) -> Bool {
         switch try varint(bytes) {
         case 0: return false
         case 1: return true
-        default: throw UnusualMessage()
+        default: throw SlowPathRequired()
         }
     }
 
     /// Reads an enum value, and throws for 0 (unspecified) or an unknown number.
     mutating func choice<Choice: RawRepresentable<UInt8>>(
         _ bytes: RawSpan
-    ) throws(UnusualMessage) -> Choice {
+    ) throws(SlowPathRequired) -> Choice {
         let number = try varint(bytes)
         guard let choice = UInt8(exactly: number).flatMap(Choice.init(rawValue:)) else {
-            throw UnusualMessage()
+            throw SlowPathRequired()
         }
         return choice
     }
 
     /// Skips a length-delimited value (a string or a message) and returns the range of its content.
-    mutating func block(_ bytes: RawSpan) throws(UnusualMessage) -> Range<Int> {
+    mutating func block(_ bytes: RawSpan) throws(SlowPathRequired) -> Range<Int> {
         let length = try varint(bytes)
         let start = try skip(Int(clamping: length), bytes)
         return start..<offset
@@ -60,7 +60,7 @@ extension ProtobufCursor {
 
     mutating func identifier<ID: ClientIdentifier>(
         _ bytes: RawSpan
-    ) throws(UnusualMessage) -> ID {
+    ) throws(SlowPathRequired) -> ID {
         let range = try block(bytes)
         let id: ID? = bytes.withUnsafeBytes { all in
             let units = UnsafeRawBufferPointer(rebasing: all[range])
@@ -69,7 +69,7 @@ extension ProtobufCursor {
             guard NameRule.isPlain(units) else { return nil }
             return ID(unchecked: String(decoding: units, as: UTF8.self))
         }
-        guard let id else { throw UnusualMessage() }
+        guard let id else { throw SlowPathRequired() }
         return id
     }
 
@@ -82,7 +82,7 @@ enum FieldKey {
 }
 
 /// Sets a field, or throws if it is already set, leaving protobuf's last-one-wins rule to the generated messages.
-func setOnce<Value>(_ field: inout Value?, _ value: Value) throws(UnusualMessage) {
-    guard field == nil else { throw UnusualMessage() }
+func setOnce<Value>(_ field: inout Value?, _ value: Value) throws(SlowPathRequired) {
+    guard field == nil else { throw SlowPathRequired() }
     field = value
 }

@@ -3,21 +3,21 @@ import Ledger
 
 /// Decodes Reserve and Sell, the most frequent commands, in a fifth of the time that the generated messages take.
 ///
-/// It throws `UnusualMessage` for other commands, invalid requests and uncommon fields.
+/// It throws `SlowPathRequired` for other commands, invalid requests and uncommon fields.
 enum RequestReader {
     /// Decodes and validates the request message of a unary method.
     static func request(
         _ method: CommandMethod,
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Request {
+    ) throws(SlowPathRequired) -> Request {
         let request =
             switch method {
             case .reserve: try reserve(bytes, range)
             case .sell: try sale(bytes, range)
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
-        guard request.validate().isEmpty else { throw UnusualMessage() }
+        guard request.validate().isEmpty else { throw SlowPathRequired() }
         return request
     }
 
@@ -25,13 +25,13 @@ enum RequestReader {
     static func command(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Request {
+    ) throws(SlowPathRequired) -> Request {
         var cursor = ProtobufCursor(range)
         let method: CommandMethod =
             switch try cursor.key(bytes) {
             case FieldKey.block(6): .reserve
             case FieldKey.block(5): .sell
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         let inner = try cursor.block(bytes)
         try cursor.expectEnd(bytes)
@@ -41,7 +41,7 @@ enum RequestReader {
     private static func reserve(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Request {
+    ) throws(SlowPathRequired) -> Request {
         var id: RequestID?
         var actor: Actor?
         var reservation: ReservationID?
@@ -59,11 +59,11 @@ enum RequestReader {
             case FieldKey.block(5): lines.append(try line(bytes, cursor.block(bytes)))
             case FieldKey.number(6): try setOnce(&ttl, cursor.varint(bytes))
             case FieldKey.block(7): try setOnce(&replaces, cursor.identifier(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
         guard let id, let actor, let reservation, let owner, let ttl else {
-            throw UnusualMessage()
+            throw SlowPathRequired()
         }
         return Request(
             id: id,
@@ -83,9 +83,9 @@ enum RequestReader {
     private static func sale(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Request {
+    ) throws(SlowPathRequired) -> Request {
         guard case (let id?, let actor?, let command) = try sell(bytes, range) else {
-            throw UnusualMessage()
+            throw SlowPathRequired()
         }
         return Request(id: id, actor: actor, command: .sell(command))
     }
@@ -94,7 +94,7 @@ enum RequestReader {
     static func sell(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> (id: RequestID?, actor: Actor?, command: Sell) {
+    ) throws(SlowPathRequired) -> (id: RequestID?, actor: Actor?, command: Sell) {
         var id: RequestID?
         var actor: Actor?
         var lines: [StockLine] = []
@@ -108,7 +108,7 @@ enum RequestReader {
             case FieldKey.block(3): lines.append(try line(bytes, cursor.block(bytes)))
             case FieldKey.block(4): try setOnce(&document, cursor.identifier(bytes))
             case FieldKey.block(5): try setOnce(&sale, cursor.identifier(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
         return (id, actor, Sell(lines: lines, document: document, sale: sale))
@@ -117,7 +117,7 @@ enum RequestReader {
     private static func line(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> StockLine {
+    ) throws(SlowPathRequired) -> StockLine {
         var sku: SKU?
         var location: LocationID?
         var quantity: UInt64?
@@ -127,10 +127,10 @@ enum RequestReader {
             case FieldKey.block(1): try setOnce(&sku, cursor.identifier(bytes))
             case FieldKey.block(2): try setOnce(&location, cursor.identifier(bytes))
             case FieldKey.number(3): try setOnce(&quantity, cursor.varint(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let sku, let location, let quantity else { throw UnusualMessage() }
+        guard let sku, let location, let quantity else { throw SlowPathRequired() }
         return StockLine(
             sku: sku,
             location: location,
@@ -142,7 +142,7 @@ enum RequestReader {
     static func owner(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Owner {
+    ) throws(SlowPathRequired) -> Owner {
         var kind: Owner.Kind?
         var reference: Reference?
         var cursor = ProtobufCursor(range)
@@ -150,10 +150,10 @@ enum RequestReader {
             switch key {
             case FieldKey.number(1): try setOnce(&kind, cursor.choice(bytes))
             case FieldKey.block(2): try setOnce(&reference, cursor.identifier(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let kind, let reference else { throw UnusualMessage() }
+        guard let kind, let reference else { throw SlowPathRequired() }
         return Owner(kind: kind, reference: reference)
     }
 }

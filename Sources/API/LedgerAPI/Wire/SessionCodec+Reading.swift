@@ -20,7 +20,7 @@ extension SessionCodec {
     ) throws(Problem) -> [TaggedRequest] {
         try checkCount(bytes)
         var index: UInt64 = 0
-        let requests = try? entries(bytes) { (bytes, range) throws(UnusualMessage) in
+        let requests = try? entries(bytes) { (bytes, range) throws(SlowPathRequired) in
             defer { index += 1 }
             return TaggedRequest(tag: index, request: try command(bytes, range))
         }
@@ -72,14 +72,14 @@ extension SessionCodec {
     /// Decodes a message that consists only of a repeated field with the number 1.
     private static func entries<Entry>(
         _ bytes: RawSpan,
-        _ read: (RawSpan, Range<Int>) throws(UnusualMessage) -> Entry
-    ) throws(UnusualMessage) -> [Entry] {
+        _ read: (RawSpan, Range<Int>) throws(SlowPathRequired) -> Entry
+    ) throws(SlowPathRequired) -> [Entry] {
         var entries: [Entry] = []
         // Estimates 128 bytes per entry, which suits small commands.
         entries.reserveCapacity(bytes.byteCount / 128 + 1)
         var cursor = ProtobufCursor(0..<bytes.byteCount)
         while let key = try cursor.key(bytes) {
-            guard key == FieldKey.block(1) else { throw UnusualMessage() }
+            guard key == FieldKey.block(1) else { throw SlowPathRequired() }
             entries.append(try read(bytes, cursor.block(bytes)))
         }
         return entries
@@ -88,7 +88,7 @@ extension SessionCodec {
     private static func taggedRequest(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> TaggedRequest {
+    ) throws(SlowPathRequired) -> TaggedRequest {
         var tag: UInt64?
         var block: Range<Int>?
         var cursor = ProtobufCursor(range)
@@ -96,10 +96,10 @@ extension SessionCodec {
             switch key {
             case FieldKey.number(1): try setOnce(&tag, cursor.varint(bytes))
             case FieldKey.block(2): try setOnce(&block, cursor.block(bytes))
-            default: throw UnusualMessage()
+            default: throw SlowPathRequired()
             }
         }
-        guard let block else { throw UnusualMessage() }
+        guard let block else { throw SlowPathRequired() }
         return TaggedRequest(tag: tag ?? 0, request: try command(bytes, block))
     }
 
@@ -107,7 +107,7 @@ extension SessionCodec {
     private static func command(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> Result<IncomingRequest, InvalidRequest> {
+    ) throws(SlowPathRequired) -> Result<IncomingRequest, InvalidRequest> {
         if let short = LongLists.shortened(bytes, range),
             case .failure(let invalid) = try slowCommand(short)
         {
@@ -121,15 +121,17 @@ extension SessionCodec {
 
     private static func slowCommand(
         _ bytes: [UInt8]
-    ) throws(UnusualMessage) -> Result<IncomingRequest, InvalidRequest> {
-        guard let proto = try? ProtoCommand(serializedBytes: bytes) else { throw UnusualMessage() }
+    ) throws(SlowPathRequired) -> Result<IncomingRequest, InvalidRequest> {
+        guard let proto = try? ProtoCommand(serializedBytes: bytes) else {
+            throw SlowPathRequired()
+        }
         return Result { () throws(InvalidRequest) in try IncomingRequest(proto) }
     }
 
     private static func taggedResult(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> TaggedResult {
+    ) throws(SlowPathRequired) -> TaggedResult {
         var tag: UInt64?
         var answer: Answer?
         var cursor = ProtobufCursor(range)
@@ -141,18 +143,18 @@ extension SessionCodec {
             default: return try slowResult(bytes, range)
             }
         }
-        guard let answer else { throw UnusualMessage() }
+        guard let answer else { throw SlowPathRequired() }
         return TaggedResult(tag: tag ?? 0, result: .answered(answer))
     }
 
     private static func slowResult(
         _ bytes: RawSpan,
         _ range: Range<Int>
-    ) throws(UnusualMessage) -> TaggedResult {
+    ) throws(SlowPathRequired) -> TaggedResult {
         let copy = bytes.withUnsafeBytes { [UInt8]($0[range]) }
         guard let proto = try? ProtoTaggedAnswer(serializedBytes: copy),
             let result = CommandResult(proto)
-        else { throw UnusualMessage() }
+        else { throw SlowPathRequired() }
         return TaggedResult(tag: proto.tag, result: result)
     }
 }

@@ -26,7 +26,7 @@ struct FailureDetector: Sendable {
     /// Returns whether a connection attempt is still pending well after a later one to another node has succeeded.
     func isOvertaken(_ isConnecting: () -> Bool) async -> Bool {
         try? await Task.sleep(for: pause)
-        return await isOvertakenFromNow(isConnecting)
+        return await isStalledComparedToOthers(isConnecting)
     }
 
     /// Monitors the link until no call is waiting on it, and closes it if its node is dead or cut off.
@@ -69,12 +69,13 @@ struct FailureDetector: Sendable {
             _ = await takesConnection(link.address)
             isConnecting.store(false, ordering: .relaxed)
         }
-        guard await isOvertakenFromNow({ isConnecting.load(ordering: .relaxed) }), link.isUsable
+        guard await isStalledComparedToOthers({ isConnecting.load(ordering: .relaxed) }),
+            link.isUsable
         else { return false }
         return await link.silence() > .now - silentSince
     }
 
-    private func isOvertakenFromNow(_ isConnecting: () -> Bool) async -> Bool {
+    private func isStalledComparedToOthers(_ isConnecting: () -> Bool) async -> Bool {
         let begun = ContinuousClock.now
         guard isConnecting(), await anotherTakesConnection() else { return false }
         try? await Task.sleep(for: max(pause, .now - begun))

@@ -220,7 +220,7 @@ final class NodeDirectory: Sendable {
             return (connecting.waiters, state.isClosed)
         }
         if isClosed, case .success(let link) = result { await link.close() }
-        if !isClosed { settleSoon() }
+        if !isClosed { scheduleIdleLinkCleanup() }
         for (_, waiter) in waiters.sorted(by: { $0.key < $1.key }) {
             waiter.continuation.resume(returning: isClosed ? .failure(.closed) : result)
         }
@@ -258,7 +258,7 @@ extension NodeDirectory {
     // MARK: - One connection
 
     /// Schedules `settle` after a delay, because calls move from node to node during an election.
-    private func settleSoon() {
+    private func scheduleIdleLinkCleanup() {
         let isFirst = state.withLock { state in
             defer { state.isSettling = true }
             return !state.isSettling
@@ -290,11 +290,11 @@ extension NodeDirectory {
                 state.withLock { $0.leaving[ObjectIdentifier(link)] = nil }
             }
         }
-        if isAway { goHomeLater() }
+        if isAway { scheduleReturnToFirstNode() }
     }
 
     /// Schedules a return to the client's first node, with jitter because all of that node's clients left together.
-    private func goHomeLater() {
+    private func scheduleReturnToFirstNode() {
         let isFirst = state.withLock { state in
             defer { state.isGoingHome = true }
             return !state.isGoingHome
@@ -316,7 +316,7 @@ extension NodeDirectory {
             prefer(0)
         }
         // Closes whichever link is no longer preferred, and schedules another return if this one failed.
-        settleSoon()
+        scheduleIdleLinkCleanup()
     }
 }
 

@@ -93,7 +93,7 @@ final class Configuration {
         open.close(index, ends: operation.end != nil)
         order.append(.operation(index))
         doneFingerprint.toggle(Fingerprint.Fact(.done, index))
-        return leavesLogSpace(since: start)
+        return versionsAllowOpenOperations(since: start)
     }
 
     /// Expires a hold through an unseen entry before the deadline, or changes nothing and returns false if it can't.
@@ -104,11 +104,11 @@ final class Configuration {
         let start = mark
         state.expire(slot)
         order.append(.expiry(slot))
-        return leavesLogSpace(since: start)
+        return versionsAllowOpenOperations(since: start)
     }
 
     /// Returns whether the new versions still allow every open operation, and undoes the steps since `start` if not.
-    private func leavesLogSpace(since start: Mark) -> Bool {
+    private func versionsAllowOpenOperations(since start: Mark) -> Bool {
         for slot in state.changed(since: start.changeCount) {
             guard let max = open.versionMax(of: slot), state.version(of: slot) > max else {
                 continue

@@ -76,7 +76,7 @@ final class LocalCluster: Sendable {
         do {
             for index in cluster.nodes.indices { try cluster.start(index) }
             _ = try await cluster.waitForLeader(within: .seconds(30))
-            if hasRoles { try await cluster.probe.letIn(clientName) }
+            if hasRoles { try await cluster.probe.grantAdmin(clientName) }
         } catch {
             await cluster.stop(keepingFiles: true)
             throw error

@@ -198,7 +198,7 @@ final class AgentWorld {
                 \(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) in the outbox, mirror \
                 \(String(describing: agent.core?.head.mirror)), frozen \
                 \(String(describing: agent.core?.head.frozen)), chain matches the ledger: \
-                \(agent.core.map { isLedgers($0.head, agent) } ?? false), feed after \
+                \(agent.core.map { isChainInLedger($0.head, agent) } ?? false), feed after \
                 \(String(describing: agent.feedAfter)) of \(cluster.state.header.position), reachable \
                 \(agent.isReachable)
                 """
@@ -210,14 +210,14 @@ final class AgentWorld {
     }
 
     /// Returns whether the ledger has this agent's chain, without which the agent must eventually freeze.
-    private func isLedgers(_ head: AgentHead, _ agent: SimulatedAgent) -> Bool {
+    private func isChainInLedger(_ head: AgentHead, _ agent: SimulatedAgent) -> Bool {
         guard let known = cluster.agent(at: agent.location) else { return false }
         return known.state == .active && known.instance == head.instance
             && known.epoch == head.epoch && known.lastHash == head.hash
     }
 
     /// Returns whether an agent other than `instance` holds the store.
-    private func isAnothers(_ location: LocationID, than instance: Reference) -> Bool {
+    private func isHeldByAnotherAgent(_ location: LocationID, than instance: Reference) -> Bool {
         guard let known = cluster.agent(at: location) else { return false }
         return known.instance != instance
     }
@@ -226,9 +226,11 @@ final class AgentWorld {
         guard let core = agent.core else { return false }
         if core.head.frozen != nil { return true }
         // An agent that never registered, because another agent held the store first, has no facts to send.
-        if core.head.epoch == 0 { return isAnothers(agent.location, than: core.head.instance) }
+        if core.head.epoch == 0 {
+            return isHeldByAnotherAgent(agent.location, than: core.head.instance)
+        }
         guard core.head.outboxDepth == 0, let mirror = core.head.mirror,
-            isLedgers(core.head, agent),
+            isChainInLedger(core.head, agent),
             core.head.cluster == cluster.identity, !core.head.isRestored,
             core.head.allotmentsUnknownThrough == nil,
             mirror.position <= cluster.state.header.position,

@@ -87,7 +87,8 @@ extension World {
     /// Compares watermarks as a connection's handshake does, and returns false if the node halted because of a
     /// rollback.
     func remind(_ node: SimulatedNode, by sender: SimulatedNode) throws(Violation) -> Bool {
-        guard plan.faults.contains(.rewind), heedsReminders, let last = node.core?.raftStatus.last,
+        guard plan.faults.contains(.rewind), haltsOnDiskRollback,
+            let last = node.core?.raftStatus.last,
             node.marks.hasRolledBack(sender.marks[node.id], of: node.id, last: last.index)
         else { return true }
         try halted(node, .wentBackInTime("\(sender.id) remembers more"))

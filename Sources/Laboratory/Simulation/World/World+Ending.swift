@@ -74,7 +74,7 @@ extension World {
             return
         }
         guard now > healedAt.advanced(by: timeout) else { return }
-        if isHopeless {
+        if hasLostQuorum {
             statistics.hopelessClusters += 1
             enter(.done)
             return

@@ -197,7 +197,7 @@ extension World {
     }
 
     /// Whether so many voters are lost that nothing can commit again, which no software could prevent.
-    var isHopeless: Bool {
+    var hasLostQuorum: Bool {
         let configuration = checks.committed.configuration
         return [configuration.voters, configuration.outgoing].contains { voters in
             let sound = nodes.count {

@@ -149,15 +149,15 @@ extension World {
         guard let node = node(life), let incoming = node.incoming else { return }
         let outcome = incoming.begin(fetch)
         if case .wanted(let offset) = outcome, offset > 0 { statistics.fetchesResumed += 1 }
-        fetchWent(fetch.last, outcome, node)
+        fetchProgressed(fetch.last, outcome, node)
     }
 
     func chunkWritten(_ life: Life, _ position: LogPosition, _ chunk: SnapshotChunk) {
         guard let node = node(life), let incoming = node.incoming else { return }
-        fetchWent(position, incoming.take(chunk, of: position), node)
+        fetchProgressed(position, incoming.take(chunk, of: position), node)
     }
 
-    private func fetchWent(
+    private func fetchProgressed(
         _ position: LogPosition,
         _ outcome: IncomingSnapshot.Outcome,
         _ node: SimulatedNode

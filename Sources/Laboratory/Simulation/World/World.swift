@@ -49,7 +49,7 @@ final class World {
     var commonStepMicroseconds: Int64 = 0
 
     /// Whether nodes halt when a peer's watermarks show a disk rollback, which a test turns off to exercise the checks.
-    var heedsReminders = true
+    var haltsOnDiskRollback = true
 
     var checks: Checks
     var statistics = RunStatistics()

@@ -14,10 +14,10 @@ extension Command {
     /// Whether a visitor's cart may send the command.
     ///
     /// Any command that is not listed here is forbidden.
-    package var isOfCarts: Bool {
+    package var isAllowedForCarts: Bool {
         switch self {
         case .reserve, .extend, .confirm, .release: true
-        case .batch(let batch): batch.commands.allSatisfy(\.isOfCarts)
+        case .batch(let batch): batch.commands.allSatisfy(\.isAllowedForCarts)
         default: false
         }
     }
@@ -30,7 +30,7 @@ extension AccessGrant {
     public func reachToCheck(of command: Command) -> Set<CommandReach>? {
         switch role {
         case .admin: return []
-        case .channel: return command.isOfCarts ? [] : nil
+        case .channel: return command.isAllowedForCarts ? [] : nil
         case .operator, .reader: return nil
         case .store:
             let own = Set(locations.map(CommandReach.location))

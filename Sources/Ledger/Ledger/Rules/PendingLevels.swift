@@ -83,7 +83,7 @@ struct PendingLevels {
     ) throws(State.Failure) {
         for movement in movements where isEdit || movement.changes {
             let before = isEdit ? try state.level(movement.key) : movement.before
-            if before.isAmiss || movement.after.isAmiss {
+            if before.hasStockConflict || movement.after.hasStockConflict {
                 try LedgerRules.noteConflicts(movement, before, cause, &state)
             }
             state.setLevel(movement.after, key: movement.key)

@@ -324,7 +324,7 @@ extension InMemoryLedgerState {
 
 extension InMemoryLedgerState {
     /// Executes a command without keeping its journal row, for a dry run on rows that were copied from a real ledger.
-    package mutating func rehearse(_ command: Command) -> Outcome {
+    package mutating func dryRun(_ command: Command) -> Outcome {
         let request = Request(
             id: RequestID(unchecked: "-"),
             actor: Actor(unchecked: "-"),

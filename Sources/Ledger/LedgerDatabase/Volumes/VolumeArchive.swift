@@ -19,7 +19,7 @@ package struct VolumeArchive: Sendable {
     /// Whether this is the default directory, which is created on demand.
     ///
     /// A configured directory is never created, because that would hide a disk that isn't mounted.
-    private var isMade = false
+    private var isDefaultDirectory = false
     /// Separate I/O queues for reading and writing, so that no query waits for a sync.
     private(set) var (reading, writing) = (VolumeIO(), VolumeIO())
 
@@ -41,12 +41,12 @@ package struct VolumeArchive: Sendable {
     /// Creates the default archive, a `volumes` directory next to the database file.
     package init(beside database: String) {
         directory = FileOperations.parent(of: database) + "/volumes"
-        isMade = true
+        isDefaultDirectory = true
     }
 
     /// Returns the archive ready for use; a configured directory may be remote, so it gets I/O workers with timeouts.
     func opened(_ limits: DatabaseLimits) -> VolumeArchive {
-        guard !isMade else { return self }
+        guard !isDefaultDirectory else { return self }
         var archive = self
         archive.reading.worker = IOWorker(name: "shelf-reader", timeout: limits.volumeReadTimeout)
         archive.writing.worker = IOWorker(name: "shelf-writer", timeout: limits.volumeWriteTimeout)
@@ -89,7 +89,7 @@ package struct VolumeArchive: Sendable {
     }
 
     func prepare() throws(DatabaseError) {
-        guard isMade, access(directory, F_OK) != 0 else { return }
+        guard isDefaultDirectory, access(directory, F_OK) != 0 else { return }
         guard mkdir(directory, 0o750) == 0 else { throw FileOperations.failure("mkdir", directory) }
         try FileOperations.sync(containing: directory)
     }

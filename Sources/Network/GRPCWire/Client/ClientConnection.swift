@@ -135,7 +135,7 @@ final class ClientConnection: WireConnectionOwner {
         // Nothing to do: `GRPCClientCall.send` refuses messages at the limit, and the queued ones will drain.
     }
 
-    func wireEndIsKnown(_ wire: WireConnection) {}
+    func wireGoAwayAcknowledged(_ wire: WireConnection) {}
 
     func wireIdled(_ wire: WireConnection) {}
 

@@ -159,7 +159,7 @@ extension WireConnection {
 
     func received(pingAnswer data: HTTP2PingData) {
         liveness.isPingOutstanding = false
-        if data == Self.announcement { owner?.wireEndIsKnown(self) }
+        if data == Self.announcement { owner?.wireGoAwayAcknowledged(self) }
     }
 
     /// Builds a GOAWAY frame with NO_ERROR, as specified in RFC 9113, section 6.8.

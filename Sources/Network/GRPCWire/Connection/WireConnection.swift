@@ -21,7 +21,7 @@ protocol WireConnectionOwner: AnyObject {
     /// The output waiting to be sent to the peer has exceeded its limit.
     func wireOutputOverflowed(_ wire: WireConnection)
     /// The peer has acknowledged the PING from `announceEnd`, so it has seen the GOAWAY.
-    func wireEndIsKnown(_ wire: WireConnection)
+    func wireGoAwayAcknowledged(_ wire: WireConnection)
     /// No call has been open for `GRPCLimits.idleTimeout`.
     func wireIdled(_ wire: WireConnection)
     /// Fails the owner's queued calls whose deadlines have passed, and returns the earliest remaining deadline.

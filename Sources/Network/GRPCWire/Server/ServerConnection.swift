@@ -77,7 +77,7 @@ final class ServerConnection: WireConnectionOwner {
         closeIfDrained()
     }
 
-    func wireEndIsKnown(_ wire: WireConnection) {
+    func wireGoAwayAcknowledged(_ wire: WireConnection) {
         guard phase == .announced else { return }
         phase = .draining
         wire.confirmEnd()
@@ -153,7 +153,7 @@ final class ServerConnection: WireConnectionOwner {
         wire.announceEnd()
         // A peer that never answers the PING must not delay the shutdown.
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: Self.announcementTimeout) {
-            self.wireEndIsKnown(self.wire)
+            self.wireGoAwayAcknowledged(self.wire)
         }
         for call in calls { call.drain() }
     }

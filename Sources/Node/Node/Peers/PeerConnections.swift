@@ -12,7 +12,7 @@ final class PeerConnections: PeerNetworkDelegate {
     private var isFlushScheduled = false
     private var peersAsOf = PeersAsOf()
     /// Whether a peer has reported that this node was removed from the cluster.
-    var isTurnedAway = false
+    var isReportedRemoved = false
     /// The ledger's identity; nil until the first entry is applied.
     var ledger: LedgerID?
 
@@ -91,9 +91,9 @@ final class PeerConnections: PeerNetworkDelegate {
                 node.rollback.haltIfWiped(refusedBy: peer, refusal)
             }
         case .connected:
-            node.rollback.remindNewPeers()
+            node.rollback.sendWatermarksToNewPeers()
             // A peer accepts this node again, so any reported removal was rolled back before it committed.
-            isTurnedAway = false
+            isReportedRemoved = false
             if let version = node.network.version(of: peer) {
                 node.step(.peerConnected(peer, version: version))
             }
@@ -105,8 +105,8 @@ final class PeerConnections: PeerNetworkDelegate {
     }
 
     private func noteRemoval() {
-        guard !isTurnedAway else { return }
-        isTurnedAway = true
+        guard !isReportedRemoved else { return }
+        isReportedRemoved = true
         node.logger.warning("this node was removed from its cluster; stop it and delete its data")
     }
 
@@ -124,7 +124,7 @@ final class PeerConnections: PeerNetworkDelegate {
     func send() {
         guard !node.effects.send.isEmpty || !node.effects.peerMessages.isEmpty else { return }
         applyNewAddresses()
-        node.rollback.remindNewPeers()
+        node.rollback.sendWatermarksToNewPeers()
         for envelope in node.effects.send {
             node.network.sendEncoded(kind: FrameKinds.raft, to: envelope.to, envelope.encode)
         }
@@ -207,7 +207,7 @@ final class PeerConnections: PeerNetworkDelegate {
 
     /// Passes the ledger's identity on to the handshake and the volumes, once the first entry is applied.
     func noteLedger() {
-        guard ledger == nil, node.core.appliedIndex > 0, !node.isStateAway else { return }
+        guard ledger == nil, node.core.appliedIndex > 0, !node.isStateUnavailable else { return }
         let identity = node.core.appliedConfiguration.configuration.ledger
         ledger = identity
         node.network.demand(ledger: identity)

@@ -102,7 +102,7 @@ final class StateReads {
     ///
     /// The read is queued only after the consistency wait, because all reads that share a quorum round or position wake
     /// up at once.
-    func whenItsTurn(
+    func whenScheduled(
         toRead consistency: Consistency,
         deadline: NIODeadline,
         _ ready: @escaping (ReadFailure?) -> Void
@@ -127,7 +127,7 @@ final class StateReads {
         deadline: NIODeadline,
         _ done: @escaping (ReadResult<[ItemView?]>) -> Void
     ) {
-        guard !node.isStopped, !node.isStateAway else { return done(.failure(.notReady)) }
+        guard !node.isStopped, !node.isStateUnavailable else { return done(.failure(.notReady)) }
         if let items = node.shared.view.read(skus)?.items { return done(stamped { items }) }
         var left = skus[...]
         let read = Job(deadline: deadline) { [unowned self] in
@@ -182,7 +182,7 @@ final class StateReads {
         guard !node.isStopped else { return read.fail(.notReady) }
         guard group.count < countMax else { return read.fail(.overloaded) }
         group.add { [node] in
-            if node.isStopped || node.isStateAway {
+            if node.isStopped || node.isStateUnavailable {
                 read.fail(.notReady)
             } else if read.deadline <= .now() {
                 read.fail(.overloaded)
@@ -229,7 +229,7 @@ final class StateReads {
     func stamped<Value: Sendable>(
         _ read: () throws(SQLiteLedgerState.Failure) -> Value
     ) -> ReadResult<Value> {
-        guard !node.isStateAway else { return .failure(.notReady) }
+        guard !node.isStateUnavailable else { return .failure(.notReady) }
         do {
             let value = try read()
             let status = node.shared.status()

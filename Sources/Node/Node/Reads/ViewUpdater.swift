@@ -62,7 +62,7 @@ final class ViewUpdater {
 
     /// Applies the latest changes to the view, and only then publishes the view's new staleness bound.
     private func bringViewUpToDate() {
-        guard !node.isStateAway else { return }
+        guard !node.isStateUnavailable else { return }
         let position = Position(node.core.appliedIndex.rawValue)
         do throws(SQLiteLedgerState.Failure) {
             try noteLocationChanges(at: position)
@@ -137,7 +137,7 @@ final class ViewUpdater {
     private func changedNames() -> ChangedNames {
         var names = ChangedNames()
         let changes = node.core.machine.changes
-        guard !node.isStateAway, !changes.items.isEmpty || !changes.locations.isEmpty
+        guard !node.isStateUnavailable, !changes.items.isEmpty || !changes.locations.isEmpty
         else { return names }
         do {
             for key in changes.items {
@@ -154,7 +154,7 @@ final class ViewUpdater {
 
     /// Publishes the turn's journal rows to subscribers, and must run after the view has been updated.
     private func publishChanges(_ names: ChangedNames) {
-        guard !node.isStateAway else { return }
+        guard !node.isStateUnavailable else { return }
         let last = node.shared.changes.last
         node.shared.changes.publish(
             node.withCore { $0.machine.state.appendedRows(after: last) },
@@ -171,7 +171,7 @@ final class ViewUpdater {
 
     /// Publishes the current value of one access record to the HTTP and gRPC services.
     private func publishAccess(_ key: StoreRecordKey) {
-        guard !node.isStateAway else { return }
+        guard !node.isStateUnavailable else { return }
         do throws(DatabaseError) {
             node.shared.access.take(
                 try node.core.machine.state.storeRecord(key),

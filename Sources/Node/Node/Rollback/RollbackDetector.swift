@@ -16,7 +16,7 @@ final class RollbackDetector {
         self.records = records
     }
 
-    func remindNewPeers() {
+    func sendWatermarksToNewPeers() {
         for peer in records.awaitingWatermarks where node.network.version(of: peer) != nil {
             records.awaitingWatermarks.remove(peer)
             advanceWatermarks()

@@ -43,17 +43,17 @@ final class SnapshotReceiver {
             "fetching a snapshot",
             metadata: ["peer": "\(fetch.leader)", "snapshot.index": "\(fetch.last.index)"]
         )
-        let report = node.callback { $0.snapshotReceiver.fetchWent(fetch.last, $1) }
+        let report = node.callback { $0.snapshotReceiver.fetchProgressed(fetch.last, $1) }
         node.snapshots.begin(fetch, then: report)
     }
 
     private func take(_ chunk: SnapshotChunk, of position: LogPosition) {
         node.counters.snapshotBytesReceived += UInt64(chunk.bytes.count)
-        let report = node.callback { $0.snapshotReceiver.fetchWent(position, $1) }
+        let report = node.callback { $0.snapshotReceiver.fetchProgressed(position, $1) }
         node.snapshots.take(chunk, of: position, then: report)
     }
 
-    private func fetchWent(_ position: LogPosition, _ outcome: IncomingSnapshot.Outcome) {
+    private func fetchProgressed(_ position: LogPosition, _ outcome: IncomingSnapshot.Outcome) {
         guard !node.isStopped else { return }
         switch outcome {
         case .wanted(let offset):

@@ -100,7 +100,7 @@ final class StatusReporter {
             logFirst: Position(raft.snapshot.index.rawValue + 1),
             logLast: Position(raft.last.index.rawValue),
             staleness: nil,
-            isReady: !node.isStopped && !node.isStateAway && hasState,
+            isReady: !node.isStopped && !node.isStateUnavailable && hasState,
             writeRefusal: node.health.writeRefusal,
             members: members(raft)
         )
@@ -137,7 +137,7 @@ final class StatusReporter {
 
     /// Returns whether this node was removed, according to a peer or to the committed configuration.
     private func isRemoved(_ raft: Status) -> Bool {
-        node.connections.isTurnedAway
+        node.connections.isReportedRemoved
             || raft.configuration.index <= raft.commitIndex
                 && raft.configuration.configuration.retired.contains(raft.id)
     }

@@ -35,7 +35,7 @@ struct BoundaryDigests {
     /// Records that no new digest will start at or before `position`, and fails callers that wait for one in vain.
     mutating func pass(_ position: Position) {
         passed = position
-        refuseWhatWontCome()
+        failUnreachableWaiters()
     }
 
     mutating func add(_ digest: LedgerDigest, keeping count: Int) {
@@ -51,7 +51,7 @@ struct BoundaryDigests {
     /// Records that the boundary at `position` will get no digest.
     mutating func giveUp(_ position: Position) {
         inFlight.removeAll { $0 == position }
-        refuseWhatWontCome()
+        failUnreachableWaiters()
     }
 
     mutating func expire(now: NIODeadline) {
@@ -76,7 +76,7 @@ struct BoundaryDigests {
         position > passed || inFlight.contains(position)
     }
 
-    private mutating func refuseWhatWontCome() {
+    private mutating func failUnreachableWaiters() {
         guard !waiting.isEmpty else { return }
         let refused = waiting.filter { !mayCome($0.position) }
         waiting = waiting.filter { mayCome($0.position) }

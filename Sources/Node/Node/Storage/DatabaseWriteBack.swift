@@ -26,7 +26,7 @@ final class DatabaseWriteBack {
 
     /// Closes the current transaction after a time or a number of entries, whichever comes first.
     func sealIfDue() {
-        guard !node.isStateAway else { return }
+        guard !node.isStateUnavailable else { return }
         let entries = node.core.unsealedEntries
         if entries > 0, !node.withCore({ $0.machine.state.isBacklogFull }) {
             let now = SystemClock.monotonic()
@@ -122,7 +122,7 @@ final class DatabaseWriteBack {
         deadline: NIODeadline,
         _ done: @escaping (Bool) -> Void
     ) {
-        guard !node.isStopped, !node.isStateAway else { return done(false) }
+        guard !node.isStopped, !node.isStateUnavailable else { return done(false) }
         guard storedPosition < position else { return done(true) }
         let latest = NIODeadline.now() + .milliseconds(node.limits.storedWaitMilliseconds)
         persistence.wait(for: position, deadline: min(deadline, latest), done)

@@ -71,7 +71,9 @@ final class LogDriver {
     func compactLog() {
         compaction.triedAt = SystemClock.monotonic()
         let allowed = LogIndex(node.writeBack.checkpointedPosition.rawValue)
-        guard !node.isStopped, !node.isStateAway, !compaction.isRunning, allowed > 0 else { return }
+        guard !node.isStopped, !node.isStateUnavailable, !compaction.isRunning, allowed > 0 else {
+            return
+        }
         let needed = [
             allowed, node.core.neededByPeers, node.snapshotSource.cache.floor, archivedThrough,
         ].compactMap { $0 }

@@ -22,7 +22,7 @@ final class StoreLinks {
 
     /// Loads all store agents from the state, at startup and after a snapshot install.
     func loadStoreLinks() {
-        guard !node.isStateAway else { return }
+        guard !node.isStateUnavailable else { return }
         (epochs, connected) = ([:], [])
         do throws(DatabaseError) {
             for number in stride(
@@ -63,7 +63,7 @@ final class StoreLinks {
     /// This runs once a second, which is how often nodes share the heartbeats that they have received.
     func watchStoreLinks() {
         let now = NIODeadline.now()
-        guard now >= nextCheck, !node.isStateAway, !node.isStopped else { return }
+        guard now >= nextCheck, !node.isStateUnavailable, !node.isStopped else { return }
         nextCheck = now + .seconds(1)
         leadingSince = node.withCore { $0.isLeader } ? leadingSince ?? now : nil
         let silence = node.limits.storeSilenceMilliseconds
@@ -102,7 +102,7 @@ final class StoreLinks {
 
     /// Returns the store's agent, updated with the heartbeats that aren't in the log, or nil if it can't be read.
     private func lastKnownAgent(of store: LocationKey) -> StoreAgent? {
-        guard !node.isStateAway else { return nil }
+        guard !node.isStateUnavailable else { return nil }
         do throws(DatabaseError) {
             return try agent(of: store).map {
                 node.shared.contacts.refreshed($0, asOf: node.core.machine.state.header.position)

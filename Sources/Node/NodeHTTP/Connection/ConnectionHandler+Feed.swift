@@ -80,7 +80,7 @@ extension ConnectionHandler: FeedClient {
 
     func send(_ bytes: ByteBuffer) {
         guard case .watching(let current, let watcher) = phase, isStreaming else { return }
-        guard current.head.method == .GET, mayStillFollow(current) else {
+        guard current.head.method == .GET, isStillAuthorized(current) else {
             // Defers the removal, because the hub is in the middle of sending to this watcher.
             eventLoop.assumeIsolated().execute { self.forget(watcher) }
             return endStream()
@@ -100,7 +100,7 @@ extension ConnectionHandler: FeedClient {
     }
 
     /// Checks the caller's access again, at most once a second, so that a revocation also ends open streams.
-    private func mayStillFollow(_ current: RequestContext) -> Bool {
+    private func isStillAuthorized(_ current: RequestContext) -> Bool {
         let now = NIODeadline.now()
         guard service.configuration.authorizer != nil, now - admittedAt > .seconds(1) else {
             return true

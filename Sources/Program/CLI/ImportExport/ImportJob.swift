@@ -93,7 +93,7 @@ struct ImportJob {
                 try refusedRowsFile?.write(analysis.columnTexts + ["why"])
             }
             if options.dryRun {
-                try await tryOut(catalogue: commands, entries, at: client)
+                try await runDry(catalogue: commands, entries, at: client)
             } else {
                 try await send(catalogue: commands, entries, to: client)
             }
@@ -134,7 +134,7 @@ struct ImportJob {
         cameBefore = notice
     }
 
-    private mutating func tryOut(
+    private mutating func runDry(
         catalogue commands: ListEntries?,
         _ entries: some EntrySource,
         at client: EstoqueClient

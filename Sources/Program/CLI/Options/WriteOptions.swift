@@ -29,9 +29,9 @@ struct WriteOptions: ParsableArguments {
     /// Also prints `secret`, such as a new token, which the ledger never sees.
     func run(
         _ command: Command,
-        alsoTelling secret: (name: String, text: String)? = nil
+        alsoPrinting secret: (name: String, text: String)? = nil
     ) async throws {
-        try await run(alsoTelling: secret) { _ in command }
+        try await run(alsoPrinting: secret) { _ in command }
     }
 
     /// Makes the request for a command, and checks its fields.
@@ -63,7 +63,7 @@ struct WriteOptions: ParsableArguments {
 
     /// Builds a command from the request id, sends it, and prints its answer.
     func run(
-        alsoTelling secret: (name: String, text: String)? = nil,
+        alsoPrinting secret: (name: String, text: String)? = nil,
         _ command: (RequestID) -> Command
     ) async throws {
         let request = try request(command)

@@ -76,7 +76,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
             .setAccess(
                 SetAccess(name: name, role: role, locations: locations, token: token?.digest)
             ),
-            alsoTelling: token.map { ("token", $0.text) }
+            alsoPrinting: token.map { ("token", $0.text) }
         )
     }
 }

@@ -26,24 +26,24 @@ struct DryRunLedger {
         case .upsertItem(var edit):
             edit.expectedVersion = nil
             let present = rows.itemKey(edit.sku).flatMap { rows.item($0) }
-            try rehearse(edit.command)
+            try dryRun(edit.command)
             effects.note(edit.edited(present), over: present)
         case .upsertLocation(var edit):
             edit.expectedVersion = nil
             let present = rows.locationKey(edit.id).flatMap { rows.location($0) }
-            try rehearse(edit.command)
+            try dryRun(edit.command)
             effects.note(edit.edited(present), over: present)
         case .setOffer(var edit):
             edit.expectedVersion = nil
             let present = key(LevelName(sku: edit.sku, location: edit.location)).flatMap {
                 rows.offer($0)
             }
-            if case .offer(let offer) = try rehearse(.setOffer(edit)) {
+            if case .offer(let offer) = try dryRun(.setOffer(edit)) {
                 effects.note(offer, over: present)
             }
         default:
             let before = Set(Self.levels(of: command)).map { ($0, onHand($0)) }
-            if case .reservation = try rehearse(command) { return }
+            if case .reservation = try dryRun(command) { return }
             for (name, units) in before {
                 let line = StockLine(
                     sku: name.sku,
@@ -56,8 +56,8 @@ struct DryRunLedger {
     }
 
     @discardableResult
-    private mutating func rehearse(_ command: Command) throws(Rejection) -> Outcome {
-        let outcome = rows.rehearse(command)
+    private mutating func dryRun(_ command: Command) throws(Rejection) -> Outcome {
+        let outcome = rows.dryRun(command)
         if case .refused(let refusal) = outcome { throw Rejection(refusal) }
         return outcome
     }

@@ -75,7 +75,7 @@ package struct StockRows: RowMapping {
             header.index(of: meaning.rawValue).map { (meaning, $0) }
         }
         guard let (meaning, number) = present.first, present.count == 1 else {
-            throw Self.meaningIsOpen(header)
+            throw Self.ambiguousQuantityError(header)
         }
         self.meaning = meaning
         self.number = number
@@ -101,7 +101,7 @@ package struct StockRows: RowMapping {
         }
     }
 
-    private static func meaningIsOpen(_ header: TableHeader) -> FileError {
+    private static func ambiguousQuantityError(_ header: TableHeader) -> FileError {
         let vague = header.unused.first {
             ColumnName.quantities.contains(ColumnName.simplified($0))
         }

@@ -82,7 +82,8 @@ struct BatchDelivery {
                     // This is an earlier run's refusal, replayed. Its cause may be fixed, so retry with a new id.
                     renew(index)
                     progress = true
-                } else if error.refusal?.isOfPresence == true, attempts[index] + 1 < attemptsMax {
+                } else if error.refusal?.isStateMismatch == true, attempts[index] + 1 < attemptsMax
+                {
                     outdated.append(index)
                     progress = true
                 } else if error.isUnavailable || error.isOutcomeUnknown {
@@ -109,7 +110,7 @@ struct BatchDelivery {
 
 extension Refusal {
     /// Whether the refusal means that the ledger's state differs from what the command assumed.
-    fileprivate var isOfPresence: Bool {
+    fileprivate var isStateMismatch: Bool {
         switch self {
         case .versionMismatch, .reservationExists: true
         default: false

@@ -162,7 +162,7 @@ package struct NodeConfiguration {
     /// A function that returns the current security status of the node's ports, including certificate expiry.
     var ports: @Sendable () -> PortStatus {
         let beyond = [node.peerListen, rpc, sharesPort ? nil : http, staff].compactMap { $0 }
-            .filter { !LoopbackHost.isOne($0.host) }
+            .filter { !LoopbackHost.isLoopback($0.host) }
             .map(\.description)
         var ports = PortStatus()
         if wire?.allowsPlaintext ?? true { ports.plaintext = beyond }

@@ -13,7 +13,7 @@ package struct CertificateReloader: Service {
     /// The number of days before expiry at which warnings begin.
     ///
     /// The Prometheus alert uses the same number.
-    package static let daysToAct = 14
+    package static let expiryWarningDays = 14
 
     let wire: SecureWire
     let logger: Logger
@@ -82,7 +82,7 @@ package struct CertificateReloader: Service {
             return "the certificates \(lapse): put new ones into their folder, or correct the clock"
         }
         let days = Int(wire.validUntil.timeIntervalSince(now) / 86_400)
-        guard days < daysToAct else { return nil }
+        guard days < expiryWarningDays else { return nil }
         return "the certificates expire \(end(inDays: days)): put new ones into their folder"
     }
 

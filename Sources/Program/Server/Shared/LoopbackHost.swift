@@ -2,7 +2,7 @@ import NIOCore
 
 /// Recognizes loopback hosts, which no other machine can reach.
 enum LoopbackHost {
-    static func isOne(_ host: String) -> Bool {
+    static func isLoopback(_ host: String) -> Bool {
         guard let number = (try? SocketAddress(ipAddress: host, port: 0))?.ipAddress else {
             return host.lowercased() == "localhost"
         }

@@ -66,7 +66,7 @@ actor ImportJobService: ImportService {
             orders[name] = order
             guard order.phase == .checking || order.phase == .importing else { continue }
             if hasRoles {
-                breakOff(order)
+                markInterrupted(order)
             } else {
                 begin(order, isResumed: order.phase == .importing, by: nil)
             }
@@ -74,7 +74,7 @@ actor ImportJobService: ImportService {
     }
 
     /// Marks an interrupted job as waiting, so that a signed-in user can resume it with their token.
-    private func breakOff(_ order: StaffImportJob) {
+    private func markInterrupted(_ order: StaffImportJob) {
         var order = order
         if order.phase == .checking {
             order.phase = .needsInput

@@ -129,7 +129,9 @@ package struct StoreProcess {
         of address: PeerAddress,
         for callers: SecureWire.Callers
     ) throws -> (@Sendable (any Channel) throws -> Void)? {
-        guard let wire = configuration.wire, !LoopbackHost.isOne(address.host) else { return nil }
+        guard let wire = configuration.wire, !LoopbackHost.isLoopback(address.host) else {
+            return nil
+        }
         guard wire.canServe else {
             throw CommandFailure(
                 "the agent can't start: tills on other machines need TLS, and "

@@ -24,8 +24,8 @@ extension RaftCore {
 
     /// Returns whether this unfit node should skip an election; it skips at most two in a row, then campaigns anyway.
     mutating func leavesElectionToOthers() -> Bool {
-        guard isUnfit, electionsLeft < 2, !otherVoters.isEmpty else { return false }
-        electionsLeft += 1
+        guard isUnfit, electionsSkipped < 2, !otherVoters.isEmpty else { return false }
+        electionsSkipped += 1
         return true
     }
 

@@ -115,7 +115,7 @@ extension RaftCore {
     var freeBytes: Int {
         let first = max(min(releasedIndex, storage.durableIndex).next, log.window.first)
         return max(
-            cannotSettle ? 1 : 0,
+            needsCurrentTermEntry ? 1 : 0,
             limits.unsettledBytesMax - log.window.byteCount(from: first, through: log.lastIndex)
         )
     }
@@ -124,16 +124,16 @@ extension RaftCore {
     ///
     /// Entries of older terms commit only through an entry of the leader's term (rule 5). So the follower must keep
     /// accepting entries until it has one, however full its memory is.
-    private var cannotSettle: Bool { log.last.term < term && releasedIndex >= commitIndex }
+    private var needsCurrentTermEntry: Bool { log.last.term < term && releasedIndex >= commitIndex }
 
     /// Returns the leading entries of an append that fit in memory; the leader resends the rest when there is space.
     ///
     /// Entries already in the log cost nothing. One new entry of any size is accepted if no capacity is in use, or if
-    /// `cannotSettle` is true.
+    /// `needsCurrentTermEntry` is true.
     private func prefixThatFits(of entries: [Entry]) -> [Entry] {
         guard let last = entries.last, last.index > log.lastIndex else { return entries }
         var left = freeBytes
-        let takesOne = left == limits.unsettledBytesMax || cannotSettle
+        let takesOne = left == limits.unsettledBytesMax || needsCurrentTermEntry
         for (slot, entry) in entries.enumerated() where entry.index > log.lastIndex {
             left -= entry.payload.count
             if left < 0, !(takesOne && entry.index == log.lastIndex.next) {

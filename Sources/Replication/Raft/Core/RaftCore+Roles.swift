@@ -51,7 +51,7 @@ extension RaftCore {
         if role != .follower { becomeFollower(&effects) }
         change(leader: sender, &effects)
         leaderLastSeenAt = isLeaderLate ? nil : now
-        electionsLeft = 0
+        electionsSkipped = 0
         leaseOwedUntil = now.advanced(by: settings.electionTicks)
         electionElapsedTicks = 0
     }

@@ -48,7 +48,7 @@ public struct RaftCore: Sendable {
     /// The tick until which this node avoids leading, because its state machine was recently unable to apply entries.
     var unfitUntil: Tick = 0
     /// The number of elections that this unfit node has skipped since its last contact with a leader.
-    var electionsLeft = 0
+    var electionsSkipped = 0
     /// The replies to this node's own pre-vote or election, in order of arrival.
     var ballots: [Ballot] = []
     /// The write that makes this node's vote for itself durable; the vote counts only after that write.

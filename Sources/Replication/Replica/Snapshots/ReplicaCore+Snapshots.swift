@@ -76,7 +76,7 @@ extension ReplicaCore {
         raftEffects.takeSnapshots.removeAll(keepingCapacity: true)
     }
 
-    mutating func fetchGoesOn(at position: LogPosition, offset: UInt64, now: NodeInstant) {
+    mutating func resumeFetch(at position: LogPosition, offset: UInt64, now: NodeInstant) {
         guard snapshots.fetch?.request.last == position else { return }
         snapshots.fetch?.offset = offset
         snapshots.fetch?.isAtDisk = false

@@ -64,7 +64,7 @@ extension ReplicaCore {
 
     /// Looks up and delivers the awaited answers whose entries are applied here, at least one and then until
     /// `isTimeUp`.
-    mutating func recallAnswers(until isTimeUp: () -> Bool) {
+    mutating func lookUpAwaitedAnswers(until isTimeUp: () -> Bool) {
         while let awaited = awaitedAnswers.first, halted == nil {
             guard let requested = forwarded[awaited.id] else {
                 awaitedAnswers.removeFirst()

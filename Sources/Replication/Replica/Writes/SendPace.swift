@@ -14,7 +14,7 @@ public struct SendPace {
     /// The nanoseconds over which the write rate is measured, so that a short burst doesn't turn on the delays.
     private static let period: UInt64 = 100_000_000
     /// The number of queued requests that are proposed at once, even while another write is in flight.
-    static let worthAWrite = 16
+    static let batchRequestsMin = 16
 
     /// The peers by match index, highest first; among equals, the peer that got there first comes first.
     private var ranking: [(peer: NodeID, match: LogIndex)] = []
@@ -67,7 +67,7 @@ public struct SendPace {
         guard isBusy, let (index, time) = lastWrite, now.nanoseconds(since: time) < Self.hold
         else { return 1 }
         let holders = ranking.count { $0.match >= index && members.isVoter($0.peer) }
-        return holders < members.voters.count / 2 ? Self.worthAWrite : 1
+        return holders < members.voters.count / 2 ? Self.batchRequestsMin : 1
     }
 
     /// Returns whether a message may be delayed; call it exactly once for each message, in sending order.

@@ -5,9 +5,7 @@ struct ClusterLink: Sendable {
     /// The purpose of a call, which decides how its answer is handled.
     enum Purpose: Equatable, Sendable {
         case register
-        /// A submission of the facts in `after + 1 ...
-        ///
-        /// through`, or a heartbeat if the two numbers are equal.
+        /// A submission of the facts from `after + 1` to `through`, or a heartbeat if `after` equals `through`.
         case submit(after: UInt64, through: UInt64, bytes: Int)
         case grant([SKU])
         case page

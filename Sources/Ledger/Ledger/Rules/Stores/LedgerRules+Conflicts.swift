@@ -189,5 +189,5 @@ extension StockLevel {
     /// Whether more units are promised than the stock plus the backorder limit.
     public var isOversold: Bool { available < -backorderLimit }
     /// Whether the level is oversold or has negative on-hand stock, either of which keeps a conflict open.
-    var isAmiss: Bool { isOversold || onHand < 0 }
+    var hasStockConflict: Bool { isOversold || onHand < 0 }
 }

@@ -75,7 +75,7 @@ extension LedgerRules {
         }
         // Returning an allotment takes nothing from the shelf, so it causes no conflict.
         let isHarmless = origin.usesStoreLinks && fact.isReturnOfAllotment
-        let amiss = isHarmless ? [] : pending.movements.filter { $0.after.isAmiss }
+        let amiss = isHarmless ? [] : pending.movements.filter { $0.after.hasStockConflict }
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
         var shortfalls: [Shortfall] = []
         for movement in amiss {

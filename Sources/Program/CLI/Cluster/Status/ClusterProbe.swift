@@ -131,7 +131,7 @@ package final class ClusterProbe: Sendable {
     }
 
     /// Grants the admin role to `name`.
-    package func letIn(_ name: Ledger.Actor) async throws {
+    package func grantAdmin(_ name: Ledger.Actor) async throws {
         _ = try await client.setAccess(SetAccess(name: name, role: .admin))
     }
 

@@ -32,7 +32,7 @@ extension NodeReport.Ports {
     /// Returns warnings about a node's expiring certificates, plaintext ports and ports without access control.
     func warnings(of node: String, at now: Date) -> [String] {
         var warnings: [String] = []
-        if let days = days(at: now), days < CertificateReloader.daysToAct {
+        if let days = days(at: now), days < CertificateReloader.expiryWarningDays {
             let end = days < 0 ? "have expired" : "expire \(CertificateReloader.end(inDays: days))"
             warnings.append(
                 """
