@@ -80,19 +80,22 @@ struct CodecTests {
         }
     }
 
+    /// Each input starts like a valid message, because entirely random bytes would fail at the version or the names.
     @Test func `decoding random bytes never traps`() {
         var random = SplitMix64(seed: 1)
-        for _ in 0..<5_000 {
-            var bytes = (0..<random.next() % 80).map { _ in
-                UInt8(truncatingIfNeeded: random.next())
+        var decodedCount = 0
+        for round in 0..<5_000 {
+            var bytes = encoded(Self.envelopes[round % Self.envelopes.count])
+            let validCount = 1 + Int(random.next() % UInt64(bytes.count - 1))
+            for slot in validCount..<bytes.count {
+                bytes[slot] = UInt8(truncatingIfNeeded: random.next())
             }
-            if bytes.count > 2 {
-                bytes[0] = 1
-                bytes[1] = UInt8(random.next() % 13)
-            }
+            if round % 4 == 0 { bytes[1] = UInt8(random.next() % 13) }
             guard let decoded = try? Envelope(decoding: bytes.span.bytes) else { continue }
+            decodedCount += 1
             #expect(encoded(decoded) == bytes)
         }
+        #expect(decodedCount > 0)
     }
 
     @Test func `an entry survives encoding and decoding at any offset in a buffer`() throws {

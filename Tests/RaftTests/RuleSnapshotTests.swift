@@ -1,7 +1,9 @@
 import Raft
 import Testing
 
-/// Rules 11, 12, 24 and 26: catching up with a snapshot instead of the log.
+/// Rules 12, 24 and 26: catching up with a snapshot instead of the log.
+///
+/// Rule 11 is tested by the script `rule-11-configuration-of-a-snapshot.scenario`.
 struct RuleSnapshotTests {
     /// Returns a cluster whose leader n1 has compacted away the entries that n3 missed while it was cut off.
     private func withLaggard(
@@ -71,8 +73,6 @@ struct RuleSnapshotTests {
         #expect(cluster.converge())
         #expect(cluster["n3"].disk.installed == [LogPosition(index: 6, term: 1)])
     }
-
-    // MARK: - Rule 11
 
     // MARK: - Rule 12
 

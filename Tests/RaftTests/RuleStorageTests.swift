@@ -65,8 +65,9 @@ struct RuleStorageTests {
         cluster.change("n2") { $0.isPersistManual = true }
         cluster.propose("n1", "x")
         cluster.deliver("n1", "n2")
+        let batch = try #require(cluster["n2"].disk.waiting.first)
         cluster.change("n2") { $0.failPersist() }
-        #expect(cluster["n2"].halt == .storageFailed(2) || cluster["n2"].halt != nil)
+        #expect(cluster["n2"].halt == .storageFailed(batch.ticket))
         #expect(cluster.queue("n2", "n1").isEmpty)
         var core = cluster["n2"].core
         var effects = Effects()
