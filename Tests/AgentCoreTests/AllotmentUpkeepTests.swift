@@ -4,7 +4,7 @@ import Doubles
 import Ledger
 import Testing
 
-@Suite("Rights between the marks")
+@Suite("Keeping allotments between their watermarks")
 struct AllotmentUpkeepTests {
     @Test(
         "An agent requests one grant below the low watermark, and returns the units above the high watermark"

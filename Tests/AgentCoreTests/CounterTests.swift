@@ -4,7 +4,7 @@ import Doubles
 import Ledger
 import Testing
 
-@Suite struct `At the counter` {
+@Suite struct `Receipts and lookups at the till` {
     private let two = Command.sell(Sell(lines: [Shop.line(2)]))
 
     private func cash(_ amount: Int64, change: Int64 = 0, day: String = "261225") -> Payment {

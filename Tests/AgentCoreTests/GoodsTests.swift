@@ -3,7 +3,7 @@ import AgentTesting
 import Ledger
 import Testing
 
-@Suite("Goods that come, go and are counted")
+@Suite("Stock movements and counts at a store")
 struct GoodsTests {
     private let reason = Reference(unchecked: "CHECK")
     private let depot = LocationID(unchecked: "depot")

@@ -5,7 +5,7 @@ import Testing
 
 @testable import AgentCore
 
-@Suite("Who the agent is")
+@Suite("The agent's identity, clones and takeovers")
 struct IdentityTests {
     @Test(
         "An agent whose database is behind the ledger freezes as an old copy, even after a restart"

@@ -4,7 +4,7 @@ import Doubles
 import Ledger
 import Testing
 
-@Suite("The copy of the location")
+@Suite("The agent's mirror of its location")
 struct MirrorTests {
     private func pages(_ calls: [ClusterCall]) -> Int {
         calls.count { if case .page = $0.payload { true } else { false } }

@@ -4,7 +4,7 @@ import Ledger
 import Testing
 
 /// Seeded simulations which check that, whatever the faults, the ledger ends up with exactly the facts on the receipts.
-@Suite("Agents and a ledger, out of a seed")
+@Suite("Seeded simulations of agents and a ledger")
 struct WorldTests {
     private static let seeds: [UInt64] = Array(1...6)
 

@@ -6,7 +6,7 @@ import Testing
 
 /// Tests in which many buyers compete for a few units, on real nodes.
 extension ClusterTests {
-    @Suite struct `The last units` {
+    @Suite struct `Buyers competing for the last units` {
         /// The number of rounds.
         ///
         /// Set `ESTOQUE_BUYER_ROUNDS`, such as to 1000, for more.

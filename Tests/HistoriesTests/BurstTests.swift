@@ -3,7 +3,7 @@ import Ledger
 import Testing
 
 /// Tests that the checks allow exactly the delay in expiry that paced expiry can cause.
-@Suite struct `Histories with a crowd of holds` {
+@Suite struct `Histories with a burst of holds` {
     /// Returns a history with `holds` holds of one unit that are about to be due, and a longer hold of five units.
     private func play(holds: UInt64) -> Play {
         var play = Play(isPaced: true)

@@ -4,7 +4,7 @@ import LedgerAPI
 import SwiftProtobuf
 import Testing
 
-@Suite struct `What is about stores` {
+@Suite struct `Protobuf mapping of store commands` {
     private func submission(_ change: (inout SubmitFacts) -> Void = { _ in }) -> SubmitFacts {
         var submission = SubmitFacts(
             location: Samples.store,

@@ -6,7 +6,7 @@ import Testing
         "TEA-250", "Camiseta Azul/M", "CAFÉ 250 g", "Nº 7 (½)", "Ψ-12", "Чай 5", "a b c", "~", "é",
         String(repeating: "é", count: 32),
     ])
-    func anArticleNumberMayBe(_ text: String) throws {
+    func `a SKU may contain inner spaces and common non-ASCII letters`(_ text: String) throws {
         let sku = try #require(SKU(text))
         #expect(sku.text == text)
         #expect(Reference(stored: text) != nil)
@@ -36,7 +36,7 @@ import Testing
         "\u{37E}",
         "漢", "a\u{0}", String(repeating: "é", count: 33), String(repeating: "a", count: 65),
     ])
-    func anArticleNumberMayNotBe(_ text: String) {
+    func `an empty, overlong or easily confused SKU is invalid`(_ text: String) {
         #expect(SKU(text) == nil)
         #expect(Reference(stored: text) == nil)
     }
@@ -45,7 +45,10 @@ import Testing
     ///
     /// The other bytes are the lowest or highest valid one, so that any carry between bytes would change the result.
     @Test(arguments: [1, 7, 8, 9, 16, 17, 64], [0x21, 0x7E] as [UInt8])
-    func everyByteCountsWhereverItStands(count: Int, neighbour: UInt8) {
+    func `a plain name allows only visible ASCII bytes at every position`(
+        count: Int,
+        neighbour: UInt8
+    ) {
         for place in 0..<count {
             var bytes = [UInt8](repeating: neighbour, count: count)
             let accepted = (UInt8.min ... .max).filter { byte in
@@ -56,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func bytesThatAreNoTextAreNoName() {
+    @Test func `an entry whose SKU is not valid UTF-8 fails to decode`() {
         let command = Command.receive(
             Receive(lines: [StockLine(sku: SKU(unchecked: "é"), location: .here, quantity: 1)])
         )

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@Suite struct `What came with the level of shops` {
+@Suite struct `Rules added by the shops feature version` {
     private static func commands(isNew: Bool) -> [Command] {
         let (sku, place, word) = (
             SKU(unchecked: "tea"), LocationID(unchecked: "shop"), Reference(unchecked: "x")

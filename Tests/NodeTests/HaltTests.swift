@@ -7,7 +7,7 @@ import Testing
 
 @testable import Node
 
-@Suite struct `What has to happen after a halt` {
+@Suite struct `Remedies and explanations for a halt` {
     @Test(arguments: [
         (ReplicaHalt.consensus(.storageFailed(.zero)), ReplicaHalt.Remedy.admin),
         (.consensus(.truncationBelowCommit(4, commit: 5)), .admin),

@@ -3,7 +3,7 @@ import Raft
 import RaftLog
 import Testing
 
-@Suite struct `Rule 1: one atomic, ordered batch` {
+@Suite struct `Rule 1: a batch is written atomically and in order` {
     @Test func `a crash at any byte of a write never leaves its entries without its term and vote`()
         throws
     {
@@ -135,7 +135,7 @@ import Testing
     }
 }
 
-@Suite struct `Rule 13: first in, first out` {
+@Suite struct `Rule 13: writes complete in order` {
     @Test func `the durable ticket advances only to the last batch that was synced`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()
@@ -177,7 +177,7 @@ import Testing
     }
 }
 
-@Suite struct `Rule 17: the first failure is the last word` {
+@Suite struct `Rule 17: the log accepts no write after a failed one` {
     @Test
     func `after one failed sync the log refuses all further writes, even if the disk works again`()
         throws

@@ -4,7 +4,7 @@ import RaftLog
 import TestSupport
 import Testing
 
-@Suite struct `Rule 19: damage is refused, only a torn tail is cut off` {
+@Suite struct `Rule 19: a damaged log is refused, and only a torn tail is truncated` {
     /// A disk image of a log with three segments, with the log's entries both with and without its last frame.
     private struct Sample {
         var image: [String: [UInt8]]
@@ -211,7 +211,7 @@ import Testing
     }
 }
 
-@Suite struct `Bytes from elsewhere are not taken for the log's` {
+@Suite struct `Stale or foreign bytes are not mistaken for log records` {
     /// Writes `bytes` into the first segment at `offset`, and opens the log.
     private func open(
         _ fixture: LogFixture,

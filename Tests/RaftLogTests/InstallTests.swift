@@ -221,7 +221,7 @@ private final class RecordedInstallHook: SnapshotInstallHook {
     }
 }
 
-@Suite struct `The writer, at a snapshot` {
+@Suite struct `The log writer during a snapshot install` {
     private func writer(
         _ fixture: LogFixture,
         _ installHook: RecordedInstallHook

@@ -31,7 +31,7 @@ private final class EventRecorder: Sendable {
     static let limit = Duration.seconds(30)
 }
 
-@Suite struct `The writer` {
+@Suite struct `The log writer` {
     private func start(_ fixture: LogFixture, _ recorder: EventRecorder) throws -> LogWriter {
         LogWriter(try fixture.open()) { recorder.record($0) }
     }
@@ -237,7 +237,7 @@ private final class EventRecorder: Sendable {
     }
 }
 
-@Suite struct `A histogram of times` {
+@Suite struct `The latency histogram` {
     @Test func `TimeHistogram counts each duration in the first bucket whose bound covers it`() {
         var histogram = TimeHistogram()
         for duration in [

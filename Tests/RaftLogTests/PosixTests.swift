@@ -4,7 +4,7 @@ import RaftLog
 import TestSupport
 import Testing
 
-@Suite struct `On the operating system's files` {
+@Suite struct `The log on a real file system` {
     private func open(_ directory: TemporaryDirectory) throws(LogError) -> sending LogStorage {
         try LogStorage.open(
             fileSystem: PosixFileSystem(),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import RaftLog
 
-@Suite struct `The power goes in the middle of a call` {
+@Suite struct `A power cut during a system call` {
     private let three: [UInt8] = [1, 2, 3]
 
     @Test

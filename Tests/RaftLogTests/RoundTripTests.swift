@@ -3,7 +3,7 @@ import Raft
 import RaftLog
 import Testing
 
-@Suite struct `A log that is opened again` {
+@Suite struct `Reopening a log` {
     @Test(arguments: [FaultyFileSystem.Loss.nothing, .everything])
     func `a reopened log has every entry, term and vote that was synced`(
         loss: FaultyFileSystem.Loss
@@ -134,7 +134,7 @@ import Testing
     }
 }
 
-@Suite struct `A batch that does not follow from the log` {
+@Suite struct `A batch that is inconsistent with the log` {
     @Test(arguments: [
         batch(2, entries(7...7)),
         batch(2, entries(5...5)),

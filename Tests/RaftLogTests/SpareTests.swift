@@ -5,7 +5,7 @@ import Testing
 
 @testable import RaftLog
 
-@Suite struct `Segments that the log no longer has` {
+@Suite struct `Reusing retired segments` {
     /// Returns the disk image of a log with the entries 1 to 60, about seven per segment.
     private static func filled() throws -> [String: [UInt8]] {
         let fixture = LogFixture()

@@ -279,7 +279,7 @@ private let days: Int64 = 3 * 86_400 * second
     }
 }
 
-@Suite struct `Clocks are compared` {
+@Suite struct `Comparing the nodes' clocks` {
     private let ids: [NodeID] = ["n1", "n2", "n3", "n4", "n5"]
     private let start = NodeInstant(nanoseconds: 50_000_000_000)
 

@@ -6,7 +6,7 @@ import Testing
 @testable import Replica
 
 /// The feature version is raised only once every member runs a release that supports it.
-@Suite struct `Levels of entries` {
+@Suite struct `Feature versions of entries` {
     private let raise = AdminRequest.change(.raise(level: 1), expecting: nil)
 
     private func cluster() throws -> (TestCluster, leader: NodeID) {

@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-@Suite struct `The freshness certificate is true` {
+@Suite struct `Staleness bounds are correct` {
     let second: UInt64 = 1_000_000_000
 
     @Test func `every node's staleness bound stays within 100 ms in a healthy cluster`() throws {

@@ -5,7 +5,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-@Suite struct `A node that starts again` {
+@Suite struct `A node that restarts` {
     @Test func `a restarted node ignores replies to the requests that it sent before the restart`()
         throws
     {

@@ -7,7 +7,7 @@ import Testing
 @testable import Replica
 
 /// The leader's tick entries expire a burst of holds while requests keep arriving.
-@Suite struct `A crowd of holds` {
+@Suite struct `Many holds that expire together` {
     private static let holds = 1_500
 
     /// Returns a cluster with many holds that are about to expire, where a round trip takes `roundTrip` ticks.

@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-@Suite struct `A replica brings a state from another` {
+@Suite struct `A replica fetches a snapshot from a peer` {
     /// Returns a cluster in which one follower lacks entries that the others have compacted away.
     private func laggard(
         _ change: (inout ReplicaSettings) -> Void = { _ in }
@@ -170,7 +170,7 @@ import Testing
     }
 }
 
-@Suite struct `Admins ask any node` {
+@Suite struct `Admin requests work at any node` {
     @Test func `a leadership transfer that is requested at a follower moves leadership`() throws {
         var cluster = try TestCluster(3)
         let leader = try cluster.electLeader()

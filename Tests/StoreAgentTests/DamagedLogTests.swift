@@ -7,7 +7,7 @@ import Testing
 
 /// These tests commit directly, because with a running service the last transaction may or may not be an
 /// acknowledgement.
-@Suite("The write-ahead log of an agent that died")
+@Suite("The write-ahead log of an agent that crashed")
 struct DamagedLogTests {
     private static let name = "agent.db-wal"
     private static let frameBytes = 24 + 4_096

@@ -3,7 +3,7 @@ import Testing
 
 @testable import StoreAgent
 
-@Suite struct `Which cluster answers` {
+@Suite struct `Caching the cluster id` {
     private let old = Reference(unchecked: "old")
 
     private func following() -> (KnownCluster, stream: UInt64) {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import AgentCore
 
-@Suite("Rows in a file")
+@Suite("The agent's database")
 struct RowsTests {
     private static let shop = LocationID(unchecked: "shop")
     private static let instance = Reference(unchecked: "0123")

@@ -9,7 +9,7 @@ import Testing
 @testable import CLI
 
 /// Tests how `AdminRun` turns the cluster's status reports into the outcome of a command.
-@Suite struct `A change of the cluster` {
+@Suite struct `Running a membership change` {
     private let before = NodeReport.leading(
         ["n1": .voter, "n2": .voter, "n3": .voter],
         configuration: 7

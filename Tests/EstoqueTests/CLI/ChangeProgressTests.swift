@@ -3,7 +3,7 @@ import Testing
 
 @testable import CLI
 
-@Suite struct `How a change goes on` {
+@Suite struct `The progress of a membership change` {
     private func catchingUp(
         _ match: UInt64,
         round: UInt32 = 1,

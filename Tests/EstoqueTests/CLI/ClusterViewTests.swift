@@ -7,7 +7,7 @@ import Testing
 
 @testable import CLI
 
-@Suite struct `The cluster's view` {
+@Suite struct `The cluster status report` {
     private let three: KeyValuePairs<String, NodeReport.Part> = [
         "n1": .voter, "n2": .voter, "n3": .voter,
     ]

@@ -6,7 +6,7 @@ import Testing
 @testable import Lab
 @testable import Server
 
-@Suite struct `What the help says` {
+@Suite struct `Command line help` {
     private static func discussions(_ command: any ParsableCommand.Type) -> [String] {
         [command.configuration.discussion] + command.configuration.subcommands.flatMap(discussions)
     }

@@ -7,7 +7,7 @@ import Testing
 @testable import CLIArguments
 @testable import CLIOutput
 
-@Suite struct `What people type` {
+@Suite struct `Parsing command line arguments` {
     @Test(arguments: [
         ("tea@s1=3", "tea", "s1", 3), ("a@b@s1=1000000000", "a@b", "s1", 1_000_000_000),
         ("a=b@s1=2", "a=b", "s1", 2),

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CLIArguments
 
-@Suite struct `Times that people type` {
+@Suite struct `Parsing time arguments` {
     private static func zone() throws -> TimeZone {
         try #require(TimeZone(identifier: "America/Sao_Paulo"))
     }

@@ -10,7 +10,7 @@ import Testing
 @testable import ImportExport
 @testable import ProcessSupport
 
-@Suite struct `What is printed` {
+@Suite struct `Command line output` {
     @Test func `table columns are as wide as their widest cell, and numbers are right-aligned`() {
         var table = Table(("NAME", .left), ("COUNT", .right), ("LAST", .left))
         table.add("tea", "7", "x")

@@ -7,7 +7,7 @@ import Testing
 @testable import ProcessSupport
 @testable import Tabular
 
-@Suite struct `Files as people save them` {
+@Suite struct `File formats in imports` {
     /// The same one-item catalogue, saved in several formats.
     private static let forms: [(name: String, bytes: [UInt8], understood: String?)] = [
         ("as exported", utf8("sku,title,price,currency\ncafe,Café moído,12.90,BRL\n"), nil),
@@ -122,7 +122,7 @@ import Testing
     }
 }
 
-@Suite struct `Numbers as people write them` {
+@Suite struct `Number formats in imports` {
     @Test(
         arguments: [
             ("12.90", .point, "12.90"), ("12,90", .comma, "12.90"),

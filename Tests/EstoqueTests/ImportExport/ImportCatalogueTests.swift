@@ -4,7 +4,7 @@ import Testing
 @testable import ImportExport
 @testable import ProcessSupport
 
-@Suite struct `A file of the catalogue` {
+@Suite struct `Importing a catalogue` {
     private static func pan(_ cluster: FakeCluster) {
         cluster.apply(
             .upsertItem(

@@ -5,7 +5,7 @@ import Testing
 @testable import ImportExport
 @testable import ProcessSupport
 
-@Suite struct `A delivery` {
+@Suite struct `Importing a delivery` {
     private static let first = """
         sku,location,receive,document
         a,s1,10,gr-90
@@ -143,7 +143,7 @@ import Testing
     }
 }
 
-@Suite struct `A list of what was counted` {
+@Suite struct `Importing a stock count` {
     @Test func `a count file refuses both rows if it counts the same level twice`() async throws {
         let cluster = FakeCluster().stocked()
         let stock = "sku,location,receive,document\na,s1,10,d\nb,s1,10,d\n"
@@ -177,7 +177,7 @@ import Testing
     }
 }
 
-@Suite struct `A file of holds` {
+@Suite struct `Importing holds` {
     @Test func `consecutive lines with the same reservation id are imported as one hold`()
         async throws
     {

@@ -3,7 +3,7 @@ import Testing
 
 @testable import ImportExport
 
-@Suite struct `Names of imported lines` {
+@Suite struct `Request ids of imported lines` {
     /// The first test vectors of the reference implementation (siphash, vectors_sip128), as little-endian words.
     ///
     /// The input is 00 01 02 …, and the key is 00 01 … 0f.

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ProcessSupport
 
-@Suite struct `A file that is written anew` {
+@Suite struct `Replacing a file atomically` {
     private let directory: TemporaryDirectory
     private let path: String
 

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Server
 
-@Suite struct `What a process logs of its state` {
+@Suite struct `Logging state changes and warnings` {
     @Test func `an agent logs each state change once, and each cause once within a state`() {
         var filter = AgentStateLogger.ChangeFilter()
         let seen: [(String, String?)] = [

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Server
 
-@Suite struct `Connections and the limit of files` {
+@Suite struct `Connections and the open file limit` {
     private static func node(hasStaff: Bool, visitors: Int = 16_384) -> ConnectionBudget {
         var http = HTTPLimits()
         http.connectionsMax = visitors

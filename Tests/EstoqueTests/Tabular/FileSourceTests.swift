@@ -5,7 +5,7 @@ import Testing
 @testable import ImportExport
 @testable import Tabular
 
-@Suite struct `A packed file` {
+@Suite struct `Reading compressed files` {
     private static let text =
         "sku,location,receive\n" + (0..<20_000).map { "a,s1,\($0 * $0 % 99_991 + 1)\n" }.joined()
 

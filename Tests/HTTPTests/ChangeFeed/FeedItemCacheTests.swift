@@ -7,7 +7,7 @@ import Testing
 @testable import NodeHTTP
 
 /// Tests the feed's item cache, and the events that are sent when the cache is too small.
-@Suite struct `the items of the feed` {
+@Suite struct `the feed's item cache` {
     private func shop(_ skus: [String], shops: Int) -> FakeNode {
         let node = FakeNode()
         let levels = (0..<shops).map { level("s\(1_000 + $0)", onHand: 9) }

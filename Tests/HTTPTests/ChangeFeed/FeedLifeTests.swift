@@ -7,7 +7,7 @@ import NodeInterface
 import TestSupport
 import Testing
 
-@Suite struct `a stream's life` {
+@Suite struct `the lifecycle of a feed stream` {
     private func shop() -> FakeNode {
         let node = FakeNode()
         node.put("a", levels: [level("x", onHand: 9)])

@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// Tests the events for a change to a location that stocks many items.
-@Suite struct `the change of a location` {
+@Suite struct `feed events for a changed location` {
     private static let skus = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"]
 
     /// Returns a node with ten items at one location, the last of which is also at a second location.

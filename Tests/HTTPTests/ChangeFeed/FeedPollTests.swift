@@ -6,7 +6,7 @@ import NodeHTTP
 import TestSupport
 import Testing
 
-@Suite struct `the poll of changes` {
+@Suite struct `polling for changes` {
     private func shop() -> FakeNode {
         let node = FakeNode()
         node.put("a", levels: [level("x", onHand: 9)])

@@ -8,7 +8,7 @@ import Testing
 @testable import ChangeFeed
 @testable import NodeHTTP
 
-@Suite struct `the ring of changes` {
+@Suite struct `the feed's ring buffer` {
     private func record(_ sku: SKU, _ position: UInt64, at location: LocationID = "x") -> FeedRecord
     {
         let view = ItemView(

@@ -12,7 +12,7 @@ import Testing
 @testable import NodeHTTP
 
 /// Runs the source and the hub on one event loop, so that the order of their steps is deterministic.
-@Suite(.timeLimit(.minutes(5))) struct `long work of the feed` {
+@Suite(.timeLimit(.minutes(5))) struct `scheduling of long feed work` {
     /// An event, and whether the loop had polled its sockets since the first event.
     private typealias Sent = (event: StreamEvent, isAfterPoll: Bool)
 

@@ -8,7 +8,7 @@ import Threads
 @testable import LedgerDatabase
 @testable import SQLiteSupport
 
-@Suite struct `Rule 28: a page that is not what was written is never read` {
+@Suite struct `Rule 28: a damaged page is never returned to a reader` {
     private let directory: TemporaryDirectory
     private let file: DatabaseFile
     /// The same database, opened as a release without page checksums would open it.

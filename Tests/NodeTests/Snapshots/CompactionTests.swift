@@ -61,7 +61,7 @@ import Testing
 }
 
 /// Tests of which snapshots `SnapshotCache` retains.
-@Suite struct `The shelf of copies` {
+@Suite struct `The snapshot cache` {
     private func at(_ seconds: UInt64) -> NodeInstant {
         NodeInstant(nanoseconds: seconds * 1_000_000_000)
     }

@@ -10,7 +10,7 @@ import Testing
 @testable import Node
 
 /// Tests of receiving a snapshot on a disk that fails, fills up and loses power.
-@Suite struct `An incoming state` {
+@Suite struct `Receiving a snapshot` {
     private static let position = LogPosition(index: 70, term: 4)
     private static let directory = DataDirectory(path: "/data")
     private static let contents = (0..<1_000).map { UInt8(truncatingIfNeeded: $0 &* 37) }

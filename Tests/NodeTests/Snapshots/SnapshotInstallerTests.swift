@@ -11,7 +11,7 @@ import Testing
 @testable import Node
 
 /// Tests of installing a snapshot in the database and the log, with a power cut at every file operation.
-@Suite struct `An exchange of the state` {
+@Suite struct `Installing a snapshot` {
     private static let logger = {
         var logger = Logger(label: "test")
         logger.logLevel = .critical
@@ -155,7 +155,7 @@ import Testing
             let (log, found) = try RecoveredFiles.recover(
                 settings,
                 fileSystem: fileSystem,
-                logger: `An exchange of the state`.logger
+                logger: `Installing a snapshot`.logger
             )
             let install = try #require(before.batch.install)
             let isNew = found.header.ledger.position.rawValue == install.last.index.rawValue

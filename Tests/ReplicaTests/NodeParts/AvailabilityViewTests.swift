@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 @testable import Replica
 
-@Suite struct `the readers' view` {
+@Suite struct `the availability view` {
     private func item(_ sku: String, title: String = "A thing", price: Int64 = 100) -> Item {
         Item(
             sku: SKU(unchecked: sku),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Simulated stores keep every promise` {
+@Suite struct `Simulated stores keep every invariant` {
     /// These seeds cover stores that are cut off, killed, cloned, restored and lost, and a restored ledger.
     @Test(arguments: [4, 13, 26, 46, 82, 95, 137, 189, 273, 314] as [UInt64])
     func `the store simulation violates no invariant with known seeds`(seed: UInt64) {

@@ -2,7 +2,7 @@ import Simulation
 import Testing
 
 /// Tests the parts of the script syntax that can be written in more than one way.
-@Suite struct `The form of scripts` {
+@Suite struct `Script syntax` {
     @Test
     func `scripts may contain extra spaces, blank lines, comments and CRLF line ends`() {
         let text = """

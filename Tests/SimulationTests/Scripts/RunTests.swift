@@ -2,7 +2,7 @@ import Simulation
 import Testing
 
 /// Tests what a script run prints, and when it fails.
-@Suite struct `A run` {
+@Suite struct `Running a script` {
     @Test
     func `a failure prints the failed command, the actual value, and the state of all nodes`() {
         let text = """

@@ -4,7 +4,7 @@ import Testing
 
 #if KNOWN_BUGS
 /// Shows that the scenarios can fail, by switching each known bug on in the Raft cores.
-@Suite struct `Known mistakes` {
+@Suite struct `Scenarios detect known bugs` {
     private static let ofCores = KnownBug.allCases.filter {
         // These bugs are outside the Raft core, which is all that scenarios run.
         ![

@@ -2,7 +2,7 @@ import Simulation
 import Testing
 
 /// Tests that an invalid script is reported line by line, and does not run at all.
-@Suite struct `Wrong scripts` {
+@Suite struct `Invalid scripts` {
     @Test(arguments: [
         ("frob", "unknown command \"frob\""),
         ("n1", "unknown command \"n1\""),

@@ -5,7 +5,7 @@ import Testing
 @testable import Simulation
 
 /// Tests that each of the simulator's checks detects the violation that it exists for.
-@Suite struct `Checks of a world` {
+@Suite struct `The simulator's invariant checks` {
     private func entry(_ index: UInt64, _ term: UInt64, _ text: String = "") -> Entry {
         Entry(term: Term(term), index: LogIndex(index), kind: .command, payload: Array(text.utf8))
     }

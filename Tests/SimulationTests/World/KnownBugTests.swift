@@ -5,7 +5,7 @@ import Testing
 
 #if KNOWN_BUGS
 /// Shows that the simulator's checks can fail, by switching each known bug on.
-@Suite struct `The simulator finds known mistakes` {
+@Suite struct `The simulator finds known bugs` {
     /// A seed that finds each bug, at which the test starts because debug builds are slow.
     ///
     /// A bug that isn't listed is found by seed 1.

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Parts of a world` {
+@Suite struct `The simulator's components` {
     @Test
     func
         `the event queue returns events by time, and simultaneous ones in the order of scheduling`()

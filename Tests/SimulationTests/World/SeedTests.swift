@@ -2,7 +2,7 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Simulated worlds keep every promise` {
+@Suite struct `Simulated worlds keep every invariant` {
     /// These seeds once found a violation, or cover a case worth keeping.
     @Test(arguments: Array(1...12) as [UInt64])
     func `the cluster simulation violates no invariant with known seeds`(seed: UInt64) {

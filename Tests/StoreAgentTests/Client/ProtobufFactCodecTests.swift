@@ -3,7 +3,7 @@ import Ledger
 import StoreAgent
 import Testing
 
-@Suite("Facts as nodes read them")
+@Suite("Protobuf encoding of facts")
 struct ProtobufFactCodecTests {
     private static let shop = LocationID(unchecked: "shop")
     private static let line = StockLine(

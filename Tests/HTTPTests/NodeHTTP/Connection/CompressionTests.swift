@@ -5,7 +5,7 @@ import Testing
 
 @testable import NodeHTTP
 
-@Suite struct `compressed answers` {
+@Suite struct `compressed responses` {
     private static let zipped = "Accept-Encoding: br, gzip;q=0.5"
 
     /// Returns an availability query for `count` items.

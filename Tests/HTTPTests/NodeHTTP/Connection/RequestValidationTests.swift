@@ -1,6 +1,6 @@
 import Testing
 
-@Suite struct `wrong requests` {
+@Suite struct `invalid requests` {
     @Test(arguments: [
         ("/v1/availability", "sku"),
         ("/v1/availability?sku=", "sku"),

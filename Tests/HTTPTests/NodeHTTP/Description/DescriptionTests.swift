@@ -12,7 +12,7 @@ import Testing
 @testable import LedgerQueries
 @testable import NodeHTTP
 
-@Suite struct `the description of the API` {
+@Suite struct `the OpenAPI description` {
     @Test func `every route has exactly one documented operation`() {
         let described = APIOperation.all.map(\.route.index)
         let routes = Route.allCases.filter { $0 != .other }.map(\.index)

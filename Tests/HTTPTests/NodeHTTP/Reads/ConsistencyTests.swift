@@ -6,7 +6,7 @@ import NodeInterface
 import TestSupport
 import Testing
 
-@Suite struct `levels of consistency` {
+@Suite struct `read consistency` {
     @Test func `a bounded read within its limit is answered from the view, and isn't cacheable`()
         async throws
     {

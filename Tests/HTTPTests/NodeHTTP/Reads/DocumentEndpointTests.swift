@@ -6,7 +6,7 @@ import Testing
 
 @testable import NodeHTTP
 
-@Suite struct `the endpoints of documents` {
+@Suite struct `the document endpoints` {
     @Test(arguments: [
         (
             "/v1/reservations/r%2F1",

@@ -8,7 +8,7 @@ import Testing
 @testable import LedgerQueries
 @testable import NodeHTTP
 
-@Suite struct `the endpoints of the books` {
+@Suite struct `the history and list endpoints` {
     @Test func `the movements endpoint passes on its filters and page token`() async throws {
         let node = FakeNode()
         let movement = NamedMovement(

@@ -8,7 +8,7 @@ import Testing
 
 @testable import NodeHTTP
 
-@Suite struct `pages that are kept` {
+@Suite struct `the reply cache` {
     private let page = "/v1/availability?" + (0..<20).map { "sku=K\($0)" }.joined(separator: "&")
 
     private func node() -> FakeNode {

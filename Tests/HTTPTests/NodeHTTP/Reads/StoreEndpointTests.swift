@@ -6,7 +6,7 @@ import Testing
 
 @testable import NodeHTTP
 
-@Suite struct `the endpoints of stores` {
+@Suite struct `the store endpoints` {
     @Test func `a store's record reports its ages by the ledger's time`() async throws {
         try await withServer(FakeNode.stocked()) { server in
             let store = """

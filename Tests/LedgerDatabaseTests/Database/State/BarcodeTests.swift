@@ -4,7 +4,7 @@ import Testing
 
 @testable import LedgerDatabase
 
-@Suite struct `A barcode has one item` {
+@Suite struct `A barcode belongs to only one item` {
     /// Moves a few barcodes between items, singly and in batches, while their rows are cached, committed or both.
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
     func
