@@ -220,7 +220,8 @@ export const portuguese = {
   "The stores' sales up to this time are included. Null without an agent, or before its first report.":
     "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
   "Whether there may be more units than `available` shows.": "Se pode haver mais unidades do que `available` mostra.",
-  "The item's display name.": "O nome de exibição do item.", "The location's display name.": "O nome de exibição do local.",
+  "The item's display name.": "O nome de exibição do produto.",
+  "The location's display name.": "O nome de exibição do local.",
   "The item's properties, as names with values.": "As propriedades do produto, como nomes com valores.",
   "The default price. An offer overrides it at one location.": "O preço padrão. Uma oferta o substitui em um local.",
   "The price at this location, which overrides the item's own price.": "O preço neste local, que substitui o preço do produto.",
