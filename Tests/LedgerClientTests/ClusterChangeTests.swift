@@ -139,7 +139,7 @@ import Testing
             (.replace("n2", with: "n9", at: nil), false),
         ] as [(MemberChange, Bool)]
     )
-    func `the error for an unknown outcome says whether the status shows the change`(
+    func `an unconfirmed membership change's error says if cluster status shows it`(
         change: MemberChange,
         isSeen: Bool
     ) async throws {

@@ -73,7 +73,7 @@ struct FitnessTests {
         #expect(cluster.leader == "n2")
     }
 
-    @Test func `a single voter becomes leader at once even if it can't apply entries`() throws {
+    @Test func `a single voter that can't apply entries still wins at its first timeout`() throws {
         let cluster = try Cluster(["n1"])
         cluster.input("n1", .applyBlocked(true))
         cluster.timeout("n1")

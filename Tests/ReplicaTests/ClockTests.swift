@@ -220,7 +220,7 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
-    @Test func `log time does not jump when a voter is left alone just after all clocks were set`()
+    @Test func `log time doesn't jump if all clocks go back and then only one voter remains`()
         throws
     {
         var cluster = try TestCluster(3)

@@ -73,7 +73,7 @@ public struct LedgerMachine<State: ReplicaState>: StateMachine {
         guard first + 1 < entries.count else { return }
         for offset in first..<min(first + Self.prefetchCountMax, entries.count) {
             let entry = entries[offset]
-            // An entry that can't be decoded is skipped here; `apply` halts the node when it reaches that entry.
+            // Prefetching stops at an entry that can't be decoded; `apply` halts the node when it reaches that entry.
             guard entry.kind == .command, entry.payload.count <= Self.prefetchBytesMax,
                 let decoded = try? LedgerEntry.decode(entry.payload.span.bytes)
             else { break }

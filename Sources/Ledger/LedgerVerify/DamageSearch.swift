@@ -9,7 +9,7 @@ struct DamageSearch: VerifyVisitor {
     /// The maximum number of differing parts that are examined in each ``BalanceSheet``.
     static let partsMax = 16
 
-    /// The differing parts of one ``BalanceSheet`` that are examined, and the number that are skipped.
+    /// The ranges of key hashes whose ``BalanceSheet`` sums aren't zero: those to examine, and a count of others.
     struct Parts {
         let chosen: Set<Int>
         let skipped: Int

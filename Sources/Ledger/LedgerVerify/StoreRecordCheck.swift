@@ -84,7 +84,8 @@ struct StoreRecordCheck {
     /// Checks that each store's facts are journaled without gaps; a replay may repeat an earlier sequence number.
     mutating func follow(_ row: JournalRow) {
         if row.kind == .replayFact, let newest, newest.position == row.position {
-            // After the cut, an epoch's first fact may be the replay of an old one, which is not the chain's end.
+            // Forget a replayed fact that was taken for its epoch's latest, since it has an old sequence number.
+            // It can be the first of its epoch that this check sees, if the earlier journal rows were archived.
             lastFacts[newest.epoch] = nil
         }
         guard case .fact(let trace, actor: _, outcome: _) = row.cause else { return }

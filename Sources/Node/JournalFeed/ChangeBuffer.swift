@@ -30,7 +30,7 @@ struct ChangeBuffer: Sendable {
         var position: Position
     }
 
-    /// The buffer's state after a pass.
+    /// What the buffer reports after processing updates: how many queries wait, and when it must run again.
     struct Summary: Sendable {
         var waiting: Int
         /// Whether another pass is needed at once.
@@ -284,7 +284,7 @@ struct ChangeBuffer: Sendable {
 
     // MARK: - Answers
 
-    /// Answers a query with a cursor at the current end of the journal.
+    /// Answers a query with `changes`, and tells the subscriber to continue from the end of the journal.
     private mutating func answer(_ query: ChangeQuery, _ changes: [SharedChange]) {
         answer(query, changes, next: tail.last, applied)
     }

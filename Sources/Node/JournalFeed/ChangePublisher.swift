@@ -32,7 +32,7 @@ package final class ChangePublisher: Sendable {
         /// cleared.
         var isPassing = false
         var hasEnded = false
-        /// Whether a pass has already delivered changes in this tick.
+        /// Whether a delivery of changes has started since `tick(now:)` was last called; later changes wait.
         var hasDeliveredThisTick = false
 
         /// The `ChangeBuffer`'s count of work done, for the metrics.
@@ -96,7 +96,9 @@ package final class ChangePublisher: Sendable {
         }
     }
 
-    /// Publishes the rows from one turn of the node's loop; without subscribers, they only accumulate in the inbox.
+    /// Publishes the rows from one turn of the node's loop.
+    ///
+    /// Without subscribers, they stay in the inbox until it exceeds `inboxBytesMax`.
     package func publish(
         _ rows: [AppendedRows],
         _ names: ChangedNames,
@@ -144,7 +146,7 @@ package final class ChangePublisher: Sendable {
             }
             guard refusal == nil else { return false }
             inbox.updates.queries.append(query)
-            // A query at the end of the journal needs no pass until the next change or its deadline.
+            // A query that has seen every row can stay in the inbox until the next change or its deadline.
             let isAtEnd = query.cursor == .sequence(inbox.last)
             if isAtEnd { inbox.nextDeadline = min(inbox.nextDeadline, query.deadline) }
             return !isAtEnd || query.deadline <= .now()

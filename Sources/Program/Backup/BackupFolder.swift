@@ -15,9 +15,9 @@ package struct BackupFolder {
         package let position: UInt64
         package let origin: LogOrigin?
 
-        /// Parses a file name, and returns nil if it isn't a generation's.
+        /// Parses a backup's file name, or returns nil if the name has another form.
         ///
-        /// `origin` comes from the backup's label, and is nil if that can't be read.
+        /// It also reads the file's label to set the `origin` property, which is nil if the label can't be read.
         init?(name: String, in folder: BackupFolder) {
             guard let match = name.wholeMatch(of: #/\d{8}T\d{6}Z-(\d+)-[0-9a-f]{32}\.backup/#),
                 let position = UInt64(match.1)

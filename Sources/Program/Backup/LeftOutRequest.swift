@@ -16,9 +16,10 @@ package struct LeftOutRequest {
     /// It is also false if that is unknown.
     package let wasRefused: Bool
 
-    /// Whether a store's agent sent the request.
+    /// Whether the request is of a kind that agents and nodes send automatically, so it must not be resent here.
     ///
-    /// Agents resend these themselves, in the epoch that the restored ledger gives them.
+    /// Agents send registrations, facts and allotment requests again, in the epoch that the restored ledger
+    /// gives them. Nodes recall allotments when they need them.
     package var isFromAgent: Bool {
         [.registerStore, .submitFacts, .grantAllotment, .recallAllotment]
             .contains(request.command.kind)

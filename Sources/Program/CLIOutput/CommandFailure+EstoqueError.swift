@@ -22,7 +22,9 @@ extension CommandFailure {
         self.init(text, isUnavailable: true, json: error.json)
     }
 
-    /// Whether an error means that nothing answered, so that a later try may succeed.
+    /// Returns whether the error means that the cluster was unreachable, overloaded or too slow.
+    ///
+    /// A later retry may then succeed.
     package static func isUnavailability(_ error: any Error) -> Bool {
         (error as? EstoqueError)?.isUnavailable ?? (error as? Self)?.isUnavailable ?? false
     }

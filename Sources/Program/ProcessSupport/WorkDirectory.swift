@@ -53,7 +53,7 @@ package struct WorkDirectory: Sendable {
 
     package func removeIfTemporary() {
         guard isTemporary else { return }
-        // Keep the cleanup process alive until then, because it starts deleting as soon as it is released.
+        // Retain `cleanupProcess` until the removal ends, because releasing it starts a second, concurrent removal.
         withExtendedLifetime(cleanupProcess) { try? FileManager.default.removeItem(atPath: path) }
     }
 }

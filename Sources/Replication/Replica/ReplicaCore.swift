@@ -309,7 +309,7 @@ public struct ReplicaCore<Machine: StateMachine> {
         into effects: inout ReplicaEffects<Machine.Output>
     ) {
         if halted == nil {
-            // Applying can give Raft more to do, and can make a tick due to expire holds.
+            // Apply first, because that can give Raft more work, or require a tick entry that expires holds.
             if applying { applyCommitted(now: now, isCongested: isCongested, until: isTimeUp) }
             lookUpAwaitedAnswers(until: isTimeUp)
             noteLogTime(now: now)

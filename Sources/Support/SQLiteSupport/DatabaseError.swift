@@ -28,7 +28,7 @@ package struct DatabaseError: Error, Equatable, Sendable, CustomStringConvertibl
         case cancelled
         /// A file of archived rows is missing or unreadable, but the database itself is intact.
         case volumeMissing
-        /// The requested rows have left the database, and were dropped or cannot serve the request.
+        /// The requested rows are too old: their history was dropped, or the change feed needs rows now archived.
         case notKept
         /// Any other SQLite error.
         case sqlite

@@ -7,7 +7,8 @@ enum SQLiteLibrary {
         // Memory statistics make SQLite take a global lock on every allocation. The event loop would then wait for the
         // writer and reader threads, which run at a lower priority.
         estoque_sqlite3_count_no_memory()
-        // SQLite maps the index of each write-ahead log, the `-shm` file.
+        // Wait and retry, instead of crashing, if a write to SQLite's memory-mapped `-shm` file raises SIGBUS.
+        // That happens when a copy-on-write file system is full.
         estoque_retry_refused_mapped_writes()
     }()
 

@@ -22,7 +22,7 @@ struct FieldReader {
     /// Whether no violation has been recorded so far.
     var isClean: Bool { violations.isEmpty }
 
-    /// Runs the ledger's own validation of the request, and throws if either step found a violation.
+    /// Runs the ledger's validation of the request, and throws if that or the parsing found a violation.
     mutating func finish(_ request: Request) throws(InvalidRequest) {
         for violation in request.validate() {
             let path = path(violation.field, in: request.command)

@@ -257,7 +257,9 @@ final class NodeDirectory: Sendable {
 extension NodeDirectory {
     // MARK: - One connection
 
-    /// Schedules `settle` after a delay, because calls move from node to node during an election.
+    /// Schedules the closing of links to nodes that are neither preferred nor explicitly requested.
+    ///
+    /// The delay keeps them open during an election, when calls move from node to node.
     private func scheduleIdleLinkCleanup() {
         let isFirst = state.withLock { state in
             defer { state.isSettling = true }

@@ -129,7 +129,7 @@ final class Configuration {
         return true
     }
 
-    /// Whether an open operation on this variable must come before the hold expires.
+    /// Whether an operation that touches `slot` and isn't linearized yet must come before the hold's expiry.
     func isHeldBack(_ held: ModelReservation, at slot: Slot) -> Bool {
         open.leastLogTime(touching: slot).map { $0 < held.earliestExpiry } ?? false
     }

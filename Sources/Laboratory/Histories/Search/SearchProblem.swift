@@ -17,8 +17,9 @@ final class SearchProblem: Sendable {
     let areReads: [Bool]
     /// For each operation, its rank in the order of hints.
     let ranks: [Int]
-    /// For each operation, the log time of the first entry at or after it in the order of hints, or nil if there is
-    /// none.
+    /// For each operation, its own log time, or else that of the next operation that has one, or else nil.
+    ///
+    /// "Next" is by the log positions that the answers reported (`ModelOperation.hint`).
     let hintedLogTimes: [LogTime?]
     /// The operations grouped into independent parts, each in start order.
     ///

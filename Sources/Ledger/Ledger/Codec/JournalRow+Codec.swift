@@ -106,9 +106,10 @@ extension JournalRow: LedgerRecord {
         }
     }
 
-    /// Returns the location if the encoded row is a sale or a new hold at a single location, and nil otherwise.
+    /// Returns the location if the encoded row is a sale or a new hold at one location, and nil otherwise.
     ///
-    /// Only the start of the row is decoded, because every line of such a row has a movement.
+    /// It reads the locations from the stock movements at the start of the row, and doesn't decode the outcome.
+    /// A hold that replaces another gives nil, because some of its lines may have no movement.
     public static func soleLocation(of bytes: RawSpan) throws(LedgerCodecError) -> LocationKey? {
         var cursor = try ByteCursor(Self.self, bytes)
         let kind = try cursor.rowHead(bytes).kind

@@ -1,7 +1,7 @@
 /// Finds the holds that should have expired (invariant 9), given all rows of a ledger.
 ///
-/// Overdue holds are allowed only if the last entry was limited by its ``ExpiryBatchSize``, which means that it ended
-/// at least one hold or stopped at a long one.
+/// One log entry expires only a limited batch (``ExpiryBatchSize``). Overdue holds are therefore allowed if
+/// the last entry ended a hold, or if one of them has so many lines that it may wait for the next tick.
 package struct OverdueHolds: Sendable {
     private static let namedMax = 64
 

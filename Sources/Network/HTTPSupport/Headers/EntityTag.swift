@@ -63,10 +63,10 @@ package struct EntityTag: Equatable, Sendable {
         case any
     }
 
-    /// Returns which representation an `If-None-Match` list names, weakly or strongly (RFC 9110, 13.1.2), or nil.
+    /// Returns whether an `If-None-Match` list has this body's plain tag, its gzip tag or `*`; nil if none.
     ///
-    /// Both representations have the same content, so either one counts as a match, and the response repeats the
-    /// client's tag.
+    /// A `W/` prefix is ignored (RFC 9110, 13.1.2). The plain and gzip bodies have the same content, so either
+    /// tag matches, and the response repeats the client's tag.
     package func match(ifNoneMatch field: String) -> Match? {
         let plain = text(isCompressed: false)
         let compressed = text(isCompressed: true)

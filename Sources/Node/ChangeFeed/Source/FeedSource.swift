@@ -36,7 +36,9 @@ final class FeedSource {
     /// A staleness proof whose position the ring hasn't reached yet.
     private var pendingProof: Freshness?
 
-    /// The sales watermark of the last staleness proof that the ring has reached.
+    /// The time up to which the ring is known to contain the sales of all connected stores.
+    ///
+    /// It is taken from `pendingProof` once the ring has reached that proof's position.
     private var confirmedWatermark: SalesWatermark?
     var items: FeedItemCache
     /// The batch's unconverted rows; `records` and `gaps` hold the unpublished results of the others.
@@ -118,7 +120,7 @@ final class FeedSource {
         return node.itemsInView([]).map { Freshness(stamp: $0.stamp, since: now) }
     }
 
-    /// Returns the newest sales watermark that is valid for the state at a position.
+    /// Returns the latest time up to which the state at `position` is known to have all connected stores' sales.
     func watermark(at position: Position) -> SalesWatermark? {
         if let newest = pendingProof?.stamp.watermark, newest.position <= position { return newest }
         return confirmedWatermark

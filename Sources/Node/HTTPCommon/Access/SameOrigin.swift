@@ -3,10 +3,10 @@ import LedgerAPI
 
 /// Rejects cross-origin requests from browsers, to prevent cross-site request forgery.
 ///
-/// If `Sec-Fetch-Site` is present it decides, because no page can forge it, whereas a proxy may rewrite `Host`.
-/// Browsers send it over TLS and to localhost. Otherwise the hosts of `Origin` and `Host` are compared, but not the
-/// schemes, since a proxy may terminate TLS. Other programs send neither header, and hold no customer's credentials
-/// that a page could misuse.
+/// `Sec-Fetch-Site` is checked first, because no page can forge it, whereas a proxy may rewrite `Host`.
+/// Browsers send it over TLS and to localhost. If it is absent or `none`, the hosts of `Origin` and `Host`
+/// are compared, but not the schemes, since a proxy may terminate TLS. Other programs send neither
+/// `Sec-Fetch-Site` nor `Origin`, and hold no customer's credentials that a page could misuse.
 package enum SameOrigin {
     /// Throws unless the request comes from a page of this server, or not from a page at all.
     package static func check(_ request: HTTPRequest) throws(HTTPProblem) {

@@ -308,9 +308,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// Returns the journal's last row as of the first call, so that it precedes this run's own rows.
+    /// Returns the journal's last row, and caches it so that later calls don't see this run's own rows.
     ///
-    /// Returns nil for an empty journal.
+    /// Returns nil for an empty journal. That result isn't cached, so the next call reads the journal again.
     private func end() async throws -> JournalRowStamp? {
         if let end = state.withLock(\.end) { return end }
         let last = try await reader.lastRow(from: position)

@@ -3,8 +3,8 @@ import Raft
 
 /// The encoding helpers that the handshake's messages share.
 ///
-/// Integers are little-endian, and names are length-prefixed. A later release may append fields, which an older reader
-/// ignores.
+/// Cluster and ledger ids are big-endian, other integers are little-endian, and names are length-prefixed.
+/// A later release may append fields, which an older reader ignores.
 enum HandshakeFormat {
     /// `ESTQ`, the first bytes of every handshake payload.
     static let magic: UInt32 = 0x5154_5345

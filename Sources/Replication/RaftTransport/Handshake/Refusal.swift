@@ -14,7 +14,9 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
         case versionMismatch = 4
         /// A node has connected to itself, or to another node with its name.
         case selfConnection = 5
-        /// The node is not a known member, or has a different data directory than the member of that name.
+        /// The node was not admitted, for the reason in `text`.
+        ///
+        /// For example, its certificate or data directory isn't that node's, or too many non-members have connected.
         case unauthorized = 6
         /// The replication group doesn't exist.
         case wrongGroup = 7

@@ -33,7 +33,7 @@ package enum AgentFile {
         ) STRICT, WITHOUT ROWID;
         """
 
-    /// Generates a random instance id of 32 bytes for a new database.
+    /// Generates a random instance id of 32 hex digits for a new database.
     package static func mintInstance(
         using random: inout some RandomNumberGenerator
     ) -> Reference {
