@@ -28,22 +28,22 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
 package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
 
-  /// Of a request: the name has no access any more, and its tokens are forgotten.
+  /// In SetAccess: revokes the name's access and deletes its tokens.
   case unspecified // = 0
 
-  /// Everything.
+  /// May do everything.
   case admin // = 1
 
-  /// Sees everything, changes nothing.
+  /// May read everything, but change nothing.
   case `operator` // = 2
 
-  /// Does what a shop does, at its own locations.
+  /// May do a store's work, at the grant's locations only.
   case store // = 3
 
-  /// Reads what customers may see, and takes holds for carts.
+  /// May read what customers can see, and place holds for carts.
   case channel // = 4
 
-  /// Reads what customers may see.
+  /// May read what customers can see.
   case reader // = 5
   case UNRECOGNIZED(Int)
 
@@ -96,15 +96,16 @@ package nonisolated struct ProtoSetAccessRequest: Sendable {
 
   package var actor: String = String()
 
-  /// Of whom: the common name of a certificate, or any name for a token. `anonymous` are all who show neither.
+  /// The grant's holder: a certificate's common name, or any name if a token is used. The name `anonymous` stands for
+  /// callers without credentials.
   package var name: String = String()
 
   package var role: ProtoAccessRole = .unspecified
 
-  /// Of a store: where it may act.
+  /// For the store role: the locations at which the holder may act.
   package var locationIds: [String] = []
 
-  /// SHA-256 of a token that the name is known by from now on, 32 bytes. The one before it stays valid until the next.
+  /// The SHA-256 (32 bytes) of a new token for this name. The previous token stays valid until the next one is set.
   package var tokenDigest: Data = Data()
 
   package var validateOnly: Bool = false
@@ -129,10 +130,10 @@ package nonisolated struct ProtoListAccessResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// By name.
+  /// Sorted by name.
   package var grants: [ProtoAccessGrant] = []
 
-  /// What the node had applied.
+  /// The position that the node had applied.
   package var position: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -151,7 +152,7 @@ package nonisolated struct ProtoAccessGrant: Sendable {
 
   package var locationIds: [String] = []
 
-  /// How many tokens it is known by.
+  /// The number of tokens that identify the holder.
   package var tokens: UInt32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -164,7 +165,7 @@ package nonisolated struct ProtoListStoreAccessRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// A store is told of its own locations alone.
+  /// A caller with the store role may only ask for its own locations.
   package var locationID: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -177,7 +178,7 @@ package nonisolated struct ProtoListStoreAccessResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// By name.
+  /// Sorted by name.
   package var grants: [ProtoStoreAccessGrant] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -192,10 +193,10 @@ package nonisolated struct ProtoStoreAccessGrant: Sendable {
 
   package var name: String = String()
 
-  /// A store's is for this location; it may have others.
+  /// A store role applies to the requested location, and possibly to others.
   package var role: ProtoAccessRole = .unspecified
 
-  /// SHA-256 of each token that it is known by. Tokens are random, so nobody finds one by its digest.
+  /// The SHA-256 of each of the holder's tokens. Tokens are random, so they can't be guessed from their digests.
   package var tokenDigests: [Data] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -25,7 +25,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// Buckets of a level.
+/// The five quantities that make up a stock level; see StockLevel.
 package nonisolated struct ProtoBuckets: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -46,7 +46,7 @@ package nonisolated struct ProtoBuckets: Sendable {
   package init() {}
 }
 
-/// The change of one level.
+/// The change to one item's stock at one location, and the balance afterwards.
 package nonisolated struct ProtoMovement: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -74,7 +74,7 @@ package nonisolated struct ProtoMovement: Sendable {
   /// Clears the value of `balance`. Subsequent reads from it will return its default value.
   package mutating func clearBalance() {self._balance = nil}
 
-  /// Of the level, after the change.
+  /// The level's version after the change.
   package var version: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -85,14 +85,14 @@ package nonisolated struct ProtoMovement: Sendable {
   fileprivate var _balance: ProtoBuckets? = nil
 }
 
-/// One row of the journal: a request with its answer, a command of an atomic batch, an expiry, a fact of a
-/// store, or a hold that was released since a fact had taken what it promised.
+/// One row of the journal. It records a request with its answer, a command of an atomic batch, an expiry, a store's
+/// fact, or a hold that was released because a fact took its stock.
 package nonisolated struct ProtoJournalEntry: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1, 2, 3, …
+  /// The row's number in the journal, counting from 1.
   package var sequence: UInt64 {
     get {_storage._sequence}
     set {_uniqueStorage()._sequence = newValue}
@@ -108,19 +108,19 @@ package nonisolated struct ProtoJournalEntry: @unchecked Sendable {
     set {_uniqueStorage()._logTimeUs = newValue}
   }
 
-  /// In capitals, such as RECEIVE, RETURN, EXPIRE.
+  /// The kind of command or event, in upper case, such as RECEIVE, RETURN or EXPIRE.
   package var kind: String {
     get {_storage._kind}
     set {_uniqueStorage()._kind = newValue}
   }
 
-  /// Empty for an expiry, a fact and a cure.
+  /// Empty for an expiry, a fact, or a hold that a fact released.
   package var requestID: String {
     get {_storage._requestID}
     set {_uniqueStorage()._requestID = newValue}
   }
 
-  /// Of a command of an atomic batch.
+  /// The command's index, if it was part of an atomic batch.
   package var batchIndex: UInt32 {
     get {_storage._batchIndex ?? 0}
     set {_uniqueStorage()._batchIndex = newValue}
@@ -145,7 +145,7 @@ package nonisolated struct ProtoJournalEntry: @unchecked Sendable {
     set {_uniqueStorage()._document = newValue}
   }
 
-  /// Of the sale that it made.
+  /// The id of the sale that the command created, if any.
   package var saleID: String {
     get {_storage._saleID}
     set {_uniqueStorage()._saleID = newValue}
@@ -186,7 +186,7 @@ package nonisolated struct ProtoJournalEntry: @unchecked Sendable {
     set {_uniqueStorage()._result = .expired(newValue)}
   }
 
-  /// The hold that was released, since the fact `cured_by` had taken what it promised.
+  /// The hold that was released because the fact `cured_by` took its stock.
   package var cured: ProtoReservation {
     get {
       if case .cured(let v)? = _storage._result {return v}
@@ -195,7 +195,7 @@ package nonisolated struct ProtoJournalEntry: @unchecked Sendable {
     set {_uniqueStorage()._result = .cured(newValue)}
   }
 
-  /// Of a fact: which one, and what became of it.
+  /// If the row records a store's fact: that fact's identity and how it was applied.
   package var fact: ProtoFactTrace {
     get {_storage._fact ?? ProtoFactTrace()}
     set {_uniqueStorage()._fact = newValue}
@@ -221,7 +221,7 @@ package nonisolated struct ProtoJournalEntry: @unchecked Sendable {
     case refused(ProtoProblem)
     /// The reservation that expired.
     case expired(ProtoReservation)
-    /// The hold that was released, since the fact `cured_by` had taken what it promised.
+    /// The hold that was released because the fact `cured_by` took its stock.
     case cured(ProtoReservation)
 
   }
@@ -236,7 +236,7 @@ package nonisolated struct ProtoListHistoryRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Of everything when none is given.
+  /// Selects the entries. Without a subject, all entries are listed.
   package var subject: ProtoListHistoryRequest.OneOf_Subject? = nil
 
   package var sku: String {
@@ -305,24 +305,24 @@ package nonisolated struct ProtoListHistoryRequest: Sendable {
 
   package var oldestFirst: Bool = false
 
-  /// Inclusive; 0: from the beginning.
+  /// The start of the time range, inclusive; 0 means no limit.
   package var fromTimeUs: UInt64 = 0
 
-  /// Exclusive; 0: up to now.
+  /// The end of the time range, exclusive; 0 means no limit.
   package var untilTimeUs: UInt64 = 0
 
-  /// 1 to 5,000; 0: 100.
+  /// 1 to 5,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
-  /// From the page before; everything else as it was for that one.
+  /// The previous page's next_page_token. The other fields must be the same as for that page.
   package var pageToken: String = String()
 
-  /// At least what this includes, or UNAVAILABLE with reason SESSION_AHEAD.
+  /// The position that the result must include; otherwise the call fails with UNAVAILABLE, reason SESSION_AHEAD.
   package var minPosition: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// Of everything when none is given.
+  /// Selects the entries. Without a subject, all entries are listed.
   package nonisolated enum OneOf_Subject: Equatable, Sendable {
     case sku(String)
     case locationID(String)
@@ -359,7 +359,7 @@ package nonisolated struct ProtoListHistoryResponse: Sendable {
 
   package var entries: [ProtoJournalEntry] = []
 
-  /// Empty at the end.
+  /// Empty on the last page.
   package var nextPageToken: String = String()
 
   package var stamp: ProtoReadStamp {
@@ -385,7 +385,7 @@ package nonisolated struct ProtoGetStockAsOfRequest: Sendable {
 
   package var sku: String = String()
 
-  /// Empty: everywhere.
+  /// If empty, all locations are returned.
   package var locationID: String = String()
 
   package var asOf: ProtoGetStockAsOfRequest.OneOf_AsOf? = nil
@@ -422,10 +422,10 @@ package nonisolated struct ProtoGetStockAsOfResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// By location.
+  /// One level for each location.
   package var levels: [ProtoStockLevel] = []
 
-  /// The last entry that they include.
+  /// The position of the last log entry that the levels reflect.
   package var position: UInt64 = 0
 
   package var stamp: ProtoReadStamp {
@@ -449,14 +449,14 @@ package nonisolated struct ProtoSearchItemsRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Words of the title, the last one may be a beginning; empty: any.
+  /// Words that the title must contain; the last one may be a prefix. If empty, any title matches.
   package var text: String = String()
 
   package var skuPrefix: String = String()
 
   package var includeArchived: Bool = false
 
-  /// 1 to 1,000; 0: 100.
+  /// 1 to 1,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
@@ -500,7 +500,7 @@ package nonisolated struct ProtoListTableRequest: Sendable {
 
   package var table: ProtoListTableRequest.Table = .unspecified
 
-  /// 1 to 5,000; 0: 100.
+  /// 1 to 5,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
@@ -562,7 +562,7 @@ package nonisolated struct ProtoListTableRequest: Sendable {
   package init() {}
 }
 
-/// Rows of the table asked for.
+/// Only the list of the requested table is filled.
 package nonisolated struct ProtoListTableResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -601,14 +601,14 @@ package nonisolated struct ProtoWatchChangesRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Go on behind this position, the same on every node; 0: from the beginning of the journal.
+  /// Streams the changes after this position, which is valid on every node; 0 starts at the journal's beginning.
   package var afterPosition: UInt64 = 0
 
-  /// Begin with what changes from now on, whatever after_position says.
+  /// Streams only changes from now on, ignoring after_position.
   package var fromNow: Bool = false
 
-  /// Only what concerns this location: its stock, its offers, the location itself, and items. Positions go
-  /// on all the same.
+  /// Limits the changes to items and to this location, with its stock and offers. Positions advance even if nothing
+  /// matches.
   package var locationID: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -621,14 +621,14 @@ package nonisolated struct ProtoWatchChangesResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// All rows of some positions; empty when nothing changed for a while.
+  /// The complete rows of one or more positions; empty in a heartbeat, sent when nothing has changed for a while.
   package var entries: [ProtoJournalEntry] = []
 
-  /// Go on behind this one.
+  /// The value for after_position with which to resume.
   package var position: UInt64 = 0
 
-  /// With no entries: how far the node is, and how old. One that is cut off from the others has nothing to tell
-  /// either, and shows it only here.
+  /// Set in a heartbeat: the node's position and staleness bound. A node that is cut off from the cluster sends
+  /// heartbeats too, and only its staleness reveals that.
   package var stamp: ProtoReadStamp {
     get {_stamp ?? ProtoReadStamp()}
     set {_stamp = newValue}
@@ -660,7 +660,7 @@ package nonisolated struct ProtoVerifyProgress: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What is being looked at, such as journal or levels.
+  /// The part that is being checked, such as journal or levels.
   package var phase: String = String()
 
   package var done: UInt64 = 0
@@ -672,16 +672,16 @@ package nonisolated struct ProtoVerifyProgress: Sendable {
   package init() {}
 }
 
-/// One thing that is not as it must be.
+/// A broken invariant.
 package nonisolated struct ProtoViolation: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The number of the invariant; 0: what is stored can't be read.
+  /// The invariant's number, or 0 if stored data can't be read.
   package var invariant: UInt32 = 0
 
-  /// What breaks it, and where.
+  /// What is wrong, and where.
   package var detail: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -698,7 +698,7 @@ package nonisolated struct ProtoVerifyReport: Sendable {
 
   package var digest: String = String()
 
-  /// The first of them.
+  /// The first violations found; violation_count is the total.
   package var violations: [ProtoViolation] = []
 
   package var violationCount: UInt64 = 0
@@ -717,7 +717,7 @@ package nonisolated struct ProtoVerifyReport: Sendable {
 
   package var transfers: UInt64 = 0
 
-  /// What was not looked at, in words.
+  /// Descriptions of the checks that were skipped.
   package var unchecked: [String] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -764,7 +764,7 @@ package nonisolated struct ProtoBackupRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// What this node has, without asking a majority whether that is everything acknowledged.
+  /// Backs up this node's current state, without confirming with a majority that it has every acknowledged write.
   package var withoutQuorum: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -772,7 +772,7 @@ package nonisolated struct ProtoBackupRequest: Sendable {
   package init() {}
 }
 
-/// What the bytes are that follow.
+/// Describes the snapshot that follows in the stream.
 package nonisolated struct ProtoBackupDescription: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -780,13 +780,13 @@ package nonisolated struct ProtoBackupDescription: Sendable {
 
   package var position: UInt64 = 0
 
-  /// The digest of the ledger in it, as nodes tell it of that position.
+  /// The ledger's digest at that position, as GetDigest reports it.
   package var digest: String = String()
 
-  /// So many bytes come: an SQLite database.
+  /// The size of the snapshot, which is an SQLite database.
   package var byteCount: UInt64 = 0
 
-  /// CRC-32C of all of them.
+  /// The CRC-32C of the whole snapshot.
   package var checksum: UInt32 = 0
 
   package var clusterID: String = String()
@@ -796,7 +796,7 @@ package nonisolated struct ProtoBackupDescription: Sendable {
   /// As in GetStatusResponse.
   package var ledgerID: String = String()
 
-  /// Whether the node runs with --access roles, and with --certificates. A restore reminds of both.
+  /// Whether the node runs with --access roles, and with --certificates. A restore reminds the operator of both.
   package var roles: Bool = false
 
   package var tls: Bool = false
@@ -818,7 +818,7 @@ package nonisolated struct ProtoReadVolumeRequest: Sendable {
 
   package var checksum: UInt32 = 0
 
-  /// The first byte that is wanted.
+  /// The offset of the first byte to read.
   package var offset: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -855,7 +855,7 @@ package nonisolated struct ProtoBackupResponse: Sendable {
 
   package var event: ProtoBackupResponse.OneOf_Event? = nil
 
-  /// First, and once.
+  /// The first message of the stream.
   package var begun: ProtoBackupDescription {
     get {
       if case .begun(let v)? = event {return v}
@@ -875,7 +875,7 @@ package nonisolated struct ProtoBackupResponse: Sendable {
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Event: Equatable, Sendable {
-    /// First, and once.
+    /// The first message of the stream.
     case begun(ProtoBackupDescription)
     case piece(Data)
 
@@ -918,13 +918,13 @@ package nonisolated struct ProtoGetRetentionResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 0: everything is kept.
+  /// 0 means that everything is kept.
   package var days: UInt32 = 0
 
-  /// What was over before this time has retired; 0 when nothing has.
+  /// Documents that were closed before this time are retired; 0 if none are.
   package var horizonUs: UInt64 = 0
 
-  /// Rows of the journal in this node's database, in its volumes, and dropped.
+  /// The numbers of journal rows in this node's database, in its volumes, and in volumes that it has deleted.
   package var rowsInDatabase: UInt64 = 0
 
   package var rowsInVolumes: UInt64 = 0
@@ -933,7 +933,7 @@ package nonisolated struct ProtoGetRetentionResponse: Sendable {
 
   package var directory: String = String()
 
-  /// Those that are there, and those that should be and aren't.
+  /// The number of volumes that the node has, and the number that it should have but lacks.
   package var volumes: UInt32 = 0
 
   package var volumesMissing: UInt32 = 0

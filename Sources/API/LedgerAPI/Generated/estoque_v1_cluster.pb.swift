@@ -25,8 +25,8 @@ package nonisolated struct ProtoGetStatusRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The leader's own status, which the node that is asked gets from it: only a leader knows what the
-  /// others have. UNAVAILABLE when none answers in time.
+  /// Returns the leader's status instead of this node's, because only the leader knows each member's progress. Fails
+  /// with UNAVAILABLE if no leader replies in time.
   package var ofLeader: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -54,7 +54,7 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
     set {_uniqueStorage()._term = newValue}
   }
 
-  /// Left out when none is known.
+  /// Absent if no leader is known.
   package var leaderID: String {
     get {_storage._leaderID ?? String()}
     set {_uniqueStorage()._leaderID = newValue}
@@ -69,13 +69,13 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
     set {_uniqueStorage()._commitPosition = newValue}
   }
 
-  /// Applied in memory: answers and reads show it.
+  /// The last position applied in memory, which answers and reads reflect.
   package var appliedPosition: UInt64 {
     get {_storage._appliedPosition}
     set {_uniqueStorage()._appliedPosition = newValue}
   }
 
-  /// In SQLite: a restart replays the log from here.
+  /// The last position written to SQLite. A restart replays the log from here.
   package var storedPosition: UInt64 {
     get {_storage._storedPosition}
     set {_uniqueStorage()._storedPosition = newValue}
@@ -101,7 +101,7 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `stalenessMs`. Subsequent reads from it will return its default value.
   package mutating func clearStalenessMs() {_uniqueStorage()._stalenessMs = nil}
 
-  /// Its state is loaded: reads are served.
+  /// Whether the node has loaded its state and serves reads.
   package var ready: Bool {
     get {_storage._ready}
     set {_uniqueStorage()._ready = newValue}
@@ -118,25 +118,25 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
     set {_uniqueStorage()._members = newValue}
   }
 
-  /// The cluster's identity, 32 hexadecimal digits; a node that is to join is started with it.
+  /// The cluster's id, 32 hexadecimal digits. A node that joins must be started with it.
   package var clusterID: String {
     get {_storage._clusterID}
     set {_uniqueStorage()._clusterID = newValue}
   }
 
-  /// Where the log has the active configuration, which may not be committed yet.
+  /// The log position of the active configuration, which may not be committed yet.
   package var configurationPosition: UInt64 {
     get {_storage._configurationPosition}
     set {_uniqueStorage()._configurationPosition = newValue}
   }
 
-  /// A change of voters is half-way: the old set and the new one decide together.
+  /// Whether the cluster is in joint consensus, where decisions need a majority of both the old and new voters.
   package var joint: Bool {
     get {_storage._joint}
     set {_uniqueStorage()._joint = newValue}
   }
 
-  /// Left out when nobody is about to become a voter.
+  /// The learner that is catching up to become a voter, if any.
   package var joining: ProtoJoining {
     get {_storage._joining ?? ProtoJoining()}
     set {_uniqueStorage()._joining = newValue}
@@ -146,7 +146,7 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `joining`. Subsequent reads from it will return its default value.
   package mutating func clearJoining() {_uniqueStorage()._joining = nil}
 
-  /// The last promotion that this node gave up while it led.
+  /// The last promotion that this node abandoned while it was the leader.
   package var givenUp: ProtoGivenUp {
     get {_storage._givenUp ?? ProtoGivenUp()}
     set {_uniqueStorage()._givenUp = newValue}
@@ -156,7 +156,7 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `givenUp`. Subsequent reads from it will return its default value.
   package mutating func clearGivenUp() {_uniqueStorage()._givenUp = nil}
 
-  /// To whom leadership is on its way; known to a leader only.
+  /// The target of a leadership transfer in progress. Only the leader reports it.
   package var transferTargetID: String {
     get {_storage._transferTargetID ?? String()}
     set {_uniqueStorage()._transferTargetID = newValue}
@@ -166,13 +166,13 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `transferTargetID`. Subsequent reads from it will return its default value.
   package mutating func clearTransferTargetID() {_uniqueStorage()._transferTargetID = nil}
 
-  /// The node was removed: it serves what it had, which grows old, and can be stopped.
+  /// Whether the node was removed from the cluster. It serves increasingly stale data, and can be stopped.
   package var removed: Bool {
     get {_storage._removed}
     set {_uniqueStorage()._removed = newValue}
   }
 
-  /// Clocks as the node that is asked finds them.
+  /// The members' clocks, as seen by the node that received the call.
   package var clocks: ProtoClocks {
     get {_storage._clocks ?? ProtoClocks()}
     set {_uniqueStorage()._clocks = newValue}
@@ -182,7 +182,7 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `clocks`. Subsequent reads from it will return its default value.
   package mutating func clearClocks() {_uniqueStorage()._clocks = nil}
 
-  /// How the ways to the node that is asked are secured; left out of what is told of another.
+  /// How the ports of the node that received the call are secured; absent in another node's status.
   package var ports: ProtoPorts {
     get {_storage._ports ?? ProtoPorts()}
     set {_uniqueStorage()._ports = newValue}
@@ -192,7 +192,7 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `ports`. Subsequent reads from it will return its default value.
   package mutating func clearPorts() {_uniqueStorage()._ports = nil}
 
-  /// By node id: the version of its program, for the node that is asked and those that it is connected to.
+  /// The release, by node id, of the node that received the call and of the nodes connected to it.
   package var versions: Dictionary<String,String> {
     get {_storage._versions}
     set {_uniqueStorage()._versions = newValue}
@@ -212,20 +212,20 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// What a node makes of the members' wall clocks. Those that differ by less than a second agree.
+/// A node's comparison of the members' wall clocks. Clocks agree if they differ by less than a second.
 package nonisolated struct ProtoClocks: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// By node id: members whose clocks show another time than the others do.
+  /// The members whose clocks disagree with the others, sorted by node id.
   package var wrong: [ProtoWrongClock] = []
 
-  /// No majority of clocks agrees: the ledger's time runs on without them.
+  /// Whether no majority of clocks agrees. The ledger's time then advances without using them.
   package var disputed: Bool = false
 
-  /// So far the ledger's time is ahead, since clocks were wrong once; it comes back by a tenth of the time
-  /// that passes.
+  /// How far the ledger's time is ahead because clocks were wrong earlier. The lead shrinks by a tenth of the time that
+  /// passes.
   package var ledgerAheadMs: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -240,7 +240,7 @@ package nonisolated struct ProtoWrongClock: Sendable {
 
   package var nodeID: String = String()
 
-  /// How far the clock is ahead; below zero it is behind.
+  /// How far the clock is ahead; negative if it is behind.
   package var aheadMs: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -248,7 +248,7 @@ package nonisolated struct ProtoWrongClock: Sendable {
   package init() {}
 }
 
-/// A learner on its way to a vote.
+/// A learner that is catching up to become a voter.
 package nonisolated struct ProtoJoining: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -256,7 +256,7 @@ package nonisolated struct ProtoJoining: Sendable {
 
   package var nodeID: String = String()
 
-  /// The voter whose place it takes.
+  /// The voter that it will replace, if any.
   package var replacingID: String {
     get {_replacingID ?? String()}
     set {_replacingID = newValue}
@@ -266,7 +266,7 @@ package nonisolated struct ProtoJoining: Sendable {
   /// Clears the value of `replacingID`. Subsequent reads from it will return its default value.
   package mutating func clearReplacingID() {self._replacingID = nil}
 
-  /// The round of catching up, from 1, and the position where it ends; known to a leader only.
+  /// The current catch-up round, counting from 1, and the position at which it ends. Only the leader reports them.
   package var round: UInt32 {
     get {_round ?? 0}
     set {_round = newValue}
@@ -294,7 +294,7 @@ package nonisolated struct ProtoJoining: Sendable {
   fileprivate var _targetPosition: UInt64? = nil
 }
 
-/// A promotion that did not come about: the node stays a learner.
+/// A promotion that was abandoned. The node remains a learner.
 package nonisolated struct ProtoGivenUp: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -304,7 +304,7 @@ package nonisolated struct ProtoGivenUp: Sendable {
 
   package var reason: ProtoGivenUp.Reason = .unspecified
 
-  /// Where the log says so.
+  /// The position of the log entry that records this.
   package var configurationPosition: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -313,10 +313,10 @@ package nonisolated struct ProtoGivenUp: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// It came nearer, but never within an election timeout.
+    /// The learner made progress, but never finished a catch-up round within an election timeout.
     case tooSlow // = 1
 
-    /// It was silent for ten election timeouts, or made no progress for a hundred, a thousand while a copy is on its way.
+    /// The learner was silent for 10 election timeouts, or made no progress for 100 (1,000 while receiving a snapshot).
     case noProgress // = 2
     case UNRECOGNIZED(Int)
 
@@ -354,7 +354,7 @@ package nonisolated struct ProtoGivenUp: Sendable {
   package init() {}
 }
 
-/// A member of the cluster, as the node that is asked sees it.
+/// A member of the cluster, as seen by the node whose status this is.
 package nonisolated struct ProtoMember: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -364,13 +364,13 @@ package nonisolated struct ProtoMember: Sendable {
 
   package var peerAddress: String = String()
 
-  /// Its vote counts, in either set.
+  /// Whether the member votes; during joint consensus, in either configuration.
   package var voter: Bool = false
 
-  /// self, connected, connecting, or the last error.
+  /// The state of the connection to the member: self, connected, connecting, or the last error.
   package var connection: String = String()
 
-  /// What it has of the log; known to a leader only.
+  /// The last position that the member's log is known to have. Only the leader reports it.
   package var matchPosition: UInt64 {
     get {_matchPosition ?? 0}
     set {_matchPosition = newValue}
@@ -382,10 +382,10 @@ package nonisolated struct ProtoMember: Sendable {
 
   package var part: ProtoMember.Part = .unspecified
 
-  /// How it is sent entries; known to a leader only.
+  /// How the leader replicates to the member. Only the leader reports it.
   package var mode: ProtoMember.Mode = .unspecified
 
-  /// So long nothing has been heard of it; known to a leader only.
+  /// The time since the last message from the member. Only the leader reports it.
   package var silentMs: UInt64 {
     get {_silentMs ?? 0}
     set {_silentMs = newValue}
@@ -395,7 +395,7 @@ package nonisolated struct ProtoMember: Sendable {
   /// Clears the value of `silentMs`. Subsequent reads from it will return its default value.
   package mutating func clearSilentMs() {self._silentMs = nil}
 
-  /// While it is brought a copy of the state: so much of it has been sent, of so much.
+  /// While a snapshot is being sent to the member: the bytes sent so far, and the total.
   package var stateSentBytes: UInt64 {
     get {_stateSentBytes ?? 0}
     set {_stateSentBytes = newValue}
@@ -422,10 +422,10 @@ package nonisolated struct ProtoMember: Sendable {
     case voter // = 1
     case learner // = 2
 
-    /// While two sets decide: only in the new one.
+    /// During joint consensus: a voter in the new configuration only.
     case incoming // = 3
 
-    /// While two sets decide: only in the old one.
+    /// During joint consensus: a voter in the old configuration only.
     case outgoing // = 4
     case UNRECOGNIZED(Int)
 
@@ -470,13 +470,13 @@ package nonisolated struct ProtoMember: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// One message at a time, until it is known what the member has.
+    /// The leader sends one message at a time until it finds where the member's log matches.
     case probe // = 1
 
-    /// Entries follow each other without waiting.
+    /// The leader pipelines entries without waiting for acknowledgements.
     case replicate // = 2
 
-    /// It needs a copy of the state first.
+    /// The member needs a snapshot first.
     case snapshot // = 3
     case UNRECOGNIZED(Int)
 
@@ -527,7 +527,7 @@ package nonisolated struct ProtoGetDigestRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Left out: a new position, which the answer names.
+  /// If absent, the node picks a new position and reports it in the response.
   package var position: UInt64 {
     get {_position ?? 0}
     set {_position = newValue}
@@ -551,7 +551,7 @@ package nonisolated struct ProtoGetDigestResponse: Sendable {
 
   package var position: UInt64 = 0
 
-  /// Hexadecimal digits.
+  /// In hexadecimal.
   package var digest: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -564,17 +564,16 @@ package nonisolated struct ProtoAddMemberRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1 to 64 printable ASCII characters without spaces; never one that was a member's before.
+  /// 1 to 64 printable ASCII characters without spaces. It must not be the name of a former member.
   package var nodeID: String = String()
 
-  /// HOST:PORT on which the others reach it.
+  /// The HOST:PORT at which the other nodes reach the new one.
   package var peerAddress: String = String()
 
-  /// It stays a learner: it has everything and serves reads, and decides nothing.
+  /// Keeps the node a learner, which replicates everything and serves reads but doesn't vote.
   package var asLearner: Bool = false
 
-  /// Nothing is changed unless the active configuration is at this position (ABORTED,
-  /// CONFIGURATION_MOVED).
+  /// If set, the call fails (ABORTED, CONFIGURATION_MOVED) unless the active configuration is at this position.
   package var expectedConfiguration: UInt64 {
     get {_expectedConfiguration ?? 0}
     set {_expectedConfiguration = newValue}
@@ -619,10 +618,10 @@ package nonisolated struct ProtoReplaceMemberRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The voter that goes.
+  /// The voter to remove.
   package var nodeID: String = String()
 
-  /// Who takes its place, and where; the address may be left out when that is a learner already.
+  /// The replacement and its peer address. The address may be omitted if the node is already a learner.
   package var newNodeID: String = String()
 
   package var newPeerAddress: String = String()
@@ -694,8 +693,7 @@ package nonisolated struct ProtoChangeMembersResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Where the leader's log has the change's first entry. It is committed, and the change done, when the
-  /// status says so.
+  /// The position of the change's first entry in the leader's log. Use GetStatus to see when the change is complete.
   package var configurationPosition: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -708,7 +706,7 @@ package nonisolated struct ProtoTransferLeadershipRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// A voter; left out, the one that has the most of the log.
+  /// The voter to transfer to. If empty, the voter with the most complete log is chosen.
   package var nodeID: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -721,7 +719,7 @@ package nonisolated struct ProtoTransferLeadershipResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// To whom leadership is on its way; done when the status names it as the leader.
+  /// The target of the transfer, which is complete once GetStatus names this node as the leader.
   package var nodeID: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -734,7 +732,7 @@ package nonisolated struct ProtoPorts: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// When the node has no valid certificate any more, in seconds since 1970; left out without any.
+  /// When the node's last certificate expires, in seconds since 1970; absent if it has no certificates.
   package var certificatesEndSeconds: Int64 {
     get {_certificatesEndSeconds ?? 0}
     set {_certificatesEndSeconds = newValue}
@@ -744,10 +742,10 @@ package nonisolated struct ProtoPorts: Sendable {
   /// Clears the value of `certificatesEndSeconds`. Subsequent reads from it will return its default value.
   package mutating func clearCertificatesEndSeconds() {self._certificatesEndSeconds = nil}
 
-  /// Addresses that other machines can reach, and where everything passes in the clear.
+  /// The addresses that other machines can reach and that don't use TLS.
   package var plaintext: [String] = []
 
-  /// Those where whoever comes may do everything.
+  /// The addresses that other machines can reach and that let any caller do everything.
   package var unguarded: [String] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -20,15 +20,15 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// How the ledger chooses locations for the lines of a reservation that name none.
+/// How the ledger chooses locations for the lines of a reservation that don't name one.
 package nonisolated enum ProtoPlacement: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
   case unspecified // = 0
 
-  /// One location for all of them together.
+  /// All such lines come from a single location.
   case whole // = 1
 
-  /// Line by line, a line's units from several locations if need be.
+  /// Each line is placed separately, and is split over several locations if necessary.
   case split // = 2
   case UNRECOGNIZED(Int)
 
@@ -63,7 +63,7 @@ package nonisolated enum ProtoPlacement: SwiftProtobuf.Enum, Swift.CaseIterable 
 
 }
 
-/// Creates an item, or replaces what is in it.
+/// Creates or updates an item.
 package nonisolated struct ProtoUpsertItemRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -85,7 +85,7 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
 
   package var state: ProtoItem.State = .unspecified
 
-  /// 0: must not exist; left out: whatever is there.
+  /// The version that the item must have; 0 means that it must not exist. If absent, any version is accepted.
   package var expectedVersion: UInt64 {
     get {_expectedVersion ?? 0}
     set {_expectedVersion = newValue}
@@ -95,8 +95,7 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   package mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
-  /// Only these fields (price stands for currency, too) are replaced, and the item must
-  /// exist. Left out: everything is.
+  /// If set, only these fields are replaced (price includes currency), and the item must exist.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
     get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
     set {_updateMask = newValue}
@@ -106,16 +105,17 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
   package mutating func clearUpdateMask() {self._updateMask = nil}
 
-  /// Empty: as it was, unless update_mask names it.
+  /// If empty, the barcodes are unchanged, unless update_mask names this field.
   package var barcodes: [String] = []
 
-  /// Empty: as it was, unless update_mask names it.
+  /// If empty, the image is unchanged, unless update_mask names this field.
   package var image: String = String()
 
-  /// Barcodes that mean several units, each as CODE=UNITS.
+  /// Barcodes that stand for several units, each as CODE=UNITS.
   package var cases: [String] = []
 
-  /// The barcodes and cases that update_mask names are added to those that are there; a store may do that.
+  /// Adds the barcodes and cases named in update_mask to the existing ones, instead of replacing them. The store role
+  /// may do this.
   package var addCodes: Bool = false
 
   package var validateOnly: Bool = false
@@ -128,7 +128,7 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   fileprivate var _updateMask: SwiftProtobuf.Google_Protobuf_FieldMask? = nil
 }
 
-/// Creates a location, or replaces what is in it.
+/// Creates or updates a location.
 package nonisolated struct ProtoUpsertLocationRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -150,7 +150,7 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
 
   package var state: ProtoLocation.State = .unspecified
 
-  /// 0: must not exist; left out: whatever is there.
+  /// The version that the location must have; 0 means that it must not exist. If absent, any version is accepted.
   package var expectedVersion: UInt64 {
     get {_expectedVersion ?? 0}
     set {_expectedVersion = newValue}
@@ -160,8 +160,8 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   package mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
-  /// Only these of name, kind, priority, sells_online and state are replaced, and the location must
-  /// exist. Left out: everything is.
+  /// If set, only these fields are replaced (name, kind, priority, sells_online, state, quantity_bound), and the
+  /// location must exist.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
     get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
     set {_updateMask = newValue}
@@ -171,7 +171,7 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
   package mutating func clearUpdateMask() {self._updateMask = nil}
 
-  /// See Location. 0 takes the bound away only where update_mask names it.
+  /// See Location. 0 removes the bound only if update_mask names this field.
   package var quantityBound: Int32 = 0
 
   package var validateOnly: Bool = false
@@ -184,7 +184,7 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
   fileprivate var _updateMask: SwiftProtobuf.Google_Protobuf_FieldMask? = nil
 }
 
-/// Goods arrived: on_hand rises.
+/// Records the arrival of goods, which increases on_hand.
 package nonisolated struct ProtoReceiveRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -196,10 +196,10 @@ package nonisolated struct ProtoReceiveRequest: Sendable {
 
   package var lines: [ProtoStockLine] = []
 
-  /// A delivery note or the like; may be empty.
+  /// Optional: the reference of a delivery note or a similar document.
   package var document: String = String()
 
-  /// Also beyond the location's quantity_bound.
+  /// Confirms quantities that exceed the location's quantity_bound.
   package var really: Bool = false
 
   package var validateOnly: Bool = false
@@ -209,7 +209,7 @@ package nonisolated struct ProtoReceiveRequest: Sendable {
   package init() {}
 }
 
-/// A correction. Quantities are differences: not zero, and may be negative.
+/// Corrects on_hand. Each quantity is a difference: it may be negative, but not zero.
 package nonisolated struct ProtoAdjustRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -221,12 +221,12 @@ package nonisolated struct ProtoAdjustRequest: Sendable {
 
   package var lines: [ProtoStockLine] = []
 
-  /// Why; refused with REASON_REQUIRED when empty.
+  /// Required; an empty reason is refused with REASON_REQUIRED.
   package var reason: String = String()
 
   package var document: String = String()
 
-  /// Also beyond the location's quantity_bound.
+  /// Confirms quantities that exceed the location's quantity_bound.
   package var really: Bool = false
 
   package var validateOnly: Bool = false
@@ -236,7 +236,7 @@ package nonisolated struct ProtoAdjustRequest: Sendable {
   package init() {}
 }
 
-/// The decrement of a connected till: all lines, or none.
+/// Records a sale at a till that is online. It succeeds for all of its lines or for none.
 package nonisolated struct ProtoSellRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -248,10 +248,10 @@ package nonisolated struct ProtoSellRequest: Sendable {
 
   package var lines: [ProtoStockLine] = []
 
-  /// A receipt or the like; may be empty.
+  /// Optional: the reference of a receipt or a similar document.
   package var document: String = String()
 
-  /// Names the sale, for what may come back of it; empty: the request_id names it.
+  /// The sale's id, to which later returns refer. If empty, the request_id is used.
   package var saleID: String = String()
 
   package var validateOnly: Bool = false
@@ -261,7 +261,7 @@ package nonisolated struct ProtoSellRequest: Sendable {
   package init() {}
 }
 
-/// Takes a hold on all lines, or on none.
+/// Places a hold on stock, for all of the lines or for none.
 package nonisolated struct ProtoReserveRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -283,19 +283,19 @@ package nonisolated struct ProtoReserveRequest: Sendable {
   /// Clears the value of `owner`. Subsequent reads from it will return its default value.
   package mutating func clearOwner() {self._owner = nil}
 
-  /// A line without location_id is placed by the ledger, at ACTIVE locations that sell online.
+  /// For a line without a location_id, the ledger chooses among the ACTIVE locations that sell online.
   package var lines: [ProtoStockLine] = []
 
   package var ttlMs: UInt64 = 0
 
-  /// A reservation that is released in the same step; may be empty.
+  /// Optional: a reservation to release atomically with this one.
   package var replacesID: String = String()
 
-  /// How locations are chosen for lines that name none; left out, it is PLACEMENT_WHOLE.
+  /// How locations are chosen for lines without one. The default is PLACEMENT_WHOLE.
   package var placement: ProtoPlacement = .unspecified
 
-  /// For the digital channel: at named locations too safety stock is kept back, and there is nothing at one that
-  /// doesn't sell online, as is always so where the ledger chooses.
+  /// Applies the rules for online sales to lines that name a location too: safety stock is excluded, and a location that
+  /// doesn't sell online has nothing available. These rules always apply where the ledger chooses the location.
   package var online: Bool = false
 
   package var validateOnly: Bool = false
@@ -307,7 +307,7 @@ package nonisolated struct ProtoReserveRequest: Sendable {
   fileprivate var _owner: ProtoOwner? = nil
 }
 
-/// Moves the expiry of a hold to ttl_ms from now.
+/// Moves a hold's expiry to ttl_ms from now.
 package nonisolated struct ProtoExtendRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -328,7 +328,7 @@ package nonisolated struct ProtoExtendRequest: Sendable {
   package init() {}
 }
 
-/// Turns a hold into a promise without an end.
+/// Confirms a hold, turning it into an order that doesn't expire.
 package nonisolated struct ProtoConfirmRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -340,10 +340,10 @@ package nonisolated struct ProtoConfirmRequest: Sendable {
 
   package var reservationID: String = String()
 
-  /// May be empty.
+  /// Optional.
   package var orderReference: String = String()
 
-  /// With one, the ledger gives a number to an order that has no order_reference.
+  /// If a recipient is given without an order_reference, the ledger assigns an order number.
   package var recipient: ProtoRecipient {
     get {_recipient ?? ProtoRecipient()}
     set {_recipient = newValue}
@@ -362,7 +362,7 @@ package nonisolated struct ProtoConfirmRequest: Sendable {
   fileprivate var _recipient: ProtoRecipient? = nil
 }
 
-/// The goods left.
+/// Records that reserved goods have been handed over or shipped.
 package nonisolated struct ProtoFulfillRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -374,7 +374,7 @@ package nonisolated struct ProtoFulfillRequest: Sendable {
 
   package var reservationID: String = String()
 
-  /// Empty: everything that is open.
+  /// If empty, everything that is still open is fulfilled.
   package var lines: [ProtoStockLine] = []
 
   package var validateOnly: Bool = false
@@ -384,7 +384,7 @@ package nonisolated struct ProtoFulfillRequest: Sendable {
   package init() {}
 }
 
-/// Gives stock back.
+/// Releases reserved stock, making it available again.
 package nonisolated struct ProtoReleaseRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -396,10 +396,10 @@ package nonisolated struct ProtoReleaseRequest: Sendable {
 
   package var reservationID: String = String()
 
-  /// Empty: everything that is open.
+  /// If empty, everything that is still open is released.
   package var lines: [ProtoStockLine] = []
 
-  /// May be empty.
+  /// Optional.
   package var reason: String = String()
 
   package var validateOnly: Bool = false
@@ -409,8 +409,8 @@ package nonisolated struct ProtoReleaseRequest: Sendable {
   package init() {}
 }
 
-/// Records that an order has been paid: once, while it is confirmed or after it was fulfilled. A
-/// second attempt under another request_id is refused with ALREADY_PAID, which names the payment.
+/// Records that a confirmed or fulfilled order has been paid. A second attempt with another request_id is refused with
+/// ALREADY_PAID, which names the first payment.
 package nonisolated struct ProtoMarkPaidRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -432,8 +432,8 @@ package nonisolated struct ProtoMarkPaidRequest: Sendable {
   package init() {}
 }
 
-/// Units that are there but damaged or on hold. Quantities are differences: not zero, and may be
-/// negative.
+/// Marks units as unavailable for sale, such as damaged ones. Each quantity is a difference: a negative one makes units
+/// available again, and zero is not allowed.
 package nonisolated struct ProtoMarkUnavailableRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -445,7 +445,7 @@ package nonisolated struct ProtoMarkUnavailableRequest: Sendable {
 
   package var lines: [ProtoStockLine] = []
 
-  /// Why; refused with REASON_REQUIRED when empty.
+  /// Required; an empty reason is refused with REASON_REQUIRED.
   package var reason: String = String()
 
   package var document: String = String()
@@ -457,7 +457,7 @@ package nonisolated struct ProtoMarkUnavailableRequest: Sendable {
   package init() {}
 }
 
-/// Unavailable units are gone for good: unavailable and on_hand fall.
+/// Removes unavailable units permanently, which decreases both unavailable and on_hand.
 package nonisolated struct ProtoWriteOffRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -469,7 +469,7 @@ package nonisolated struct ProtoWriteOffRequest: Sendable {
 
   package var lines: [ProtoStockLine] = []
 
-  /// Why; refused with REASON_REQUIRED when empty.
+  /// Required; an empty reason is refused with REASON_REQUIRED.
   package var reason: String = String()
 
   package var document: String = String()
@@ -481,7 +481,7 @@ package nonisolated struct ProtoWriteOffRequest: Sendable {
   package init() {}
 }
 
-/// Changes how much of a level may be promised.
+/// Sets the safety stock and the backorder limit of an item at a location.
 package nonisolated struct ProtoSetStockPolicyRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -495,7 +495,7 @@ package nonisolated struct ProtoSetStockPolicyRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// Kept back from the digital channel; left out: as it is.
+  /// The units that are not sold online. If absent, the value is unchanged.
   package var safetyStock: Int64 {
     get {_safetyStock ?? 0}
     set {_safetyStock = newValue}
@@ -505,7 +505,7 @@ package nonisolated struct ProtoSetStockPolicyRequest: Sendable {
   /// Clears the value of `safetyStock`. Subsequent reads from it will return its default value.
   package mutating func clearSafetyStock() {self._safetyStock = nil}
 
-  /// How far below zero promises may take what is available; left out: as it is.
+  /// How far below zero reservations may take the available quantity. If absent, the value is unchanged.
   package var backorderLimit: Int64 {
     get {_backorderLimit ?? 0}
     set {_backorderLimit = newValue}
@@ -515,7 +515,7 @@ package nonisolated struct ProtoSetStockPolicyRequest: Sendable {
   /// Clears the value of `backorderLimit`. Subsequent reads from it will return its default value.
   package mutating func clearBackorderLimit() {self._backorderLimit = nil}
 
-  /// Of the level; left out: whatever is there.
+  /// The version that the stock level must have. If absent, any version is accepted.
   package var expectedVersion: UInt64 {
     get {_expectedVersion ?? 0}
     set {_expectedVersion = newValue}
@@ -536,7 +536,7 @@ package nonisolated struct ProtoSetStockPolicyRequest: Sendable {
   fileprivate var _expectedVersion: UInt64? = nil
 }
 
-/// Goods that came back.
+/// The returned units of one item.
 package nonisolated struct ProtoReturnLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -544,12 +544,12 @@ package nonisolated struct ProtoReturnLine: Sendable {
 
   package var sku: String = String()
 
-  /// Where they had been sold.
+  /// The location at which the units were sold.
   package var soldAtLocationID: String = String()
 
   package var quantity: Int64 = 0
 
-  /// Where they came back; empty: where they had been sold.
+  /// The location that takes the units back. If empty, it is the one at which they were sold.
   package var locationID: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -557,7 +557,7 @@ package nonisolated struct ProtoReturnLine: Sendable {
   package init() {}
 }
 
-/// What was sold came back, as a part of what it was sold by: never more than that.
+/// Records the return of goods from a sale or a reservation, up to the quantity that was sold.
 package nonisolated struct ProtoReturnRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -607,10 +607,10 @@ package nonisolated struct ProtoReturnRequest: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// Fit to be sold again.
+    /// The goods can be sold again.
     case restock // = 1
 
-    /// on_hand and unavailable rise.
+    /// The goods can't be sold: both on_hand and unavailable increase.
     case damaged // = 2
     case UNRECOGNIZED(Int)
 
@@ -648,7 +648,7 @@ package nonisolated struct ProtoReturnRequest: Sendable {
   package init() {}
 }
 
-/// What was counted of one item at one location.
+/// The count of one item at one location.
 package nonisolated struct ProtoCountLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -660,11 +660,11 @@ package nonisolated struct ProtoCountLine: Sendable {
 
   package var counted: Int64 = 0
 
-  /// The on_hand that was shown when counting began.
+  /// The on_hand value that was shown when counting began.
   package var book: Int64 = 0
 
-  /// The level's version then; with it, a line whose level has changed since is left alone. Left out:
-  /// the difference is applied whatever happened since.
+  /// The level's version when counting began. If it is set and the level has changed since, the line is skipped. If it
+  /// is absent, the difference is always applied.
   package var bookVersion: UInt64 {
     get {_bookVersion ?? 0}
     set {_bookVersion = newValue}
@@ -681,7 +681,7 @@ package nonisolated struct ProtoCountLine: Sendable {
   fileprivate var _bookVersion: UInt64? = nil
 }
 
-/// A stock-take: on_hand changes by counted − book, so that sales made meanwhile stay counted.
+/// Records a stock count. on_hand changes by counted − book, so sales made during the count are preserved.
 package nonisolated struct ProtoCountRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -695,7 +695,7 @@ package nonisolated struct ProtoCountRequest: Sendable {
 
   package var document: String = String()
 
-  /// Also beyond the location's quantity_bound.
+  /// Confirms differences that exceed the location's quantity_bound.
   package var really: Bool = false
 
   package var validateOnly: Bool = false
@@ -705,7 +705,7 @@ package nonisolated struct ProtoCountRequest: Sendable {
   package init() {}
 }
 
-/// So many units of one item.
+/// A quantity of one item.
 package nonisolated struct ProtoItemLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -720,7 +720,7 @@ package nonisolated struct ProtoItemLine: Sendable {
   package init() {}
 }
 
-/// Plans to move goods; no stock moves yet.
+/// Creates a planned transfer of goods. No stock moves yet.
 package nonisolated struct ProtoCreateTransferRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -748,7 +748,7 @@ package nonisolated struct ProtoCreateTransferRequest: Sendable {
   package init() {}
 }
 
-/// Goods left the source: on_hand falls there, incoming rises at the destination.
+/// Records that goods have left the source: on_hand decreases there, and incoming increases at the destination.
 package nonisolated struct ProtoShipTransferRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -760,7 +760,7 @@ package nonisolated struct ProtoShipTransferRequest: Sendable {
 
   package var transferID: String = String()
 
-  /// Empty: everything that has not been shipped.
+  /// If empty, everything that has not been shipped yet is shipped.
   package var lines: [ProtoItemLine] = []
 
   package var document: String = String()
@@ -772,7 +772,7 @@ package nonisolated struct ProtoShipTransferRequest: Sendable {
   package init() {}
 }
 
-/// What became of goods in transit.
+/// The outcome for one item's units in transit.
 package nonisolated struct ProtoArrivalLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -780,13 +780,13 @@ package nonisolated struct ProtoArrivalLine: Sendable {
 
   package var sku: String = String()
 
-  /// Arrived, and fit to be sold.
+  /// The units that arrived in saleable condition.
   package var ok: Int64 = 0
 
-  /// Arrived damaged: on_hand and unavailable rise.
+  /// The units that arrived damaged, which increase both on_hand and unavailable.
   package var rejected: Int64 = 0
 
-  /// Never to arrive.
+  /// The units that will never arrive.
   package var lost: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -794,7 +794,7 @@ package nonisolated struct ProtoArrivalLine: Sendable {
   package init() {}
 }
 
-/// Goods arrived at the destination.
+/// Records that a transfer's goods have arrived at the destination.
 package nonisolated struct ProtoReceiveTransferRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -806,7 +806,7 @@ package nonisolated struct ProtoReceiveTransferRequest: Sendable {
 
   package var transferID: String = String()
 
-  /// Empty: everything in transit arrived, and fit to be sold.
+  /// If empty, everything in transit is received in saleable condition.
   package var lines: [ProtoArrivalLine] = []
 
   package var document: String = String()
@@ -818,7 +818,7 @@ package nonisolated struct ProtoReceiveTransferRequest: Sendable {
   package init() {}
 }
 
-/// Ends a transfer; what is in transit goes back to the source.
+/// Cancels a transfer, returning any goods in transit to the source.
 package nonisolated struct ProtoCancelTransferRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -839,7 +839,7 @@ package nonisolated struct ProtoCancelTransferRequest: Sendable {
   package init() {}
 }
 
-/// Changes what an item costs, and how it is described, at one location.
+/// Sets an item's price and attributes at one location.
 package nonisolated struct ProtoSetOfferRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -853,7 +853,7 @@ package nonisolated struct ProtoSetOfferRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// Left out: the item's own price holds.
+  /// If absent, the item's own price applies.
   package var price: ProtoMoney {
     get {_price ?? ProtoMoney()}
     set {_price = newValue}
@@ -863,10 +863,10 @@ package nonisolated struct ProtoSetOfferRequest: Sendable {
   /// Clears the value of `price`. Subsequent reads from it will return its default value.
   package mutating func clearPrice() {self._price = nil}
 
-  /// Over the item's own; empty: those hold.
+  /// These override the item's own attributes.
   package var attributes: Dictionary<String,String> = [:]
 
-  /// Only these of price and attributes are replaced. Left out: both are.
+  /// If set, only these fields (price, attributes) are replaced.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
     get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
     set {_updateMask = newValue}
@@ -876,7 +876,7 @@ package nonisolated struct ProtoSetOfferRequest: Sendable {
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
   package mutating func clearUpdateMask() {self._updateMask = nil}
 
-  /// 0: must not exist; left out: whatever is there.
+  /// The version that the offer must have; 0 means that it must not exist. If absent, any version is accepted.
   package var expectedVersion: UInt64 {
     get {_expectedVersion ?? 0}
     set {_expectedVersion = newValue}
@@ -886,8 +886,8 @@ package nonisolated struct ProtoSetOfferRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   package mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
-  /// The price that a store saw when it changed it, maybe long ago. If it is another by now, the ledger's
-  /// stands and a conflict keeps both. Left out: the price is set whatever it was.
+  /// The price that the store saw when it made the change, possibly long ago. If the price has changed since, the
+  /// ledger's price stays and a conflict records both. If absent, the price is set unconditionally.
   package var basePrice: ProtoBasePrice {
     get {_basePrice ?? ProtoBasePrice()}
     set {_basePrice = newValue}
@@ -909,13 +909,13 @@ package nonisolated struct ProtoSetOfferRequest: Sendable {
   fileprivate var _basePrice: ProtoBasePrice? = nil
 }
 
-/// What a price was based on.
+/// The price on which a store's change was based.
 package nonisolated struct ProtoBasePrice: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Left out: the offer had none of its own.
+  /// Absent if the offer had no price of its own.
   package var price: ProtoMoney {
     get {_price ?? ProtoMoney()}
     set {_price = newValue}
@@ -932,8 +932,8 @@ package nonisolated struct ProtoBasePrice: Sendable {
   fileprivate var _price: ProtoMoney? = nil
 }
 
-/// Several commands as one entry of the log: each sees what those before it did, and a refusal
-/// (BATCH_REFUSED) undoes all of them.
+/// Applies several commands atomically, as one log entry. Each command sees the effects of the earlier ones. If one is
+/// refused, none is applied, and the reason is BATCH_REFUSED.
 package nonisolated struct ProtoAtomicBatchRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -943,7 +943,7 @@ package nonisolated struct ProtoAtomicBatchRequest: Sendable {
 
   package var actor: String = String()
 
-  /// 1 to 100, without request_id, actor and validate_only of their own, and no batch among them.
+  /// 1 to 100 commands. They must not set request_id, actor or validate_only, and batches can't be nested.
   package var commands: [ProtoCommand] = []
 
   package var validateOnly: Bool = false
@@ -1168,7 +1168,7 @@ package nonisolated struct ProtoCommand: Sendable {
   package init() {}
 }
 
-/// The levels that a movement of stock left behind, one per (sku, location) it named.
+/// The stock levels after a command, one for each (sku, location) that it named.
 package nonisolated struct ProtoStockLevels: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1181,7 +1181,7 @@ package nonisolated struct ProtoStockLevels: Sendable {
   package init() {}
 }
 
-/// What a count did, level by level.
+/// The levels after a stock count.
 package nonisolated struct ProtoCountedLevels: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1189,7 +1189,7 @@ package nonisolated struct ProtoCountedLevels: Sendable {
 
   package var applied: [ProtoStockLevel] = []
 
-  /// Left alone, since they had changed after the book value was read.
+  /// The levels that were skipped because they changed after their book value was read.
   package var outdated: [ProtoStockLevel] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1207,7 +1207,7 @@ package nonisolated struct ProtoDone: Sendable {
   package init() {}
 }
 
-/// What each command of an AtomicBatch gave, in their order.
+/// The answer to each command of an AtomicBatch, in order.
 package nonisolated struct ProtoAtomicAnswers: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1220,14 +1220,15 @@ package nonisolated struct ProtoAtomicAnswers: Sendable {
   package init() {}
 }
 
-/// Done. Refusals are gRPC errors in unary calls, and Refusal messages in Session and Batch.
+/// The answer to a command that succeeded. A refusal is a gRPC error in a unary call, and a Refusal message in a Session
+/// or a Batch.
 package nonisolated struct ProtoAnswer: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Where it was applied; a replay carries the position of the first time. A read with
-  /// LEVEL_SESSION and this as min_position shows it.
+  /// The log position at which the command was first applied. To read your own write, use it as min_position with
+  /// LEVEL_SESSION.
   package var position: UInt64 {
     get {_storage._position}
     set {_uniqueStorage()._position = newValue}
@@ -1238,7 +1239,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._logTimeUs = newValue}
   }
 
-  /// The same request had been applied before.
+  /// Whether the request had already been applied, in which case this is its original answer.
   package var replayed: Bool {
     get {_storage._replayed}
     set {_uniqueStorage()._replayed = newValue}
@@ -1249,7 +1250,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = newValue}
   }
 
-  /// UpsertItem, UpsertLocation: the version it now has.
+  /// For UpsertItem and UpsertLocation: the new version.
   package var version: UInt64 {
     get {
       if case .version(let v)? = _storage._result {return v}
@@ -1258,7 +1259,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .version(newValue)}
   }
 
-  /// Receive, Adjust, Sell, MarkUnavailable, WriteOff, SetStockPolicy.
+  /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy.
   package var levels: ProtoStockLevels {
     get {
       if case .levels(let v)? = _storage._result {return v}
@@ -1267,7 +1268,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .levels(newValue)}
   }
 
-  /// Reserve, Extend, Confirm, Fulfill, Release, and Return of what a reservation had sold.
+  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, and a Return from a reservation.
   package var reservation: ProtoReservation {
     get {
       if case .reservation(let v)? = _storage._result {return v}
@@ -1276,7 +1277,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .reservation(newValue)}
   }
 
-  /// Count.
+  /// For Count.
   package var counted: ProtoCountedLevels {
     get {
       if case .counted(let v)? = _storage._result {return v}
@@ -1285,7 +1286,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .counted(newValue)}
   }
 
-  /// Return of what a Sell had sold.
+  /// For a Return from a sale.
   package var sale: ProtoSale {
     get {
       if case .sale(let v)? = _storage._result {return v}
@@ -1294,7 +1295,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .sale(newValue)}
   }
 
-  /// CreateTransfer, ShipTransfer, ReceiveTransfer, CancelTransfer.
+  /// For CreateTransfer, ShipTransfer, ReceiveTransfer and CancelTransfer.
   package var transfer: ProtoTransfer {
     get {
       if case .transfer(let v)? = _storage._result {return v}
@@ -1303,7 +1304,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .transfer(newValue)}
   }
 
-  /// SetOffer.
+  /// For SetOffer.
   package var offer: ProtoOffer {
     get {
       if case .offer(let v)? = _storage._result {return v}
@@ -1312,7 +1313,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .offer(newValue)}
   }
 
-  /// AtomicBatch.
+  /// For AtomicBatch.
   package var batch: ProtoAtomicAnswers {
     get {
       if case .batch(let v)? = _storage._result {return v}
@@ -1321,7 +1322,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .batch(newValue)}
   }
 
-  /// RegisterStore.
+  /// For RegisterStore.
   package var store: ProtoStoreAgent {
     get {
       if case .store(let v)? = _storage._result {return v}
@@ -1330,7 +1331,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .store(newValue)}
   }
 
-  /// SubmitFacts, ReplayFact.
+  /// For SubmitFacts and ReplayFact.
   package var facts: ProtoFactsReceipt {
     get {
       if case .facts(let v)? = _storage._result {return v}
@@ -1339,7 +1340,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .facts(newValue)}
   }
 
-  /// GrantAllotment, RecallAllotment, RevokeAllotment.
+  /// For GrantAllotment, RecallAllotment and RevokeAllotment.
   package var allotments: ProtoAllotments {
     get {
       if case .allotments(let v)? = _storage._result {return v}
@@ -1348,7 +1349,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .allotments(newValue)}
   }
 
-  /// ResolveConflict; SetOffer whose base_price is another by now: there is nothing to show.
+  /// For commands with nothing to return, such as ResolveConflict, or a SetOffer whose base_price is outdated.
   package var done: ProtoDone {
     get {
       if case .done(let v)? = _storage._result {return v}
@@ -1357,13 +1358,13 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .done(newValue)}
   }
 
-  /// Nothing was done: this is what the answer would have been at the position.
+  /// Whether this was a dry run: nothing changed, and this is the answer that the command would get at the position.
   package var validated: Bool {
     get {_storage._validated}
     set {_uniqueStorage()._validated = newValue}
   }
 
-  /// Of SubmitFacts: how many facts the store may have under way from now on.
+  /// For SubmitFacts: the number of facts that the store may have in flight from now on.
   package var credit: UInt32 {
     get {_storage._credit}
     set {_uniqueStorage()._credit = newValue}
@@ -1372,29 +1373,29 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Result: Equatable, Sendable {
-    /// UpsertItem, UpsertLocation: the version it now has.
+    /// For UpsertItem and UpsertLocation: the new version.
     case version(UInt64)
-    /// Receive, Adjust, Sell, MarkUnavailable, WriteOff, SetStockPolicy.
+    /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy.
     case levels(ProtoStockLevels)
-    /// Reserve, Extend, Confirm, Fulfill, Release, and Return of what a reservation had sold.
+    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, and a Return from a reservation.
     case reservation(ProtoReservation)
-    /// Count.
+    /// For Count.
     case counted(ProtoCountedLevels)
-    /// Return of what a Sell had sold.
+    /// For a Return from a sale.
     case sale(ProtoSale)
-    /// CreateTransfer, ShipTransfer, ReceiveTransfer, CancelTransfer.
+    /// For CreateTransfer, ShipTransfer, ReceiveTransfer and CancelTransfer.
     case transfer(ProtoTransfer)
-    /// SetOffer.
+    /// For SetOffer.
     case offer(ProtoOffer)
-    /// AtomicBatch.
+    /// For AtomicBatch.
     case batch(ProtoAtomicAnswers)
-    /// RegisterStore.
+    /// For RegisterStore.
     case store(ProtoStoreAgent)
-    /// SubmitFacts, ReplayFact.
+    /// For SubmitFacts and ReplayFact.
     case facts(ProtoFactsReceipt)
-    /// GrantAllotment, RecallAllotment, RevokeAllotment.
+    /// For GrantAllotment, RecallAllotment and RevokeAllotment.
     case allotments(ProtoAllotments)
-    /// ResolveConflict; SetOffer whose base_price is another by now: there is nothing to show.
+    /// For commands with nothing to return, such as ResolveConflict, or a SetOffer whose base_price is outdated.
     case done(ProtoDone)
 
   }
@@ -1404,7 +1405,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// What became of one command of a Session or a Batch.
+/// The result of one command of a Session or a Batch.
 package nonisolated struct ProtoTaggedAnswer: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1423,7 +1424,7 @@ package nonisolated struct ProtoTaggedAnswer: Sendable {
     set {result = .answer(newValue)}
   }
 
-  /// A rule of the ledger said no: applied, and remembered under its request_id.
+  /// The ledger refused the command. The refusal is logged, and remembered under the request_id.
   package var refusal: ProtoRefusal {
     get {
       if case .refusal(let v)? = result {return v}
@@ -1432,8 +1433,8 @@ package nonisolated struct ProtoTaggedAnswer: Sendable {
     set {result = .refusal(newValue)}
   }
 
-  /// It did not get as far as the ledger, or nobody knows whether it did: ask again with the same
-  /// request_id where the problem's code is UNAVAILABLE, RESOURCE_EXHAUSTED or DEADLINE_EXCEEDED.
+  /// The command didn't reach the ledger, or its outcome is unknown. Retry with the same request_id if the problem's
+  /// code is UNAVAILABLE, RESOURCE_EXHAUSTED or DEADLINE_EXCEEDED.
   package var problem: ProtoProblem {
     get {
       if case .problem(let v)? = result {return v}
@@ -1446,10 +1447,10 @@ package nonisolated struct ProtoTaggedAnswer: Sendable {
 
   package nonisolated enum OneOf_Result: Equatable, Sendable {
     case answer(ProtoAnswer)
-    /// A rule of the ledger said no: applied, and remembered under its request_id.
+    /// The ledger refused the command. The refusal is logged, and remembered under the request_id.
     case refusal(ProtoRefusal)
-    /// It did not get as far as the ledger, or nobody knows whether it did: ask again with the same
-    /// request_id where the problem's code is UNAVAILABLE, RESOURCE_EXHAUSTED or DEADLINE_EXCEEDED.
+    /// The command didn't reach the ledger, or its outcome is unknown. Retry with the same request_id if the problem's
+    /// code is UNAVAILABLE, RESOURCE_EXHAUSTED or DEADLINE_EXCEEDED.
     case problem(ProtoProblem)
 
   }
@@ -1522,7 +1523,7 @@ package nonisolated struct ProtoBatchResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// One per command, in their order.
+  /// One answer for each command, in order.
   package var answers: [ProtoTaggedAnswer] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -20,7 +20,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// A line that could not be had in full.
+/// A line whose quantity couldn't be met.
 package nonisolated struct ProtoShortage: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -28,7 +28,7 @@ package nonisolated struct ProtoShortage: Sendable {
 
   package var sku: String = String()
 
-  /// Empty: wherever the ledger would have placed it.
+  /// Empty if the ledger was to choose the location.
   package var locationID: String = String()
 
   package var requested: Int64 = 0
@@ -43,7 +43,7 @@ package nonisolated struct ProtoShortage: Sendable {
   package init() {}
 }
 
-/// Detail of INSUFFICIENT_STOCK: every line that fell short.
+/// Detail of INSUFFICIENT_STOCK: every line that lacked stock.
 package nonisolated struct ProtoInsufficientStock: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -56,7 +56,7 @@ package nonisolated struct ProtoInsufficientStock: Sendable {
   package init() {}
 }
 
-/// Detail of EXCEEDS_OPEN_QUANTITY: every line that asked for more than is open.
+/// Detail of EXCEEDS_OPEN_QUANTITY: every line that exceeds the reservation's open quantity.
 package nonisolated struct ProtoExceedsOpenQuantity: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -69,7 +69,7 @@ package nonisolated struct ProtoExceedsOpenQuantity: Sendable {
   package init() {}
 }
 
-/// Detail of EXCEEDS_UNAVAILABLE: every line that asked for more than is unavailable.
+/// Detail of EXCEEDS_UNAVAILABLE: every line that exceeds the quantity marked as unavailable.
 package nonisolated struct ProtoExceedsUnavailable: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -82,7 +82,7 @@ package nonisolated struct ProtoExceedsUnavailable: Sendable {
   package init() {}
 }
 
-/// Detail of EXCEEDS_SOLD_QUANTITY: every line of which more would have come back than was sold.
+/// Detail of EXCEEDS_SOLD_QUANTITY: every line that returns more than was sold and not yet returned.
 package nonisolated struct ProtoExceedsSoldQuantity: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -95,7 +95,7 @@ package nonisolated struct ProtoExceedsSoldQuantity: Sendable {
   package init() {}
 }
 
-/// Detail of EXCEEDS_REQUESTED: every line of which less is still to be shipped.
+/// Detail of EXCEEDS_REQUESTED: every line that exceeds what the transfer has left to ship.
 package nonisolated struct ProtoExceedsRequested: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -108,7 +108,7 @@ package nonisolated struct ProtoExceedsRequested: Sendable {
   package init() {}
 }
 
-/// Detail of EXCEEDS_IN_TRANSIT: every line of which less is on its way.
+/// Detail of EXCEEDS_IN_TRANSIT: every line that exceeds the quantity in transit.
 package nonisolated struct ProtoExceedsInTransit: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -121,7 +121,7 @@ package nonisolated struct ProtoExceedsInTransit: Sendable {
   package init() {}
 }
 
-/// Detail of COUNT_OUTDATED: the levels as they are.
+/// Detail of COUNT_OUTDATED: the current stock levels.
 package nonisolated struct ProtoCountOutdated: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -134,7 +134,7 @@ package nonisolated struct ProtoCountOutdated: Sendable {
   package init() {}
 }
 
-/// Detail of BATCH_REFUSED: the first command that was refused, and why. Nothing of the batch was done.
+/// Detail of BATCH_REFUSED: the first command that was refused, and why. No command of the batch was applied.
 package nonisolated struct ProtoBatchRefused: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -167,7 +167,7 @@ package nonisolated struct ProtoVersionMismatch: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 0: there is no such thing yet.
+  /// 0 if the record doesn't exist yet.
   package var currentVersion: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -191,7 +191,7 @@ package nonisolated struct ProtoFieldViolation: Sendable {
   package init() {}
 }
 
-/// An error, said in a message: the same content as the google.rpc.Status of a unary call.
+/// An error as a message, with the same content as the google.rpc.Status of a unary call.
 package nonisolated struct ProtoProblem: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -208,7 +208,7 @@ package nonisolated struct ProtoProblem: @unchecked Sendable {
     set {_uniqueStorage()._reason = newValue}
   }
 
-  /// In English, for people.
+  /// An explanation in English, for people.
   package var message: String {
     get {_storage._message}
     set {_uniqueStorage()._message = newValue}
@@ -224,7 +224,7 @@ package nonisolated struct ProtoProblem: @unchecked Sendable {
     set {_uniqueStorage()._fieldViolations = newValue}
   }
 
-  /// Wait this long before asking again; 0 when waiting does not help.
+  /// How long to wait before retrying; 0 if waiting won't help.
   package var retryDelayMs: UInt64 {
     get {_storage._retryDelayMs}
     set {_uniqueStorage()._retryDelayMs = newValue}
@@ -327,7 +327,7 @@ package nonisolated struct ProtoProblem: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// The ledger's no, at a position of the log.
+/// A command that the ledger refused, with the log position of the refusal.
 package nonisolated struct ProtoRefusal: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -348,7 +348,7 @@ package nonisolated struct ProtoRefusal: Sendable {
   /// Clears the value of `problem`. Subsequent reads from it will return its default value.
   package mutating func clearProblem() {self._problem = nil}
 
-  /// It was only asked what would be.
+  /// Whether this was a dry run.
   package var validated: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

@@ -20,7 +20,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// A node's part in its cluster.
+/// A node's Raft role.
 package nonisolated enum ProtoNodeRole: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
   case unspecified // = 0
@@ -67,7 +67,7 @@ package nonisolated enum ProtoNodeRole: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// What a read promises about its age; left out, it is LEVEL_STALE.
+/// The consistency that a read requires. The default is LEVEL_STALE.
 package nonisolated struct ProtoConsistency: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -85,16 +85,17 @@ package nonisolated struct ProtoConsistency: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// A consistent prefix of the log, with its age stated.
+    /// Reads whatever the node has applied, and reports the staleness bound.
     case stale // = 1
 
-    /// No older than max_staleness_ms, or UNAVAILABLE with reason STALE.
+    /// The data is at most max_staleness_ms out of date; otherwise the call fails with UNAVAILABLE, reason STALE.
     case bounded // = 2
 
-    /// Includes min_position, or UNAVAILABLE with reason SESSION_AHEAD.
+    /// The data includes min_position; otherwise the call fails with UNAVAILABLE, reason SESSION_AHEAD.
     case session // = 3
 
-    /// Everything acknowledged before the read began, or UNAVAILABLE with reason NO_QUORUM.
+    /// The data includes every write acknowledged before the read began; otherwise the call fails with UNAVAILABLE,
+    /// reason NO_QUORUM.
     case linearizable // = 4
     case UNRECOGNIZED(Int)
 
@@ -138,16 +139,16 @@ package nonisolated struct ProtoConsistency: Sendable {
   package init() {}
 }
 
-/// Which prefix of the log a read shows, and how old that may be.
+/// The log position that a read reflects, and its staleness bound.
 package nonisolated struct ProtoReadStamp: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Every entry up to here is included, and none after.
+  /// The data reflects every log entry up to this position, and no later one.
   package var position: UInt64 = 0
 
-  /// An upper bound on the age; left out when unknown.
+  /// The most by which the data can be out of date; absent if that is unknown.
   package var stalenessMs: UInt64 {
     get {_stalenessMs ?? 0}
     set {_stalenessMs = newValue}
@@ -205,7 +206,7 @@ package nonisolated struct ProtoGetItemResponse: Sendable {
   /// Clears the value of `item`. Subsequent reads from it will return its default value.
   package mutating func clearItem() {self._item = nil}
 
-  /// By location id; locations where the item never had stock are left out.
+  /// Sorted by location id. Locations that have never stocked the item are omitted.
   package var levels: [ProtoStockLevel] = []
 
   package var stamp: ProtoReadStamp {
@@ -230,7 +231,7 @@ package nonisolated struct ProtoBatchGetItemsRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1 to 100.
+  /// 1 to 100 SKUs.
   package var skus: [String] = []
 
   package var consistency: ProtoConsistency {
@@ -254,7 +255,7 @@ package nonisolated struct ProtoBatchGetItemsResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// In the order asked for; SKUs that name no item are left out.
+  /// In the order requested. Unknown SKUs are omitted.
   package var items: [ProtoItem] = []
 
   package var stamp: ProtoReadStamp {
@@ -388,10 +389,10 @@ package nonisolated struct ProtoGetAvailabilityRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// 1 to 100.
+  /// 1 to 100 SKUs.
   package var skus: [String] = []
 
-  /// Only what is there; empty: everywhere that sells online.
+  /// Counts only this location's stock. If empty, all locations that sell online are counted.
   package var locationID: String = String()
 
   package var consistency: ProtoConsistency {
@@ -410,7 +411,7 @@ package nonisolated struct ProtoGetAvailabilityRequest: Sendable {
   fileprivate var _consistency: ProtoConsistency? = nil
 }
 
-/// What the digital channel may sell of one item.
+/// One item's availability for online sale.
 package nonisolated struct ProtoAvailability: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -427,10 +428,10 @@ package nonisolated struct ProtoAvailability: Sendable {
 
   package var currency: String = String()
 
-  /// Of the item.
+  /// The version of the item's catalogue record.
   package var version: UInt64 = 0
 
-  /// The part of `available` that the cluster can promise without asking any store.
+  /// The part of `available` that the cluster can reserve without contacting any store.
   package var guaranteed: Int64 = 0
 
   /// False if a store with some of the units is offline: then only `guaranteed` units are sure to be reservable.
@@ -444,7 +445,7 @@ package nonisolated struct ProtoAvailability: Sendable {
   /// Clears the value of `connected`. Subsequent reads from it will return its default value.
   package mutating func clearConnected() {self._connected = nil}
 
-  /// The stores' sales up to this time are included. 0: no store's agent is involved, or one has never reported.
+  /// The stores' sales up to this time are included. It is 0 if no store's agent is involved, or one has never reported.
   package var knownThroughUs: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -511,7 +512,7 @@ package nonisolated struct ProtoGetAvailabilityResponse: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// One per SKU, in the order asked for.
+  /// One entry for each SKU, in the order requested.
   package var availabilities: [ProtoAvailability] = []
 
   package var stamp: ProtoReadStamp {

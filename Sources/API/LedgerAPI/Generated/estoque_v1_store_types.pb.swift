@@ -25,18 +25,18 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// What an admin decides about a store.
+/// A store's settings, which an admin chooses.
 package nonisolated struct ProtoStoreSettings: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Percent of what is on hand that stays out of allotments, for the digital channel; 0: the whole
-  /// shelf is the store's.
+  /// The percentage of on_hand that is never allotted, so that it stays available online. With 0, the store may be
+  /// allotted all of its stock.
   package var onlineShare: UInt32 = 0
 
-  /// Whether holds are released when a late fact has taken what was promised; otherwise a person sees
-  /// to it.
+  /// Whether holds are released automatically when a late fact has taken their stock. Otherwise an operator resolves the
+  /// conflict.
   package var releasesHolds: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -44,7 +44,7 @@ package nonisolated struct ProtoStoreSettings: Sendable {
   package init() {}
 }
 
-/// The agent of a store, as the ledger knows it.
+/// The ledger's record of a store's agent.
 package nonisolated struct ProtoStoreAgent: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -52,10 +52,10 @@ package nonisolated struct ProtoStoreAgent: Sendable {
 
   package var locationID: String = String()
 
-  /// 1 at first; one more whenever rights are revoked or another agent takes over.
+  /// Starts at 1, and increases whenever allotments are revoked or another agent takes over.
   package var epoch: UInt32 = 0
 
-  /// The agent's database, by the name that was minted with it.
+  /// The id of the agent's database, generated when that database was created.
   package var instance: String = String()
 
   package var state: ProtoStoreAgent.State = .unspecified
@@ -69,26 +69,26 @@ package nonisolated struct ProtoStoreAgent: Sendable {
   /// Clears the value of `settings`. Subsequent reads from it will return its default value.
   package mutating func clearSettings() {self._settings = nil}
 
-  /// The last fact that was taken in, and its link; 0: none yet.
+  /// The sequence number and hash of the last fact accepted. The number is 0 if there is none yet.
   package var lastSequence: UInt64 = 0
 
   package var lastHash: Data = Data()
 
-  /// When it was last heard of.
+  /// When the cluster last had contact with the agent.
   package var lastSeenUs: UInt64 = 0
 
-  /// Everything that happened at the store until then is known here.
+  /// The ledger has every fact that happened at the store up to this time.
   package var knownThroughUs: UInt64 = 0
 
-  /// Units that are allotted to it, those of earlier epochs too.
+  /// The units allotted to the agent, including those of earlier epochs.
   package var allottedUnits: Int64 = 0
 
   package var factCount: UInt64 = 0
 
-  /// Facts that opened a conflict.
+  /// The number of facts that opened a conflict.
   package var conflictCount: UInt64 = 0
 
-  /// Facts that were put aside.
+  /// The number of facts that were quarantined.
   package var quarantineCount: UInt64 = 0
 
   package var version: UInt64 = 0
@@ -100,7 +100,7 @@ package nonisolated struct ProtoStoreAgent: Sendable {
     case unspecified // = 0
     case active // = 1
 
-    /// Two databases spoke for it; it takes an operator.
+    /// Two databases have sent different facts for this store. An operator must intervene.
     case frozen // = 2
     case UNRECOGNIZED(Int)
 
@@ -140,7 +140,7 @@ package nonisolated struct ProtoStoreAgent: Sendable {
   fileprivate var _settings: ProtoStoreSettings? = nil
 }
 
-/// Which fact of which store.
+/// Identifies one fact of one store.
 package nonisolated struct ProtoFactMark: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -150,7 +150,7 @@ package nonisolated struct ProtoFactMark: Sendable {
 
   package var epoch: UInt32 = 0
 
-  /// 1, 2, 3, …
+  /// Counts from 1.
   package var sequence: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -158,7 +158,7 @@ package nonisolated struct ProtoFactMark: Sendable {
   package init() {}
 }
 
-/// What became of a fact, once and for all; without notes: it was applied as it is.
+/// How a fact was applied; this never changes afterwards. No notes means that it was applied normally.
 package nonisolated struct ProtoFactFate: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -172,28 +172,28 @@ package nonisolated struct ProtoFactFate: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// Kept aside as it is: of an unknown kind or version, beyond a limit, or salvaged.
+    /// The fact was quarantined: its kind or version is unknown, it exceeds a limit, or it was salvaged.
     case quarantined // = 1
 
-    /// Some items are not in the catalogue: their lines wait in a conflict each.
+    /// Some items are not in the catalogue. Each of their lines waits in a conflict.
     case unknownItem // = 2
 
-    /// The document that it names is not as it says: what moved was booked as a correction.
+    /// The fact doesn't match the document that it names, so its movements were booked as a correction.
     case unmatched // = 3
 
-    /// It used more than the agent had rights to.
+    /// The fact used more units than the agent's allotment.
     case overdrawn // = 4
 
-    /// The location is closed, or an item archived.
+    /// The location is closed, or an item is archived.
     case closedPlace // = 5
 
-    /// More is promised now than there is.
+    /// After the fact, more units are reserved than exist.
     case oversold // = 6
 
-    /// Less than nothing is on hand now.
+    /// After the fact, on_hand is negative.
     case negativeOnHand // = 7
 
-    /// Holds were released to keep what is promised within what there is.
+    /// Holds were released to keep the reserved units within the stock.
     case curedHolds // = 8
     case UNRECOGNIZED(Int)
 
@@ -259,12 +259,12 @@ package nonisolated struct ProtoFactsReceipt: Sendable {
 
   package var epoch: UInt32 = 0
 
-  /// The last fact that was taken in, by this submission or before, and its link.
+  /// The sequence number and hash of the last fact accepted, in this submission or an earlier one.
   package var lastSequence: UInt64 = 0
 
   package var lastHash: Data = Data()
 
-  /// Of each fact of the submission, now or when it came first.
+  /// The fate of each fact in the submission. A repeated fact has the fate that it got the first time.
   package var fates: [ProtoFactFate] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -272,8 +272,8 @@ package nonisolated struct ProtoFactsReceipt: Sendable {
   package init() {}
 }
 
-/// The rights of a store's agent to one item. Both sides count upwards and never set, so that a repeated
-/// or late message changes nothing.
+/// The units of one item that a store's agent may sell on its own. Both sides keep running totals, so a repeated or late
+/// message changes nothing.
 package nonisolated struct ProtoAllotment: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -281,19 +281,19 @@ package nonisolated struct ProtoAllotment: Sendable {
 
   package var sku: String = String()
 
-  /// In which these counters hold; where the store's is a later one, what is open is frozen.
+  /// The epoch to which these counters belong. If the store's epoch is later, the open units are frozen.
   package var epoch: UInt32 = 0
 
-  /// All that was granted in this epoch.
+  /// The total granted in this epoch.
   package var granted: Int64 = 0
 
-  /// What facts used up or gave back; below zero when more goods came in than went out.
+  /// The total that facts have used or returned; negative if more goods came in than went out.
   package var used: Int64 = 0
 
-  /// What the ledger would like to have back.
+  /// The units that the ledger has asked the agent to return.
   package var recalled: Int64 = 0
 
-  /// Rights of earlier epochs, which nobody can use: a count frees them, or an admin.
+  /// Units allotted in earlier epochs, which nobody can sell until a stock count or an admin frees them.
   package var frozen: Int64 = 0
 
   /// granted − used: what the agent may still use. Set by the server.
@@ -304,7 +304,7 @@ package nonisolated struct ProtoAllotment: Sendable {
   package init() {}
 }
 
-/// Rights as they are now, in this epoch of the store.
+/// A store's allotments after a command, and its current epoch.
 package nonisolated struct ProtoAllotments: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -319,28 +319,28 @@ package nonisolated struct ProtoAllotments: Sendable {
   package init() {}
 }
 
-/// Something that a late fact left for people to look at.
+/// An inconsistency that a late fact caused, and that a person should review.
 package nonisolated struct ProtoConflict: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Names it in ResolveConflict.
+  /// The id to pass to ResolveConflict.
   package var conflictID: String = String()
 
   package var kind: ProtoConflict.Kind = .unspecified
 
   package var locationID: String = String()
 
-  /// Empty: it is with the store itself.
+  /// Empty if the conflict concerns the whole store.
   package var sku: String = String()
 
-  /// Where in the log it was opened, and when.
+  /// The log position and time at which the conflict was opened.
   package var openedPosition: UInt64 = 0
 
   package var openedTimeUs: UInt64 = 0
 
-  /// The fact that opened it; left out: another command did.
+  /// The fact that opened the conflict; absent if another command did.
   package var cause: ProtoFactMark {
     get {_cause ?? ProtoFactMark()}
     set {_cause = newValue}
@@ -350,16 +350,16 @@ package nonisolated struct ProtoConflict: Sendable {
   /// Clears the value of `cause`. Subsequent reads from it will return its default value.
   package mutating func clearCause() {self._cause = nil}
 
-  /// How many units are missing, or what waits to be booked (below zero: to be taken away).
+  /// The number of units that are missing, or that wait to be booked (negative if they are to be removed).
   package var quantity: Int64 = 0
 
-  /// Reservations at risk: the newest holds first, then the newest orders; the first of them.
+  /// The first few reservations at risk: holds before orders, and the newest first.
   package var promises: [String] = []
 
-  /// Why the document didn't match, in the words of errors.proto; empty for other kinds.
+  /// For KIND_UNMATCHED: why the document didn't match, as a reason from docs/errors.md.
   package var mismatch: String = String()
 
-  /// Of an edit: the price that the store wants; left out: none of its own.
+  /// For KIND_EDIT: the price that the store wants; absent if it wants the item's own price.
   package var wanted: ProtoMoney {
     get {_wanted ?? ProtoMoney()}
     set {_wanted = newValue}
@@ -375,23 +375,23 @@ package nonisolated struct ProtoConflict: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// More is promised than there is: open for exactly as long as that is so.
+    /// More units are reserved than exist. The conflict closes by itself when that is no longer so.
     case oversold // = 1
 
-    /// Less than nothing is on hand: open for exactly as long as that is so.
+    /// on_hand is negative. The conflict closes by itself when that is no longer so.
     case negativeOnHand // = 2
 
-    /// A fact names an item that is not in the catalogue; its units wait here.
+    /// A fact names an item that is not in the catalogue. Its units wait in the conflict.
     case unknownItem // = 3
 
-    /// A fact names a document that is not as it says; what moved was booked as a correction.
-    /// With the mismatch COUNT_OUTDATED the document is a count, which may include what moved already.
+    /// A fact doesn't match the document that it names, so its movements were booked as a correction. If the mismatch is
+    /// COUNT_OUTDATED, the document is a stock count that may already include those movements.
     case unmatched // = 4
 
-    /// The same price was changed on both sides; the ledger's stands.
+    /// The store and the cluster both changed the same price. The ledger's price stays.
     case edit // = 5
 
-    /// Two databases speak for one store; the store is frozen.
+    /// Two databases have sent different facts for one store, so the store is frozen.
     case fork // = 6
     case UNRECOGNIZED(Int)
 
@@ -444,7 +444,7 @@ package nonisolated struct ProtoConflict: Sendable {
   fileprivate var _wanted: ProtoMoney? = nil
 }
 
-/// A fact that was put aside, until an admin replays it.
+/// A fact that is kept unapplied until an admin replays or discards it.
 package nonisolated struct ProtoQuarantinedFact: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -463,14 +463,14 @@ package nonisolated struct ProtoQuarantinedFact: Sendable {
 
   package var claimedTimeUs: UInt64 = 0
 
-  /// What the agent calls it, and of which version the payload's form is.
+  /// The fact's kind and the version of its payload's format, as the agent sent them.
   package var kind: UInt32 = 0
 
   package var version: UInt32 = 0
 
   package var payload: Data = Data()
 
-  /// When it was taken in.
+  /// When the cluster received the fact.
   package var sinceUs: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -480,7 +480,7 @@ package nonisolated struct ProtoQuarantinedFact: Sendable {
   fileprivate var _mark: ProtoFactMark? = nil
 }
 
-/// What the journal says of a fact beside what it moved.
+/// What the journal records about a fact, besides its stock movements.
 package nonisolated struct ProtoFactTrace: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -497,10 +497,10 @@ package nonisolated struct ProtoFactTrace: Sendable {
 
   package var hash: Data = Data()
 
-  /// When the agent says that it happened; decides nothing.
+  /// When the fact happened, by the agent's clock. No rule depends on it.
   package var claimedTimeUs: UInt64 = 0
 
-  /// What a unit of each line was sold for.
+  /// The unit price of each line that was sold.
   package var prices: [ProtoMoney] = []
 
   package var fate: ProtoFactFate {
@@ -530,25 +530,25 @@ package nonisolated struct ProtoFactTrace: Sendable {
   fileprivate var _payment: ProtoPayment? = nil
 }
 
-/// How a sale at a store was paid, or a return paid back, in minor units. Where a sale has prices, tenders
-/// less change are the prices less the discounts.
+/// How a sale at a store was paid, or a return refunded, in minor units. If a sale has prices, the tenders minus the
+/// change equal the prices minus the discounts.
 package nonisolated struct ProtoPayment: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The short number for people: shop, day, counter.
+  /// The short receipt number for people, made of the store, the day and a counter.
   package var receipt: String = String()
 
   package var currency: String = String()
 
-  /// By way of payment, such as CASH or CARD; at most 8.
+  /// The amount for each payment method, such as CASH or CARD; at most 8.
   package var tenders: [ProtoPayment.Part] = []
 
-  /// Given back of what was tendered as CASH.
+  /// The change given from the CASH tender.
   package var change: Int64 = 0
 
-  /// By reason; at most 8.
+  /// The amount for each reason for a discount; at most 8.
   package var discounts: [ProtoPayment.Part] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()

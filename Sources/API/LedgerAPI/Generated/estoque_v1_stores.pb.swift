@@ -36,13 +36,13 @@ package nonisolated struct ProtoRegisterStoreRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// The agent's database, by a name that was minted with it: another one is another agent.
+  /// The id of the agent's database, generated when that database was created. A different id is a different agent.
   package var instance: String = String()
 
-  /// Whether another agent than the one that is known may take over: an operator's word.
+  /// Lets this agent replace a different registered one. Set it only on an operator's decision.
   package var takeover: Bool = false
 
-  /// Left out: as they are, or the usual ones.
+  /// If absent, the settings are unchanged, or are the defaults for a new store.
   package var settings: ProtoStoreSettings {
     get {_settings ?? ProtoStoreSettings()}
     set {_settings = newValue}
@@ -61,17 +61,17 @@ package nonisolated struct ProtoRegisterStoreRequest: Sendable {
   fileprivate var _settings: ProtoStoreSettings? = nil
 }
 
-/// A fact as its agent wrote it: nobody changes a byte of the payload.
+/// A fact as its agent stored it. The payload must be sent byte for byte, because the hash chain covers it.
 package nonisolated struct ProtoSubmittedFact: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// When it happened, by the agent's clock; decides nothing.
+  /// When the fact happened, by the agent's clock. No rule depends on it.
   package var claimedTimeUs: UInt64 = 0
 
-  /// What it is; see FactPayload. A kind or version that is unknown here is put aside, and answered as
-  /// taken in.
+  /// The fact's kind and payload version; see FactPayload. A fact of an unknown kind or version is accepted, but
+  /// quarantined.
   package var kind: UInt32 = 0
 
   package var version: UInt32 = 0
@@ -83,11 +83,11 @@ package nonisolated struct ProtoSubmittedFact: Sendable {
   package init() {}
 }
 
-/// Facts of a store, links of a chain. The link of a fact is
+/// Consecutive facts from a store's hash chain. The hash of a fact is
 ///
-///   SHA-256( link before (32 bytes) ‖ epoch (4) ‖ sequence (8) ‖ kind (4) ‖ version (4) ‖ payload )
+///   SHA-256( previous hash (32 bytes) ‖ epoch (4) ‖ sequence (8) ‖ kind (4) ‖ version (4) ‖ payload )
 ///
-/// with big-endian numbers. The node makes the links again from what it was sent.
+/// with big-endian numbers. The node recomputes the hashes from the bytes that it receives.
 package nonisolated struct ProtoSubmitFactsRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -99,20 +99,20 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// As RegisterStore gave it.
+  /// The epoch that RegisterStore returned.
   package var epoch: UInt32 = 0
 
-  /// Of the first fact; without facts, that of the next one to come. Sequences begin with 1.
+  /// The sequence number of the first fact, or of the next fact to come if there are none. Sequences start at 1.
   package var firstSequence: UInt64 = 0
 
-  /// The link before the first fact; 32 zeros before the first one of all.
+  /// The hash of the fact before the first one, or 32 zero bytes at the start of the chain.
   package var previousHash: Data = Data()
 
-  /// At most 256, with 1 MiB of payloads; none: only says how things stand.
+  /// At most 256 facts, with at most 1 MiB of payloads in total. An empty list is a heartbeat.
   package var facts: [ProtoSubmittedFact] = []
 
-  /// When there is nothing more to tell beyond these facts: the log time of the last answer that the agent
-  /// had before it looked. Left out: there is more.
+  /// Set only if no further facts are waiting: the log time of the last answer that the agent received before it checked
+  /// for waiting facts.
   package var completeThroughUs: UInt64 {
     get {_completeThroughUs ?? 0}
     set {_completeThroughUs = newValue}
@@ -122,7 +122,7 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
   /// Clears the value of `completeThroughUs`. Subsequent reads from it will return its default value.
   package mutating func clearCompleteThroughUs() {self._completeThroughUs = nil}
 
-  /// Facts of an epoch that is over, from a disk that was thought lost: all are put aside.
+  /// Marks facts of an ended epoch, recovered from a disk that was thought lost. All of them are quarantined.
   package var isSalvage: Bool = false
 
   package var validateOnly: Bool = false
@@ -134,42 +134,39 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
   fileprivate var _completeThroughUs: UInt64? = nil
 }
 
-/// What a fact says, in version 1. Its kind is the number of the member of `what`.
+/// The content of a fact. The fact's kind is the field number of the `what` member that is set.
 ///
-/// A payload with fields that are not here is not of this version, and put aside: what a node can't read it
-/// doesn't pass over.
+/// A payload with unknown fields is quarantined, so that a node never ignores data that it can't read.
 package nonisolated struct ProtoFactPayload: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// When it happened, by the agent's clock. The chain covers it, so that two that are else the same are
-  /// told apart.
+  /// When the fact happened, by the agent's clock. The hash covers it, so otherwise equal facts have different hashes.
   package var occurredAtUs: UInt64 {
     get {_storage._occurredAtUs}
     set {_uniqueStorage()._occurredAtUs = newValue}
   }
 
-  /// The epoch in which the agent held the rights that it used.
+  /// The epoch of the allotment that the fact used.
   package var rightsEpoch: UInt32 {
     get {_storage._rightsEpoch}
     set {_uniqueStorage()._rightsEpoch = newValue}
   }
 
-  /// For each line how many units of the allotment it used up; below zero: how many were added to it.
-  /// Empty: none.
+  /// For each line, the units of the allotment that it used; negative if it added units. Empty if no line used any.
   package var rights: [Int64] {
     get {_storage._rights}
     set {_uniqueStorage()._rights = newValue}
   }
 
-  /// What a unit of each line was sold for; empty when nothing was sold.
+  /// The unit price of each line; empty if nothing was sold.
   package var prices: [ProtoMoney] {
     get {_storage._prices}
     set {_uniqueStorage()._prices = newValue}
   }
 
-  /// Of a sale or a return. A payload with it has version 2, all others have version 1.
+  /// For a sale or a return. A payload with a payment has version 2, and all others have version 1.
   package var payment: ProtoPayment {
     get {_storage._payment ?? ProtoPayment()}
     set {_uniqueStorage()._payment = newValue}
@@ -179,8 +176,8 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
   /// Clears the value of `payment`. Subsequent reads from it will return its default value.
   package mutating func clearPayment() {_uniqueStorage()._payment = nil}
 
-  /// As the requests, without request_id, actor and validate_only. 1 to 200 lines, each item once, all of
-  /// the store's own location. Sell names its sale; Count has no book_version.
+  /// The usual request message, without request_id, actor and validate_only. It has 1 to 200 lines, each for a different
+  /// item and all at the store's own location. A Sell must set sale_id, and a Count must not set book_version.
   package var what: OneOf_What? {
     get {return _storage._what}
     set {_uniqueStorage()._what = newValue}
@@ -276,8 +273,8 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// As the requests, without request_id, actor and validate_only. 1 to 200 lines, each item once, all of
-  /// the store's own location. Sell names its sale; Count has no book_version.
+  /// The usual request message, without request_id, actor and validate_only. It has 1 to 200 lines, each for a different
+  /// item and all at the store's own location. A Sell must set sale_id, and a Count must not set book_version.
   package nonisolated enum OneOf_What: Equatable, Sendable {
     case receive(ProtoReceiveRequest)
     case adjust(ProtoAdjustRequest)
@@ -298,7 +295,7 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// Units of its allotment that an agent gives back.
+/// Allotted units that an agent returns to the cluster.
 package nonisolated struct ProtoReturnAllotment: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -324,7 +321,7 @@ package nonisolated struct ProtoGrantAllotmentRequest: Sendable {
 
   package var epoch: UInt32 = 0
 
-  /// Each item once.
+  /// Each item may appear only once.
   package var lines: [ProtoItemLine] = []
 
   package var validateOnly: Bool = false
@@ -345,7 +342,7 @@ package nonisolated struct ProtoRecallAllotmentRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// Each item once.
+  /// Each item may appear only once.
   package var lines: [ProtoItemLine] = []
 
   package var validateOnly: Bool = false
@@ -355,8 +352,8 @@ package nonisolated struct ProtoRecallAllotmentRequest: Sendable {
   package init() {}
 }
 
-/// Naming the current epoch ends it; the rights of ended epochs to the items named are made available.
-/// Naming an ended one only does the second.
+/// Makes the listed items' allotments from ended epochs available again. If `epoch` is the current epoch, it is ended
+/// first.
 package nonisolated struct ProtoRevokeAllotmentRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -368,13 +365,13 @@ package nonisolated struct ProtoRevokeAllotmentRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// The last epoch whose rights are revoked.
+  /// The last epoch whose allotments are revoked.
   package var epoch: UInt32 = 0
 
-  /// Whose rights are freed; may be empty.
+  /// The items whose allotments are freed; may be empty.
   package var skus: [String] = []
 
-  /// Why; refused with REASON_REQUIRED when empty.
+  /// Required; an empty reason is refused with REASON_REQUIRED.
   package var reason: String = String()
 
   package var validateOnly: Bool = false
@@ -397,7 +394,7 @@ package nonisolated struct ProtoResolveConflictRequest: Sendable {
 
   package var decision: ProtoResolveConflictRequest.Decision = .unspecified
 
-  /// Why; refused with REASON_REQUIRED when empty.
+  /// Required; an empty reason is refused with REASON_REQUIRED.
   package var reason: String = String()
 
   package var validateOnly: Bool = false
@@ -408,10 +405,10 @@ package nonisolated struct ProtoResolveConflictRequest: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// What the ledger has, stands.
+    /// Keeps the ledger as it is.
     case dismiss // = 1
 
-    /// The units are booked, or the store's price is taken.
+    /// Books the waiting units, or accepts the store's price.
     case apply // = 2
     case UNRECOGNIZED(Int)
 
@@ -449,7 +446,7 @@ package nonisolated struct ProtoResolveConflictRequest: Sendable {
   package init() {}
 }
 
-/// The node that is asked reads the payload that it has kept: nobody sends it again.
+/// The request has no payload, because the node reads the quarantined fact from its own database.
 package nonisolated struct ProtoReplayFactRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -468,10 +465,10 @@ package nonisolated struct ProtoReplayFactRequest: Sendable {
   /// Clears the value of `mark`. Subsequent reads from it will return its default value.
   package mutating func clearMark() {self._mark = nil}
 
-  /// It is thrown away.
+  /// Discards the fact instead of applying it.
   package var drop: Bool = false
 
-  /// Why; refused with REASON_REQUIRED when empty.
+  /// Required; an empty reason is refused with REASON_REQUIRED.
   package var reason: String = String()
 
   package var validateOnly: Bool = false
@@ -488,15 +485,15 @@ package nonisolated struct ProtoListStoresRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Empty: all of them.
+  /// If empty, all stores are listed.
   package var locationID: String = String()
 
-  /// 1 to 5,000; 0: 100.
+  /// 1 to 5,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
 
-  /// At least what this includes, or UNAVAILABLE with reason SESSION_AHEAD.
+  /// The position that the result must include; otherwise the call fails with UNAVAILABLE, reason SESSION_AHEAD.
   package var minPosition: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -504,7 +501,7 @@ package nonisolated struct ProtoListStoresRequest: Sendable {
   package init() {}
 }
 
-/// A store's agent, with what waits there for a person.
+/// A store's agent, with the number of issues that need an operator.
 package nonisolated struct ProtoStoreReport: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -519,7 +516,7 @@ package nonisolated struct ProtoStoreReport: @unchecked Sendable {
   /// Clears the value of `agent`. Subsequent reads from it will return its default value.
   package mutating func clearAgent() {_uniqueStorage()._agent = nil}
 
-  /// Conflicts that are open, and facts that are put aside; counts end at 1,000.
+  /// The numbers of open conflicts and of quarantined facts, each capped at 1,000.
   package var openConflicts: UInt32 {
     get {_storage._openConflicts}
     set {_uniqueStorage()._openConflicts = newValue}
@@ -544,7 +541,7 @@ package nonisolated struct ProtoListStoresResponse: Sendable {
 
   package var stores: [ProtoStoreReport] = []
 
-  /// Empty at the end.
+  /// Empty on the last page.
   package var nextPageToken: String = String()
 
   package var stamp: ProtoReadStamp {
@@ -568,10 +565,10 @@ package nonisolated struct ProtoListConflictsRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Empty: of all stores.
+  /// If empty, the conflicts of all stores are listed.
   package var locationID: String = String()
 
-  /// 1 to 5,000; 0: 100.
+  /// 1 to 5,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
@@ -613,10 +610,10 @@ package nonisolated struct ProtoListQuarantinedRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Empty: of all stores.
+  /// If empty, the facts of all stores are listed.
   package var locationID: String = String()
 
-  /// 1 to 5,000; 0: 100. A page has fewer where payloads are long.
+  /// 1 to 5,000; 0 selects the default of 100. A page has fewer facts if their payloads are large.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
@@ -660,7 +657,7 @@ package nonisolated struct ProtoListAllotmentsRequest: Sendable {
 
   package var locationID: String = String()
 
-  /// 1 to 5,000; 0: 100.
+  /// 1 to 5,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
@@ -706,7 +703,7 @@ package nonisolated struct ProtoListStoreRowsRequest: Sendable {
 
   package var table: ProtoListStoreRowsRequest.Table = .unspecified
 
-  /// 1 to 5,000; 0: 100.
+  /// 1 to 5,000; 0 selects the default of 100.
   package var pageSize: UInt32 = 0
 
   package var pageToken: String = String()
@@ -721,10 +718,10 @@ package nonisolated struct ProtoListStoreRowsRequest: Sendable {
     case levels // = 1
     case offers // = 2
 
-    /// Those that hold units of the location.
+    /// The open reservations that hold units of the location.
     case openReservations // = 3
 
-    /// Those from or to the location.
+    /// The open transfers from or to the location.
     case openTransfers // = 4
     case UNRECOGNIZED(Int)
 
@@ -768,7 +765,7 @@ package nonisolated struct ProtoListStoreRowsRequest: Sendable {
   package init() {}
 }
 
-/// Rows of the table asked for.
+/// Only the list of the requested table is filled.
 package nonisolated struct ProtoListStoreRowsResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for

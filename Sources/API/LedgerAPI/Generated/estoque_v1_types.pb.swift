@@ -20,7 +20,7 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
-/// A product of the catalogue.
+/// A product in the catalogue.
 package nonisolated struct ProtoItem: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -32,7 +32,7 @@ package nonisolated struct ProtoItem: Sendable {
 
   package var attributes: Dictionary<String,String> = [:]
 
-  /// Minor units of the currency: cents, pence.
+  /// In minor units of the currency, such as cents.
   package var price: Int64 = 0
 
   /// ISO 4217, three capital letters; empty when the item has no price.
@@ -40,16 +40,16 @@ package nonisolated struct ProtoItem: Sendable {
 
   package var state: ProtoItem.State = .unspecified
 
-  /// 1 at creation, one more with each change.
+  /// Starts at 1, and increases with each change.
   package var version: UInt64 = 0
 
-  /// Each finds this item and no other; EAN and UPC with or without leading zeros.
+  /// Each barcode identifies only this item. EAN and UPC codes match with or without leading zeros.
   package var barcodes: [String] = []
 
-  /// The address of its picture; empty when there is none.
+  /// The URL of the item's picture; empty if it has none.
   package var image: String = String()
 
-  /// Barcodes that mean several units, each as CODE=UNITS.
+  /// Barcodes that stand for several units, each as CODE=UNITS.
   package var cases: [String] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -107,7 +107,7 @@ package nonisolated struct ProtoLocation: Sendable {
 
   package var kind: ProtoLocation.Kind = .unspecified
 
-  /// Lower is tried first.
+  /// When the ledger chooses a location for a reservation, it tries lower numbers first.
   package var priority: Int32 = 0
 
   package var sellsOnline: Bool = false
@@ -116,7 +116,7 @@ package nonisolated struct ProtoLocation: Sendable {
 
   package var version: UInt64 = 0
 
-  /// A line that changes stock by more must say `really`; 0: no bound.
+  /// A line that changes the stock by more than this is refused unless the request sets `really`; 0 means no bound.
   package var quantityBound: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -204,7 +204,7 @@ package nonisolated struct ProtoLocation: Sendable {
   package init() {}
 }
 
-/// The buckets of one item at one location.
+/// The stock of one item at one location.
 package nonisolated struct ProtoStockLevel: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -214,30 +214,30 @@ package nonisolated struct ProtoStockLevel: Sendable {
 
   package var locationID: String = String()
 
-  /// Physically there; a late fact may take it below zero.
+  /// The units that are physically present. A late fact can make it negative.
   package var onHand: Int64 = 0
 
-  /// Promised to customers and orders.
+  /// The units that are reserved for customers and orders.
   package var reserved: Int64 = 0
 
-  /// Granted to the store's own agent.
+  /// The units that are allotted to the store's agent.
   package var allotted: Int64 = 0
 
-  /// Damaged or on hold; a part of on_hand.
+  /// The part of on_hand that can't be sold, such as damaged units.
   package var unavailable: Int64 = 0
 
-  /// On its way here.
+  /// The units that are in transit to this location.
   package var incoming: Int64 = 0
 
-  /// Kept back from the digital channel.
+  /// The units that are not sold online.
   package var safetyStock: Int64 = 0
 
   package var backorderLimit: Int64 = 0
 
-  /// One more with each change; 0 when there never was any stock.
+  /// Increases with each change; 0 if the location has never stocked the item.
   package var version: UInt64 = 0
 
-  /// on_hand − reserved − allotted − unavailable: what may still be promised. Set by the server.
+  /// on_hand − reserved − allotted − unavailable: the units that can still be reserved. Set by the server.
   package var available: Int64 = 0
 
   /// available − safety_stock. Set by the server.
@@ -265,7 +265,7 @@ package nonisolated struct ProtoStockLine: Sendable {
   package init() {}
 }
 
-/// Who holds a reservation.
+/// The holder of a reservation.
 package nonisolated struct ProtoOwner: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -322,7 +322,7 @@ package nonisolated struct ProtoOwner: Sendable {
   package init() {}
 }
 
-/// One (item, location) of a reservation; what is open is requested − fulfilled − released.
+/// One item at one location in a reservation. Its open quantity is requested − fulfilled − released.
 package nonisolated struct ProtoReservationLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -338,7 +338,7 @@ package nonisolated struct ProtoReservationLine: Sendable {
 
   package var released: Int64 = 0
 
-  /// How many of those handed over came back.
+  /// The fulfilled units that were later returned.
   package var returned: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -346,7 +346,7 @@ package nonisolated struct ProtoReservationLine: Sendable {
   package init() {}
 }
 
-/// A promise of stock.
+/// Stock that is set aside for an owner: a hold until it is confirmed, and then an order.
 package nonisolated struct ProtoReservation: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -367,18 +367,18 @@ package nonisolated struct ProtoReservation: Sendable {
 
   package var lines: [ProtoReservationLine] = []
 
-  /// When a HELD one expires.
+  /// When the reservation expires if it is still HELD.
   package var expireTimeUs: UInt64 = 0
 
-  /// No extension goes beyond it.
+  /// The latest time to which the hold can be extended.
   package var maxExpireTimeUs: UInt64 = 0
 
-  /// The order it was confirmed for; empty for none.
+  /// The order reference given at confirmation; empty if there is none.
   package var orderReference: String = String()
 
   package var version: UInt64 = 0
 
-  /// In the journal and in lists only; not in answers to commands, nor in GetReservation.
+  /// Set only in the journal and in lists, not in answers to commands or in GetReservation.
   package var recipient: ProtoRecipient {
     get {_recipient ?? ProtoRecipient()}
     set {_recipient = newValue}
@@ -404,10 +404,10 @@ package nonisolated struct ProtoReservation: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// Until its expiry.
+    /// A hold, which ends at expire_time_us.
     case held // = 1
 
-    /// Without an end.
+    /// An order, which doesn't expire.
     case confirmed // = 2
     case fulfilled // = 3
     case released // = 4
@@ -478,7 +478,7 @@ package nonisolated struct ProtoOrderPayment: Sendable {
   package init() {}
 }
 
-/// Who gets an order, and how.
+/// The person who receives an order.
 package nonisolated struct ProtoRecipient: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -489,7 +489,7 @@ package nonisolated struct ProtoRecipient: Sendable {
   /// A telephone number or an e-mail address.
   package var contact: String = String()
 
-  /// Where it is delivered; empty when it is picked up.
+  /// The delivery address; empty if the order is picked up.
   package var address: String = String()
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -503,7 +503,7 @@ package nonisolated struct ProtoMoney: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Minor units of the currency: cents, pence.
+  /// In minor units of the currency, such as cents.
   package var amount: Int64 = 0
 
   /// ISO 4217, three capital letters.
@@ -514,7 +514,7 @@ package nonisolated struct ProtoMoney: Sendable {
   package init() {}
 }
 
-/// What is different about an item at one location.
+/// An item's price and attributes at one location, where they differ from the catalogue's.
 package nonisolated struct ProtoOffer: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -524,7 +524,7 @@ package nonisolated struct ProtoOffer: Sendable {
 
   package var locationID: String = String()
 
-  /// Left out: the item's own price holds.
+  /// If absent, the item's own price applies.
   package var price: ProtoMoney {
     get {_price ?? ProtoMoney()}
     set {_price = newValue}
@@ -534,7 +534,7 @@ package nonisolated struct ProtoOffer: Sendable {
   /// Clears the value of `price`. Subsequent reads from it will return its default value.
   package mutating func clearPrice() {self._price = nil}
 
-  /// Over the item's own.
+  /// These override the item's own attributes.
   package var attributes: Dictionary<String,String> = [:]
 
   package var version: UInt64 = 0
@@ -546,7 +546,7 @@ package nonisolated struct ProtoOffer: Sendable {
   fileprivate var _price: ProtoMoney? = nil
 }
 
-/// One (item, location) of a sale.
+/// One item at one location in a sale.
 package nonisolated struct ProtoSaleLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -558,7 +558,7 @@ package nonisolated struct ProtoSaleLine: Sendable {
 
   package var sold: Int64 = 0
 
-  /// How many of them came back.
+  /// The sold units that were later returned.
   package var returned: Int64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -566,7 +566,7 @@ package nonisolated struct ProtoSaleLine: Sendable {
   package init() {}
 }
 
-/// What a till sold with one Sell.
+/// The record of one Sell command.
 package nonisolated struct ProtoSale: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -583,7 +583,7 @@ package nonisolated struct ProtoSale: Sendable {
   package init() {}
 }
 
-/// One item of a transfer; what is in transit is shipped − received − rejected − lost.
+/// One item of a transfer. The quantity in transit is shipped − received − rejected − lost.
 package nonisolated struct ProtoTransferLine: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -593,12 +593,12 @@ package nonisolated struct ProtoTransferLine: Sendable {
 
   package var requested: Int64 = 0
 
-  /// Those that a cancellation brought back count no more.
+  /// Excludes units that a cancellation returned to the source.
   package var shipped: Int64 = 0
 
   package var received: Int64 = 0
 
-  /// Arrived damaged.
+  /// The units that arrived damaged.
   package var rejected: Int64 = 0
 
   package var lost: Int64 = 0
@@ -608,7 +608,7 @@ package nonisolated struct ProtoTransferLine: Sendable {
   package init() {}
 }
 
-/// Goods that move from one location to another.
+/// A movement of goods from one location to another.
 package nonisolated struct ProtoTransfer: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -634,7 +634,7 @@ package nonisolated struct ProtoTransfer: Sendable {
     package typealias RawValue = Int
     case unspecified // = 0
 
-    /// Nothing was shipped yet.
+    /// Nothing has been shipped yet.
     case draft // = 1
     case inTransit // = 2
     case closed // = 3
