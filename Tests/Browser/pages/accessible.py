@@ -149,7 +149,7 @@ def everything_is_reached_by_keyboard_and_the_focus_is_seen(shop):
               return [node.textContent.trim() || node.name || node.getAttribute("aria-label"), isSeen];
             }"""))
         names = [name for name, _ in reached]
-        assert "place" in names and "Hold for 10 minutes" in names and "One more" in str(reached) or "+" in names, reached
+        assert "place" in names and "Add to cart" in names and "Increase quantity" in str(reached) or "+" in names, reached
         assert all(seen for name, seen in reached if name), reached
         # The places are one group: the arrows choose.
         page.locator(".place input").first.focus()

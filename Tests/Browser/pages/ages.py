@@ -51,7 +51,7 @@ def a_stream_that_falls_silent_is_given_up_for_another(shop):
         # The page is told nothing of it, as when a machine on the way is gone.
         page.evaluate("streams[0].close()")
         shop.sell(sku, lisboa, 4)
-        expect(stock).to_have_text("Last 5", timeout=20_000)
+        expect(stock).to_have_text("Only 5 left", timeout=20_000)
         page.wait_for_function("() => streams[1]?.readyState === EventSource.OPEN")
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
 
@@ -64,11 +64,11 @@ def an_answer_from_before_the_last_event_brings_back_nothing_that_was_sold(shop)
         expect(stock).to_have_text("9 in stock")
         intercept(page, re.compile("/v1/availability"), answer_of_a_node_that_is_cut_off(page, f"/v1/availability?sku={sku}"))
         shop.sell(sku, lisboa, 4)
-        expect(stock).to_have_text("Last 5")
+        expect(stock).to_have_text("Only 5 left")
         with page.expect_request_finished(lambda request: "/v1/availability" in request.url):
             page.evaluate("streams[0].dispatchEvent(new Event('reset'))")
         page.wait_for_timeout(300)
-        assert stock.inner_text() == "Last 5"
+        assert stock.inner_text() == "Only 5 left"
 
 
 @check
@@ -81,16 +81,16 @@ def sales_bring_no_new_list_of_shops_and_a_late_one_undoes_none(shop):
         late = []
         intercept(page, re.compile(f"/v1/items/{sku}/locations"), lambda route: late.append((route, route.fetch())), times=1)
         shop.sell(sku, lisboa, 1)
-        expect(stock_of(page)).to_have_text("Last 5")
+        expect(stock_of(page)).to_have_text("Only 5 left")
         assert not late
         shop.sell(sku, porto, 1)
         eventually(lambda: page.wait_for_timeout(20) or late, 30, "an empty shelf brings a list")
         shop.sell(sku, lisboa, 2)
-        expect(stock_of(page, lisboa)).to_have_text("Last 2")
+        expect(stock_of(page, lisboa)).to_have_text("Only 2 left")
         [(route, answer)] = late
         route.fulfill(response=answer)
-        expect(stock_of(page)).to_have_text("Last 2")
-        assert stock_of(page, lisboa).inner_text() == "Last 2"
+        expect(stock_of(page)).to_have_text("Only 2 left")
+        assert stock_of(page, lisboa).inner_text() == "Only 2 left"
 
 
 @check
@@ -102,7 +102,7 @@ def a_page_is_as_old_as_the_oldest_of_its_parts(shop):
         places = f"/v1/items/{sku}/locations"
         old = answer_of_a_node_that_is_cut_off(page, places)
         shop.sell(sku, lisboa, 4)
-        expect(stock_of(page, lisboa)).to_have_text("Last 5")
+        expect(stock_of(page, lisboa)).to_have_text("Only 5 left")
         intercept(page, re.compile(places), old)
         expect(stock_of(page, lisboa)).to_have_text("9 in stock")
         assert page.locator("#certificate").get_attribute("data-state") == "old"

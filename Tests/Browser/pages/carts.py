@@ -13,8 +13,8 @@ from pages.shop import intercept, ready, stock_of
 def hold(page, quantity=None):
     """Presses the button; what comes of it shows in `.result`."""
     if quantity is not None:
-        page.get_by_label("How many").fill(str(quantity))
-    page.get_by_role("button", name="Hold for 10 minutes").click()
+        page.get_by_label("Quantity", exact=True).fill(str(quantity))
+    page.get_by_role("button", name="Add to cart").click()
 
 
 def check_out(page, address=None):
@@ -23,7 +23,7 @@ def check_out(page, address=None):
     page.get_by_label("Name", exact=True).fill("Ana <b>Lima</b>")
     page.get_by_label("E-mail or phone").fill("ana@example.com")
     if address:
-        page.get_by_label("Delivery").check()
+        page.get_by_label("Delivery", exact=True).check()
         page.get_by_label("Address").fill(address)
     page.get_by_role("button", name="Place order").click()
     expect(page.get_by_role("heading", name="Order confirmed")).to_be_focused()
@@ -49,20 +49,20 @@ def a_hold_is_taken_kept_longer_and_checked_out(shop):
     with shop.visitor() as visitor:
         page = ready(visitor.go(f"/item/{sku}"))
         hold(page, 3)
-        expect(page.locator(".held-note")).to_contain_text("3 are held for you.")
-        expect(stock_of(page, lisboa)).to_have_text("Last 5")
-        page.get_by_role("link", name="To the cart").click()
+        expect(page.locator(".held-note")).to_contain_text("3 items are reserved for you.")
+        expect(stock_of(page, lisboa)).to_have_text("Only 5 left")
+        page.get_by_role("link", name="View cart").click()
         expect(page.locator(".line-title")).to_have_text("Linen towel")
         expect(page.locator(".total strong")).to_have_text("€37.50")
         before = reservation(shop, page)
         assert before.lines[0].requested == 3 and before.owner.reference.startswith("web:")
         assert kept(page)["secret"] not in before.owner.reference
-        page.get_by_role("button", name="Keep 10 minutes longer").click()
+        page.get_by_role("button", name="Renew for 10 minutes").click()
         eventually(lambda: reservation(shop, page).version > before.version, 10, "extended")
         assert check_out(page) == reservation(shop, page).order_reference
         page.reload()
         expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
-        page.get_by_role("link", name="Keep shopping").click()
+        page.get_by_role("link", name="Continue shopping").click()
         expect(page.locator(".card").first).to_be_visible()
         assert kept(page)["hold"] is None
 
@@ -84,14 +84,14 @@ def a_cart_has_one_hold_that_changes_as_a_whole(shop):
         page = visitor.go("/cart")
         expect(page.locator(".line")).to_have_count(2)
         expect(page.locator(".total strong")).to_have_text("€13.80 + HUF 11,990")
-        page.locator(".line", has_text="Espresso cup").get_by_role("button", name="One more").click()
+        page.locator(".line", has_text="Espresso cup").get_by_role("button", name="Increase quantity").click()
         expect(page.locator(".total strong")).to_have_text("€20.70 + HUF 11,990")
         page.get_by_role("button", name="Remove Moka pot").click()
         expect(page.locator(".line")).to_have_count(1)
         level = asking.level(shop.node, cup, lisboa)
         assert level.reserved == 3, level
-        page.get_by_role("button", name="Give everything back").click()
-        expect(page.get_by_role("heading", name="Nothing is held for you")).to_be_visible()
+        page.get_by_role("button", name="Empty cart").click()
+        expect(page.get_by_role("heading", name="Your cart is empty")).to_be_visible()
         level = asking.level(shop.node, cup, lisboa)
         assert level.reserved == 0 and level.on_hand == 6, level
 
@@ -101,17 +101,17 @@ def the_last_unit_goes_to_one_visitor_and_the_other_is_told(shop):
     sku, _ = shop.item("Copper cataplana", Porto=1)
     with shop.visitor() as ana, shop.visitor(shop.cluster.leader()) as rui:
         first, second = ready(ana.go(f"/item/{sku}")), ready(rui.go(f"/item/{sku}"))
-        expect(stock_of(second)).to_have_text("Last one")
+        expect(stock_of(second)).to_have_text("Only 1 left")
         # The second has pressed while it was there, and the request is on its way.
         waiting = []
         intercept(second, "**/v1/holds", lambda route: waiting.append(route), times=1)
         hold(second)
         hold(first)
-        expect(first.locator(".held-note")).to_contain_text("1 is held for you.")
+        expect(first.locator(".held-note")).to_contain_text("1 item is reserved for you.")
         eventually(lambda: second.evaluate("true") and waiting, 10, "the request has left")
         waiting[0].continue_()
         expect(second.locator('.problem[data-reason="INSUFFICIENT_STOCK"]')).to_contain_text(
-            "Someone was faster.Copper cataplana: none are left.")
+            "Sorry, another customer got there first.Copper cataplana: none left.")
         expect(stock_of(second)).to_have_text("Out of stock")
         expect(second.get_by_role("button", name="Out of stock")).to_be_disabled()
 
@@ -122,10 +122,10 @@ def who_asks_for_too_many_is_told_what_is_left_and_can_take_that(shop):
     with shop.visitor() as visitor:
         page = ready(visitor.go(f"/item/{sku}"))
         hold(page, 5)
-        expect(page.locator(".problem")).to_contain_text("There aren’t that many.")
-        expect(page.locator(".problem")).to_contain_text("Wool blanket: only 2 are left, you asked for 5.")
-        page.get_by_role("button", name="Hold the 2 that are left").click()
-        expect(page.locator(".held-note")).to_contain_text("2 are held for you.")
+        expect(page.locator(".problem")).to_contain_text("Not enough in stock.")
+        expect(page.locator(".problem")).to_contain_text("Wool blanket: you asked for 5, but only 2 are left.")
+        page.get_by_role("button", name="Add the last 2").click()
+        expect(page.locator(".held-note")).to_contain_text("2 items are reserved for you.")
 
 
 @check
@@ -138,10 +138,10 @@ def a_hold_that_expires_says_so_and_can_be_tried_again(shop):
         asking.ask(shop.node, "Extend", reservation_id=kept(page)["hold"], ttl_ms=4_000)
         page = visitor.go("/cart")
         expect(page.locator(".timer-value")).to_have_text("0:01")
-        expect(page.get_by_role("heading", name="Your hold has ended")).to_be_focused()
-        expect(page.locator("#announcer")).to_have_text("Your hold has ended.")
+        expect(page.get_by_role("heading", name="Your reservation has expired")).to_be_focused()
+        expect(page.locator("#announcer")).to_have_text("Your reservation has expired.")
         assert asking.level(shop.node, sku, lisboa).reserved == 0
-        page.get_by_role("button", name="Try to hold them again").click()
+        page.get_by_role("button", name="Reserve again").click()
         expect(page.locator(".timer")).to_be_visible()
         assert asking.level(shop.node, sku, lisboa).reserved == 1
 
@@ -155,11 +155,11 @@ def an_expired_hold_whose_stock_is_gone_says_what_is_left(shop):
         expect(page.locator(".held-note")).to_be_visible()
         asking.ask(shop.node, "Extend", reservation_id=kept(page)["hold"], ttl_ms=500)
         page = visitor.go("/cart")
-        expect(page.get_by_role("heading", name="Your hold has ended")).to_be_visible()
+        expect(page.get_by_role("heading", name="Your reservation has expired")).to_be_visible()
         shop.sell(sku, lisboa, 1)
-        page.get_by_role("button", name="Try to hold them again").click()
-        expect(page.locator(".problem")).to_contain_text("Out of stock.Straw basket: none are left.")
-        expect(page.get_by_role("heading", name="Your hold has ended")).to_be_visible()
+        page.get_by_role("button", name="Reserve again").click()
+        expect(page.locator(".problem")).to_contain_text("Out of stock.Straw basket: none left.")
+        expect(page.get_by_role("heading", name="Your reservation has expired")).to_be_visible()
 
 
 @check
@@ -173,7 +173,7 @@ def a_cart_outlives_its_page_and_belongs_to_its_browser(shop):
         expect(page.locator(".cart-count")).to_have_text("1")
         expect(page.locator("#cart-time")).to_have_text(re.compile(r"^1(9|10):\d\d$"))
         other = stranger.go("/cart")
-        expect(other.get_by_role("heading", name="Nothing is held for you")).to_be_visible()
+        expect(other.get_by_role("heading", name="Your cart is empty")).to_be_visible()
         # Whoever knows the reservation's id doesn't have the cart's secret.
         status = other.evaluate("""async (id) => (await fetch(`/v1/holds/${id}:release`, {
             method: "POST", headers: {"content-type": "application/json"},
@@ -262,8 +262,8 @@ def a_hold_whose_answers_are_lost_is_taken_once(shop):
         try_again(3)
         # Whoever goes on with something else gets the cart that the page shows, and no other beside it.
         page = visitor.go("/cart")
-        lose_answers(page, page.get_by_role("button", name="One more").click)
-        page.get_by_role("button", name="One less").click()
+        lose_answers(page, page.get_by_role("button", name="Increase quantity").click)
+        page.get_by_role("button", name="Decrease quantity").click()
         expect(page.locator(".cart-count")).to_have_text("2")
         assert asking.level(shop.node, sku, lisboa).reserved == 2
 

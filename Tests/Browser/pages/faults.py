@@ -10,7 +10,7 @@ from pages.ages import WATCH_AGE
 from pages.carts import hold
 from pages.shop import intercept, ready, stock_of
 
-CANT_CONFIRM = re.compile(r"We can’t confirm stock right now. Last known \d+(\.\d)?\ss ago\.")
+CANT_CONFIRM = re.compile(r"We can’t confirm stock right now. Last updated \d+(\.\d)?\ss ago\.")
 
 
 @check
@@ -31,13 +31,13 @@ def a_node_that_is_cut_off_says_so_holds_nothing_and_recovers(shop):
             expect(stock_of(page, lisboa)).to_have_text("9 in stock")
             expect(stock_of(page, lisboa)).to_have_css("font-style", "italic")
             assert_accessible(page, "product, cut off")
-            expect(ops.locator("#notices")).to_contain_text("No leader answers")
-            expect(ops.locator("#verdict")).to_contain_text("1 of 3 nodes are up: nothing can be written.")
+            expect(ops.locator("#notices")).to_contain_text("No leader is reachable")
+            expect(ops.locator("#verdict")).to_contain_text("1 of 3 nodes are up: writes have stopped.")
             for node in shop.cluster.nodes:
                 if node is not here:
                     row = ops.locator(f'#nodes tr[data-node="{node.name}"]')
-                    expect(row).to_contain_text("silent for")
-                    expect(row).to_contain_text("not known, as it doesn’t answer")
+                    expect(row).to_contain_text("no response for")
+                    expect(row).to_contain_text("unknown, because the node isn’t responding")
             hold(page)
             expect(page.locator(".problem")).to_be_visible(timeout=40_000)
             reason = page.locator(".problem").get_attribute("data-reason")
@@ -62,24 +62,24 @@ def a_node_that_is_killed_is_noticed_and_its_return_too(shop):
         here.process.kill()
         here.process.wait()
         expect(page.locator("#certificate-text")).to_have_text(CANT_CONFIRM)
-        expect(ops.locator("#notices")).to_contain_text("This node doesn’t answer.")
+        expect(ops.locator("#notices")).to_contain_text("This node isn’t responding.")
         assert_accessible(ops, "operations, node gone")
-        expect(elsewhere.locator(f'#nodes tr[data-node="{here.name}"]')).to_contain_text("silent for")
+        expect(elsewhere.locator(f'#nodes tr[data-node="{here.name}"]')).to_contain_text("no response for")
         # The stores of earlier checks are silent, and the verdict names them too.
         expect(elsewhere.locator("#verdict")).to_contain_text(
-            f"2 of 3 nodes are up: one more failure stops writes. Start {here.name} again, or replace it.")
+            f"2 of 3 nodes are up: one more failure stops writes. Restart or replace {here.name}.")
         expect(elsewhere.locator("#since")).to_contain_text("Since ")
-        expect(elsewhere.locator("#members")).not_to_contain_text("finding its place")
+        expect(elsewhere.locator("#members")).not_to_contain_text("probing")
         others = [node for node in shop.cluster.nodes if node is not here]
         asking.ask(others[0], "Sell", lines=[asking.line(sku, lisboa, 4)])
         here.channel.close()
         here.start(shop.cluster.binary, shop.cluster.members)
         shop.cluster.wait_ready(here, 30)
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh", timeout=20_000)
-        expect(stock_of(page, lisboa)).to_have_text("Last 5")
+        expect(stock_of(page, lisboa)).to_have_text("Only 5 left")
         expect(ops.locator("#notices")).to_be_empty()
         expect(elsewhere.locator(f'#nodes tr[data-node="{here.name}"]')).to_contain_text("connected")
-        expect(elsewhere.locator("#verdict")).to_contain_text("All 3 nodes are up. One may fail, and writes go on.")
+        expect(elsewhere.locator("#verdict")).to_contain_text("All 3 nodes are up. Writes continue if one fails.")
 
 
 @check

@@ -51,7 +51,7 @@ def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
         do(page)
         # A price that may be two things: nobody guesses.
         bring(page, "items", "precos.csv", "sku;title;price\ntea;Tea;12.900\ncup;Cup;8.500\n")
-        expect(page.locator(".notice")).to_contain_text("--decimal")
+        expect(page.locator(".notice")).to_contain_text("Choose the decimal separator below")
         assert_accessible(page, "import")
         page.locator('[name="decimal"]').select_option("comma")
         page.locator('[name="currency"]').fill("BRL")
@@ -64,7 +64,7 @@ def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
         bring(page, "stock", "delivery.csv", "sku,location,receive,document\ntea,lisbon,5,NF 1\nnone,lisbon,5,NF 1\n")
         expect(page.locator('[data-count="importRefused"] td')).to_have_text("1")
         with page.expect_download() as download:
-            page.get_by_role("link", name="Download the refused lines").click()
+            page.get_by_role("link", name="Download the rejected lines").click()
         rows = pathlib.Path(download.value.path()).read_text()
         assert "none,lisbon,5,NF 1,ITEM_NOT_FOUND" in rows, rows
         do(page)
@@ -125,7 +125,7 @@ def staff_sign_in_and_bring_in_what_the_ledger_lets_them(shop):
         lisbon = node.grant("lisbon", "store", "--location", "lisbon")
         assert_asks_for_a_token_once(page, lisbon, "#drop")
         bring(page, "stock", "delivery.csv", "sku,location,receive,document\ntea,lisbon,5,N1\ntea,porto,5,N1\n")
-        expect(page.locator(".counts")).to_contain_text("STORE_SCOPE")
+        expect(page.locator('.counts [data-reason="STORE_SCOPE"]')).to_contain_text("You don’t have permission for this store.")
         expect(page.locator("#run")).to_have_text("Import 1 line")
         do(page)
         expect(page.locator('[data-count="importRefused"] td')).to_have_text("1")
@@ -134,7 +134,7 @@ def staff_sign_in_and_bring_in_what_the_ledger_lets_them(shop):
         assert {entry["actor"] for entry in history} == {"lisbon/staff"}, history
         page.get_by_role("button", name="Sign out").click()
         sign_in(page, node.grant("rita", "reader"))
-        expect(page.locator(".notice")).to_contain_text("Your token is for other things.")
+        expect(page.locator(".notice")).to_contain_text("You don’t have permission for this.")
         expect(page.locator("#drop")).to_be_hidden()
         expect(page.locator("#earlier li")).to_have_count(0)
 
@@ -156,5 +156,5 @@ def an_import_that_the_nodes_end_cut_off_waits_for_somebody_who_is_signed_in(sho
         page.goto("about:blank")
         visitor.go(f"/#{identity}")
         expect(question(page)).to_have_count(0)
-        expect(page.locator('[data-phase="stopped"]')).to_have_text("Broke off")
+        expect(page.locator('[data-phase="stopped"]')).to_have_text("Interrupted")
         do(page)

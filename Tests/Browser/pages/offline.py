@@ -118,12 +118,12 @@ def the_verdict_names_a_silent_store_and_open_conflicts(shop):
 
         agent.kill()
         agent.start()
-        expect(verdict).to_have_text("1 conflict is open. All 3 nodes are up. One may fail, and writes go on.", timeout=OFFLINE_MS)
+        expect(verdict).to_have_text("1 conflict is open. All 3 nodes are up. Writes continue if one fails.", timeout=OFFLINE_MS)
         expect(verdict).to_have_attribute("data-kind", "warn")
         expect(journal.filter(has_text="store connected")).to_have_count(2)
         wait_for_metric(visitor, 'estoque_store_conflicts{kind="fact"} 1')
         conflict = page.locator("#conflicts tbody tr")
-        expect(conflict).to_contain_text("stock moved around a count")
+        expect(conflict).to_contain_text("stock moved around the time of a count")
         assert_accessible(page, "operations with a conflict")
         page.get_by_role("button", name="Português").click()
         expect(verdict).to_contain_text("1 conflito está aberto.")
@@ -171,7 +171,7 @@ def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
             expect(line).to_have_text("7 in stock", timeout=OFFLINE_MS)
         agent.wait_for_allotment(sku, 7)
         hold(page, 7)
-        expect(page.locator(".held-note")).to_contain_text("7 are held for you.")
+        expect(page.locator(".held-note")).to_contain_text("7 items are reserved for you.")
 
 
 @check
@@ -189,7 +189,7 @@ def an_offline_store_leaves_its_guaranteed_units_and_other_stores_reservable(sho
         hold(page, 14)
         expect(page.locator(".problem-title")).to_have_text("We can’t reach the store right now.")
         expect(page.locator(".problem li")).to_have_text(
-            "Cork stool: 8 are in a store that can’t be reached. Only 12 can be reserved; you asked for 14.")
+            "Cork stool: 8 are in a store that is offline. Only 12 can be reserved; you asked for 14.")
         expect(stock_of(page, porto)).to_have_text(re.compile(f"^20 in store at {TIME}; 12 can be reserved right now$"))
         for total in totals:
             expect(total).to_have_text(re.compile(f"^23 in store at {TIME}; 15 can be reserved right now$"))
@@ -198,10 +198,10 @@ def an_offline_store_leaves_its_guaranteed_units_and_other_stores_reservable(sho
         second.kill()
         for total in totals:
             expect(total).to_contain_text("; 12 can be reserved right now", timeout=OFFLINE_MS)
-        page.get_by_role("button", name="Hold 12 instead").click()
-        expect(page.locator(".held-note")).to_contain_text("12 are held for you.")
+        page.get_by_role("button", name="Add 12 instead").click()
+        expect(page.locator(".held-note")).to_contain_text("12 items are reserved for you.")
         expect(browser.go("/ops").locator("#journal")).to_contain_text(
-            "14 asked for, 12 to be had, 8 in a store that can’t be reached")
+            "14 requested, 12 available, 8 in an offline store")
 
 
 @check
@@ -211,7 +211,7 @@ def a_pick_up_at_an_offline_store_is_confirmed_only_after_a_warning(shop):
     with agent_at(shop, place, sku, 8) as agent, shop.visitor(viewport=PHONE) as visitor, shop.visitor() as other:
         for page in (visitor.go(f"/item/{sku}"), other.go(f"/item/{sku}")):
             hold(page)
-            page.get_by_role("link", name="To the cart").click()
+            page.get_by_role("link", name="View cart").click()
         page, cart = visitor.page, other.page
         fill_in_checkout(page)
         # The polls of this page fail from here on, so only the check before confirming can notice the outage.

@@ -24,14 +24,14 @@ def the_operations_page_shows_who_leads_and_how_far_everybody_is(shop):
         expect(rows).to_have_count(3)
         expect(page.locator('#nodes tr[data-role="leader"] th')).to_contain_text(leader.name)
         own = page.locator(f'#nodes tr[data-node="{here.name}"]')
-        expect(own).to_contain_text("you are here")
+        expect(own).to_contain_text("this node")
         expect(own).to_contain_text("follower")
         for node in shop.cluster.nodes:
             cells = page.locator(f'#nodes tr[data-node="{node.name}"] td')
             expect(cells.nth(4)).to_have_text(AN_AGE)
         expect(page.locator("#nodes")).not_to_contain_text("–")
         expect(page.locator("#members tbody tr")).to_have_count(3)
-        expect(page.locator("#members")).to_contain_text("keeping up")
+        expect(page.locator("#members")).to_contain_text("replicating")
         expect(page.locator("#members")).to_contain_text(f"127.0.0.1:{leader.peer_port}")
 
 
@@ -67,7 +67,7 @@ def reservations_are_counted_by_what_became_of_them(shop):
         _refused(shop, sku, place)
         expect(held).to_have_text(str(before[0] + 1))
         expect(refused).to_have_text(str(before[1] + 1))
-        expect(page.locator(".reasons")).to_contain_text("INSUFFICIENT_STOCK")
+        expect(page.locator(".reasons")).to_contain_text("Not enough stock")
 
 
 @check
@@ -83,7 +83,7 @@ def the_journal_can_be_held_still(shop):
         position = asking.ask(shop.node, "Sell", lines=[asking.line(other, there, 1)]).position
         expect(seen).to_contain_text(f"{position:,}")
         expect(first.locator(".effect")).to_contain_text(sku)
-        page.get_by_role("button", name="Go on").click()
+        page.get_by_role("button", name="Resume").click()
         expect(first.locator(".effect")).to_contain_text(other)
 
 
@@ -95,7 +95,7 @@ def the_charts_have_what_happened_before_anybody_looked_and_tell_it_under_the_po
     time.sleep(7)
     with shop.visitor() as visitor:
         page = visitor.go("/ops")
-        page.get_by_label("Time shown").select_option("1 h")
+        page.get_by_label("Time range").select_option("1 h")
         writes = page.locator("figure", has_text="Writes")
         expect(writes.locator("svg")).to_have_attribute("aria-label", SOME_A_SECOND)
         expect(writes.locator(".chart-values span").last).to_have_text("0 / s")
@@ -105,7 +105,7 @@ def the_charts_have_what_happened_before_anybody_looked_and_tell_it_under_the_po
         memory.locator("svg").press("ArrowLeft")
         expect(memory.locator(".chart-picked")).to_have_text(re.compile(r": [1-9][\d.]*\s[MG]B$"))
         expect(page.locator("#now-disk")).to_have_text(re.compile(r"^[1-9][\d.,]*\s[MG]B$"))
-        expect(page.locator("#machine")).to_have_text(re.compile(r"version \w.* up for \d.* its clock \d"))
+        expect(page.locator("#machine")).to_have_text(re.compile(r"version \w.* up for \d.* clock \d"))
 
 
 @check
@@ -133,9 +133,9 @@ def a_refused_row_of_the_journal_says_what_and_why_and_is_found_far_back(shop):
         expect(rows).to_have_count(500)
         page.get_by_role("searchbox").fill(sku)
         page.get_by_label("Only refused").check()
-        expect(page.locator("#journal")).to_have_text("Nothing like that at these positions.")
+        expect(page.locator("#journal")).to_have_text("No matching transactions at these positions.")
         page.get_by_role("button", name="Older").click()
-        expect(rows.locator(".effect")).to_have_text([f"INSUFFICIENT_STOCK {sku} @ {place}: 1 asked for, 0 to be had"])
+        expect(rows.locator(".effect")).to_have_text([f"Not enough stock {sku} @ {place}: 1 requested, 0 available"])
 
 
 def _number(locator):

@@ -32,8 +32,8 @@ def an_order_by_keyboard_reaches_the_till_and_nobody_else_learns_whose_it_is(sho
         # Held at another shop than the one where it will be picked up.
         page.locator(f'.place input[value="{elsewhere}"]').press("Space")
         page.locator("main").focus()
-        press(page, page.get_by_role("button", name="Hold for 10 minutes"))
-        press(page, page.get_by_role("link", name="To the cart"))
+        press(page, page.get_by_role("button", name="Add to cart"))
+        press(page, page.get_by_role("link", name="View cart"))
         press(page, page.get_by_role("button", name="Check out"))
         expect(page.get_by_label("Name", exact=True)).to_be_focused()
         assert_accessible(page, "checkout")
@@ -42,9 +42,9 @@ def an_order_by_keyboard_reaches_the_till_and_nobody_else_learns_whose_it_is(sho
         page.keyboard.type("ana\n")
         expect(page.locator("#contact:invalid")).to_be_focused()
         page.keyboard.type("@example.com")
-        press(page, page.get_by_label("Where to pick it up"), "P")
+        press(page, page.get_by_label("Pick-up store"), "P")
         press(page, page.get_by_role("button", name="Place order"))
-        expect(page.locator(".done")).to_contain_text("It is kept for you at Porto.")
+        expect(page.locator(".done")).to_contain_text("Pick up your order at Porto.")
         number, order = page.locator(".order-number").inner_text(), reservation(shop, page)
         assert [line.location_id for line in order.lines] == [place] and not order.HasField("recipient"), order
 
@@ -76,7 +76,7 @@ def a_shops_own_system_follows_orders_and_ships_or_cancels_them(shop):
             for command, title in (("fulfill", "Order sent"), ("release", "Order cancelled")):
                 page = visitor.go("/item/tea")
                 hold(page)
-                page.get_by_role("link", name="To the cart").click()
+                page.get_by_role("link", name="View cart").click()
                 number = check_out(page, address="Rua do Ouro 1, Lisboa")
                 expect(page.get_by_role("link", name="Go to payment")).to_have_attribute("href", f"https://pay.example/{number}")
                 assert node.end() == 0

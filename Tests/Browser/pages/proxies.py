@@ -48,14 +48,14 @@ def buys_follows_and_sees_true_ages(shop, name, more=""):
         eventually(lambda: 9 in page.evaluate("told"), 10, "the state comes through")
         shop.sell(sku, lisboa, 4)
         eventually(lambda: 5 in page.evaluate("told"), 10, "the change comes through")
-        expect(stock_of(page, lisboa)).to_have_text("Last 5")
+        expect(stock_of(page, lisboa)).to_have_text("Only 5 left")
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
         node.stop()
         expect(page.locator("#certificate-text")).to_have_text(CANT_CONFIRM, timeout=20_000)
         node.resume()
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh", timeout=20_000)
         hold(page, 2)
-        page.get_by_role("link", name="To the cart").click()
+        page.get_by_role("link", name="View cart").click()
         assert check_out(page) == reservation(shop, page).order_reference
 
 

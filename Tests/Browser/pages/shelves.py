@@ -13,7 +13,7 @@ def empty_shelves_tell_how_to_fill_them_and_fill_by_themselves(shop):
     # Runs first: there is nothing in the ledger yet.
     with shop.visitor() as visitor:
         page = visitor.go("/")
-        expect(page.get_by_role("heading", name="The shelves are empty")).to_be_visible()
+        expect(page.get_by_role("heading", name="No products yet")).to_be_visible()
         expect(page.locator("pre")).to_contain_text("estoque import items")
         shop.item("First thing on the shelf", Somewhere=3)
         expect(page.get_by_role("heading", name="First thing on the shelf")).to_be_visible()
@@ -44,8 +44,8 @@ def a_search_by_keyboard_leads_to_a_product_and_back(shop):
 def a_search_without_results_says_so_and_leads_back(shop):
     with shop.visitor() as visitor:
         page = visitor.go("/?q=unobtainium")
-        expect(page.get_by_role("heading", name="Nothing on the shelves is called that")).to_be_visible()
-        page.get_by_role("button", name="Clear the search").click()
+        expect(page.get_by_role("heading", name="No products found")).to_be_visible()
+        page.get_by_role("button", name="Clear search").click()
         expect(page.locator(".card").first).to_be_visible()
 
 
@@ -64,7 +64,7 @@ def a_sale_at_a_till_appears_without_reloading(shop):
         expect(stock_of(page, lisboa)).to_have_class("stock place-stock changed")
         expect(page.locator("#announcer")).to_have_text("Oak board: 11 in stock")
         expect(shelf.locator(".card .stock")).to_have_text("11 in stock")
-        expect(stock_of(page, porto)).to_have_text("Last 4")
+        expect(stock_of(page, porto)).to_have_text("Only 4 left")
         assert page.evaluate("window.isSamePage")
 
 
@@ -87,13 +87,13 @@ def the_age_of_the_stock_is_told_and_stays_young(shop):
         page = ready(visitor.go(f"/item/{sku}"))
         strip = page.locator("#certificate")
         expect(strip).to_have_attribute("data-state", "fresh")
-        expect(page.locator("#certificate-text")).to_contain_text("Stock as of")
+        expect(page.locator("#certificate-text")).to_contain_text("Stock updated")
         expect(strip).to_have_attribute("data-node", shop.node.name)
         expect(strip).not_to_contain_text(shop.node.name)
         # The stream's certificates arrive once a second; without them the age would pass this.
         page.wait_for_timeout(5_000)
         expect(strip).to_have_attribute("data-state", "fresh")
-        age = float(page.locator("#certificate-text").inner_text().split()[3])
+        age = float(page.locator("#certificate-text").inner_text().split()[2])
         assert age < 3, age
 
 
@@ -123,6 +123,6 @@ def what_came_from_the_ledger_is_text_and_never_markup(shop):
 def a_product_that_is_not_there_is_told_of_kindly(shop):
     with shop.visitor() as visitor:
         page = visitor.go("/item/no-such-thing")
-        expect(page.get_by_role("heading", name="There is no such product")).to_be_visible()
+        expect(page.get_by_role("heading", name="Product not found")).to_be_visible()
         page.locator("main").get_by_role("link", name="All products").click()
         expect(page.locator(".card").first).to_be_visible()

@@ -18,7 +18,7 @@ def question(page):
 
 
 def sign_in(page, token):
-    question(page).get_by_label("Token").fill(token)
+    question(page).get_by_label("Access token").fill(token)
     question(page).get_by_role("button", name="Sign in").click()
 
 
@@ -26,7 +26,7 @@ def assert_asks_for_a_token_once(page, token, seen):
     """`seen` shows only to those who may see it."""
     expect(question(page)).to_be_visible()
     sign_in(page, "estoque-" + "0" * 64)
-    expect(question(page).get_by_role("alert")).to_have_text("Nobody is known by this token.")
+    expect(question(page).get_by_role("alert")).to_have_text("This token isn’t valid. Check it, or ask your administrator for a new one.")
     sign_in(page, token)
     expect(page.locator(seen).first).to_be_visible()
     page.reload()
@@ -71,7 +71,7 @@ def strangers_see_stock_and_fill_carts_as_far_as_they_may(shop):
         expect(question(page)).to_be_visible()
         page.get_by_role("button", name="Not now").click()
         expect(question(page)).to_have_count(0)
-        expect(page.locator(".problem")).to_contain_text("Sign in first")
+        expect(page.locator(".problem")).to_contain_text("Please sign in to continue.")
         # Whoever wants it again is asked again, and there is a way in without that.
         hold(page)
         expect(question(page)).to_be_visible()
@@ -81,7 +81,7 @@ def strangers_see_stock_and_fill_carts_as_far_as_they_may(shop):
         page.keyboard.press("Escape")
         node.run("access", "grant", "anonymous", "--role", "channel")
         hold(page, 2)
-        expect(page.locator(".held-note")).to_contain_text("2 are held for you.")
+        expect(page.locator(".held-note")).to_contain_text("2 items are reserved for you.")
         expect(stock_of(page)).to_have_text("7 in stock")
 
 
@@ -90,7 +90,7 @@ def who_may_not_see_a_page_is_told_so(shop):
     with alone(shop, "--access", "roles") as node, shop.visitor_at(f"http://{node.http}") as visitor:
         page = visitor.go("/ops")
         sign_in(page, node.grant("rita", "reader"))
-        expect(page.locator("#notices")).to_contain_text("Your token is for other things.")
+        expect(page.locator("#notices")).to_contain_text("You don’t have permission for this.")
 
 
 @check

@@ -37,7 +37,7 @@ def stores_show_how_much_is_known_of_each_and_what_waits(shop):
              lines=[commands_pb2.ItemLine(sku=sku, quantity=8)])
         row = page.locator(f'#stores tr[data-store="{place}"]')
         expect(row).to_contain_text("active")
-        expect(row).to_contain_text("never told all")
+        expect(row).to_contain_text("never fully synced")
         expect(row.locator("td").nth(5)).to_have_text("8")
         expect(row.locator("td").nth(4)).to_have_text("0")
         sold(shop, new_name("unheard-of"), place, 2)

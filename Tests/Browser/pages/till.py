@@ -27,7 +27,7 @@ NOTICED_MS = 45_000
 def sign_in(page, token):
     dialog = page.get_by_role("dialog", name="Sign in")
     expect(dialog).to_be_visible()
-    dialog.get_by_label("Token").fill(token)
+    dialog.get_by_label("Access token").fill(token)
     dialog.get_by_role("button", name="Sign in").click()
 
 
@@ -128,7 +128,7 @@ def _picture(shop, page, name):
 def a_till_sells_takes_back_counts_and_receives(shop):
     with till(shop) as (page, sku, place):
         scan(page, sku)
-        page.get_by_role("button", name="One more of Green tea").click()
+        page.get_by_role("button", name="Increase quantity of Green tea").click()
         expect(page.locator(".total strong")).to_have_text("€7.00")
         page.locator(".do").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("18 on the shelf now")
@@ -136,7 +136,7 @@ def a_till_sells_takes_back_counts_and_receives(shop):
         page.get_by_role("radio", name="Return").click()
         scan(page, sku)
         expect(page.locator(".do")).to_be_disabled()
-        page.get_by_label("Number on the receipt").fill(receipt)
+        page.get_by_label("Receipt number").fill(receipt)
         page.locator(".do").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("19 on the shelf now")
         page.get_by_role("radio", name="Return").press("ArrowRight")
@@ -166,7 +166,7 @@ def what_a_scanner_reads_is_goods_wherever_the_focus_is(shop):
         scanner.read(sku)
         expect(quantity).to_have_value("1")
         for count, focused in enumerate((
-                quantity, page.get_by_role("button", name="One more of Green tea"), page.locator("#query"),
+                quantity, page.get_by_role("button", name="Increase quantity of Green tea"), page.locator("#query"),
                 page.get_by_role("radio", name="Sell"), page.locator(".do")), 2):
             focused.focus()
             scanner.read(sku)
@@ -180,7 +180,7 @@ def what_a_scanner_reads_is_goods_wherever_the_focus_is(shop):
         # A sale that was read while the one before was on its way is a new one.
         page.get_by_role("radio", name="Return").click()
         scanner.read("receipt-17")
-        expect(page.get_by_label("Number on the receipt")).to_have_value("receipt-17")
+        expect(page.get_by_label("Receipt number")).to_have_value("receipt-17")
 
 
 @check
@@ -228,27 +228,27 @@ def a_till_hands_over_orders_and_moves_goods_between_stores(shop):
         _picture(shop, page, "till-pickups")
         card.get_by_role("button").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("17 on the shelf now")
-        expect(page.locator(".slip-hint")).to_have_text("No order waits to be handed over.")
-        page.get_by_role("radio", name="Deliveries 2").click()
+        expect(page.locator(".slip-hint")).to_have_text("No orders are waiting for pick-up.")
+        page.get_by_role("radio", name="Transfers 2").click()
         _picture(shop, page, "till-deliveries")
         page.set_viewport_size({"width": 320, "height": 720})
         assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "it is wider than a phone"
         _picture(shop, page, "till-deliveries-320")
         page.set_viewport_size({"width": 1280, "height": 900})
-        page.locator(f'.waiting[data-id="{coming}"]').get_by_role("button", name="All of it has arrived").click()
-        agree(page, "Book arrival")
+        page.locator(f'.waiting[data-id="{coming}"]').get_by_role("button", name="Receive all").click()
+        agree(page, "Confirm arrival")
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("21 on the shelf now")
-        page.locator(f'.waiting[data-id="{leaving}"]').get_by_role("button", name="All of it has left").click()
+        page.locator(f'.waiting[data-id="{leaving}"]').get_by_role("button", name="Ship all").click()
         agree(page, "Ship")
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("19 on the shelf now")
         expect(card).to_have_count(0)
         expect(page.locator("#standing-outbox")).to_have_text("All synced")
         page.get_by_role("radio", name="Damaged").click()
         scan(page, sku)
-        page.get_by_label("Why").select_option("Faulty")
+        page.get_by_label("Reason").select_option("Faulty")
         assert_accessible(page, "what is damaged")
         page.locator(".do").click()
-        expect(page.locator('.told[data-kind="done"] h3')).to_have_text("Out of sale")
+        expect(page.locator('.told[data-kind="done"] h3')).to_have_text("Marked as damaged")
         expect(page.locator("#standing-outbox")).to_have_text("All synced")
         told = json.load(urllib.request.urlopen(
             f"http://127.0.0.1:{shop.node.http_port}/v1/movements?sku={sku}&consistency=linearizable", timeout=10))
@@ -262,25 +262,25 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
         asking.ask(shop.node, "Receive", lines=[line(sku, elsewhere, 9)])
         asking.ask(shop.node, "CreateTransfer", transfer_id=transfer, from_location_id=elsewhere,
                    to_location_id=place, lines=[commands_pb2.ItemLine(sku=sku, quantity=9)])
-        page.get_by_role("radio", name="Deliveries").click()
+        page.get_by_role("radio", name="Transfers").click()
 
         def arrive_unanswered(quantity):
             asking.ask(shop.node, "ShipTransfer", transfer_id=transfer, lines=[commands_pb2.ItemLine(sku=sku, quantity=quantity)])
             intercept(page, "**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
-            page.get_by_role("button", name="All of it has arrived").click()
-            agree(page, "Book arrival")
+            page.get_by_role("button", name="Receive all").click()
+            agree(page, "Confirm arrival")
             expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
             expect(page.locator(".do")).to_be_disabled()
 
         arrive_unanswered(4)
         page.reload()
-        page.get_by_role("button", name="Ask again").click()
+        page.get_by_role("button", name="Try again").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("24 on the shelf now")
         arrive_unanswered(5)
         intercept(page, "**/arrive", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
         with page.expect_response("**/arrive"):
             page.keyboard.press("F9")
-        page.get_by_role("button", name="Ask again").click()
+        page.get_by_role("button", name="Try again").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("29 on the shelf now")
 
 
@@ -291,7 +291,7 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
             node.process.send_signal(signal.SIGSTOP)
         try:
             expect(page.locator("#standing")).to_have_attribute("data-state", "cut-off", timeout=NOTICED_MS)
-            expect(page.locator("#standing-text")).to_have_text(re.compile(r"^Offline since .*set aside for this shop\.$"))
+            expect(page.locator("#standing-text")).to_have_text(re.compile(r"^Offline since .*set aside for this store\.$"))
             left = rights(page, sku)
             split = f"20 in stock: {left} to sell while offline + {20 - left} kept for online orders"
             expect(page.locator(f'.item[data-sku="{sku}"] .item-stock')).to_have_text(split)
@@ -302,7 +302,7 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
             page.get_by_role("spinbutton").press("Tab")
             page.locator(".do").click()
             expect(page.locator('.told[data-reason="INSUFFICIENT_STOCK"]')).to_contain_text(
-                f"Green tea: {left} left to sell while offline, {left + 1} asked for. "
+                f"Green tea: {left + 1} entered, but {left} available while offline. "
                 f"The rest of the 20 in stock ({20 - left}) may have been ordered online")
             expect(page.locator(".line[data-over]")).to_be_visible()
             _picture(shop, page, "till-offline-refused")
@@ -332,7 +332,7 @@ def a_till_that_wants_to_know_who_sells_asks_once(shop):
         assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), "it is wider than a phone"
         page.get_by_role("button", name="Sign out").click()
         expect(page.get_by_role("dialog", name="Sign in")).to_be_visible()
-        expect(page.locator("#standing-text")).to_have_text("Sign in to sell here.")
+        expect(page.locator("#standing-text")).to_have_text("Sign in to use this till.")
         assert_accessible(page, "a till that wants to know who sells")
         _picture(shop, page, "till-sign-in-320")
 

@@ -83,16 +83,16 @@ def a_shops_day_at_the_till(shop):
         expect(page.locator(REFUSED)).to_contain_text(unknown)
         expect(page.locator("#query")).to_have_value("")
         press("F9")
-        page.get_by_label("Name or article number").fill(cork)
+        page.get_by_label("Name or product code").fill(cork)
         expect(page.locator("dialog select")).to_have_value(cork)
         seen(shop, page, "attach")
         press("Enter")
         expect(quantity(page, cork)).to_have_value("1")
         press("F2")
-        expect(page.locator(REFUSED)).to_contain_text("0 left to sell")
+        expect(page.locator(REFUSED)).to_contain_text("1 entered, but 0 available")
         seen(shop, page, "in-hand")
         press("F9")
-        expect(page.locator(DONE)).to_contain_text("1 marked as sold beyond stock")
+        expect(page.locator(DONE)).to_contain_text("1 flagged as sold beyond available stock")
         eventually(lambda: item(page, unknown).get("sku") == cork, 30, "the code finds its item")
 
         for node in shop.cluster.nodes:
@@ -104,7 +104,7 @@ def a_shops_day_at_the_till(shop):
             by_hand(page, "10%")
             press("F6")
             by_hand(page, "5")
-            expect(page.locator(REFUSED)).to_contain_text("doesn’t fit the total")
+            expect(page.locator(REFUSED)).to_contain_text("is less than the total")
             page.locator("#cash").fill("50")
             seen(shop, page, "paying")
             press("Enter")
@@ -116,7 +116,7 @@ def a_shops_day_at_the_till(shop):
             seen(shop, page, "sold")
 
             read(receipt, jam_code, jam_code)
-            expect(page.locator(REFUSED)).to_contain_text("at most 1 can come back")
+            expect(page.locator(REFUSED)).to_contain_text("at most 1 can be returned")
             expect(page.locator(".paid")).to_contain_text("Total €30.86")
             seen(shop, page, "return")
             press("F2")
@@ -136,7 +136,7 @@ def a_shops_day_at_the_till(shop):
                 expect(counter.locator(".differences")).to_contain_text(f"counted {found}, expected 21")
             other.keyboard.press("F2")
             other.get_by_role("dialog").get_by_role("button", name="Adjust stock").click()
-            expect(other.locator(REFUSED)).to_contain_text("Somebody has changed the count")
+            expect(other.locator(REFUSED)).to_contain_text("Someone else has changed the count")
             other.close()
             assert item(page, mug)["onHand"] == 21
             expect(page.locator("#standing")).to_have_attribute("data-state", "cut-off", timeout=NOTICED_MS)
@@ -147,13 +147,13 @@ def a_shops_day_at_the_till(shop):
         finally:
             shop.resume_all()
 
-        page.get_by_role("radio", name="Takings").click()
-        expect(page.locator(".takings")).to_contain_text(re.compile("Card €21.39.*Cash €16.76.*Total €38.15.*€3.43.*beyond stock 1"))
+        page.get_by_role("radio", name="Daily totals").click()
+        expect(page.locator(".takings")).to_contain_text(re.compile("Card €21.39.*Cash €16.76.*Total €38.15.*€3.43.*beyond available stock 1"))
         expect(page.locator("#standing-outbox")).to_have_text("All synced", timeout=NOTICED_MS)
         seen(shop, page, "takings")
         for width in (58, 80):
             page.get_by_label("Paper").select_option(str(width))
-            page.get_by_role("button", name="Print codes").click()
+            page.get_by_role("button", name="Print payment barcodes").click()
             box, = re.findall(rb"/MediaBox \[0 0 ([\d.]+)", page.pdf(prefer_css_page_size=True))
             assert round(float(box) / 72 * 25.4) == width, box
         told = page.request.get(f"http://127.0.0.1:{shop.node.http_port}/v1/movements?sku={mug}&consistency=linearizable").json()
@@ -174,7 +174,7 @@ def no_mishap_of_a_scanner_happens_at_the_till(shop):
 
         read(tea)
         for _ in range(20):
-            plus = page.get_by_role("button", name="One more of Green tea")
+            plus = page.get_by_role("button", name="Increase quantity of Green tea")
             for count, mishap in enumerate((quantity(page, tea).focus, plus.click, focus_anywhere), 1):
                 mishap()
                 read(code)
@@ -191,16 +191,16 @@ def no_mishap_of_a_scanner_happens_at_the_till(shop):
         page.get_by_role("radio", name="Receive").click()
         page.keyboard.press("F7")
         by_hand(page, code)
-        expect(page.locator(REFUSED)).to_contain_text("Green tea stays as it was")
+        expect(page.locator(REFUSED)).to_contain_text("The quantity of Green tea wasn’t changed")
         page.keyboard.press("F7")
         by_hand(page, "5000")
         page.keyboard.press("F2")
-        page.get_by_role("button", name="Yes, really").focus()
+        page.get_by_role("button", name="Yes, continue").focus()
         seen(shop, page, "really")
         read(tea)
         expect(quantity(page, tea)).to_have_value("5001")
         page.keyboard.press("F2")
-        page.get_by_role("button", name="Yes, really").click()
+        page.get_by_role("button", name="Yes, continue").click()
         expect(page.locator(DONE)).to_contain_text("5,461 on the shelf now")
 
 
@@ -212,7 +212,7 @@ def a_sale_by_keyboard_whose_answer_is_lost_is_made_once_at_the_till(shop):
         page.keyboard.press("Enter")
         by_hand(page, "medlar")
         page.keyboard.press("F2")
-        expect(page.get_by_role("dialog", name="What does Medlar cost?")).to_be_visible()
+        expect(page.get_by_role("dialog", name="Enter the price of Medlar")).to_be_visible()
         by_hand(page, "1,5")
         for key in ("F4", "F2"):
             page.keyboard.press(key)

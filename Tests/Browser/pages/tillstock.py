@@ -16,7 +16,7 @@ def mark_one_of_twelve_and_count_eleven(page, tea):
     page.get_by_role("radio", name="Count").click()
     Scanner(page).read(*[tea] * 11)
     expect(page.get_by_label("Good units of Green tea")).to_have_value("11")
-    expect(page.get_by_role("heading", name="Count every unit in the shop")).to_be_visible()
+    expect(page.get_by_role("heading", name="Count every unit in the store")).to_be_visible()
 
 
 def book_count(page):
@@ -45,7 +45,7 @@ def a_count_at_the_till_without_the_damaged_unit_keeps_the_good_ones_in_stock(sh
         mark_one_of_twelve_and_count_eleven(page, tea)
         page.keyboard.press("F2")
         expect(page.locator(".differences li .row")).to_have_text([
-            "Good: counted 11, expected 11, afterwards 11 0", "Damaged: counted 0, expected 1, afterwards 0 -1"])
+            "Good: counted 11, expected 11, new stock 11 0", "Damaged: counted 0, expected 1, new stock 0 -1"])
         assert_fits_wide_and_narrow(shop, page, "count-differences")
         book_count(page)
         assert ledger_level(shop, page, tea, place) == (11, 0, 0)
@@ -59,7 +59,7 @@ def a_count_at_the_till_shows_and_books_damage_although_the_total_is_right(shop)
         page.get_by_label("Good units of Green tea").fill("10")
         page.get_by_label("Damaged units of Green tea").fill("2")
         page.keyboard.press("F2")
-        expect(page.locator(".differences")).to_contain_text("Damaged: counted 2, expected 0, afterwards 2 +2")
+        expect(page.locator(".differences")).to_contain_text("Damaged: counted 2, expected 0, new stock 2 +2")
         book_count(page)
         assert ledger_level(shop, page, tea, place) == (12, 2, 0)
 
@@ -92,7 +92,7 @@ def the_till_explains_an_archived_item_and_a_closed_shop(shop):
         asking.ask(shop.node, "UpsertLocation", location_id=place, name="Old Porto", kind=1, state=3)
         expect(page.locator("#store-name")).to_have_text("Old Porto", timeout=NOTICED_MS)
         Scanner(page).read(tea)
-        assert_refused("Receive", "This shop can’t receive goods until head office makes it active again.")
-        assert_refused("Sell", "Head office has closed this shop for sales.")
+        assert_refused("Receive", "This store can’t receive goods until head office makes it active again.")
+        assert_refused("Sell", "Head office has closed this store for sales.")
         page.keyboard.press("F9")
-        expect(page.locator(DONE)).to_contain_text("1 marked as sold beyond stock")
+        expect(page.locator(DONE)).to_contain_text("1 flagged as sold beyond available stock")

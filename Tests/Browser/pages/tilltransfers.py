@@ -67,15 +67,15 @@ def the_till_ships_more_than_its_stock_only_after_an_explicit_yes(shop):
     with till(shop, stock=11) as (page, tea, place):
         create_transfer(shop, place, asking.new_location(shop.node), {tea: 40})
         writes = record_writes(page)
-        page.get_by_role("radio", name="Deliveries 1").click()
-        page.get_by_role("button", name="All of it has left").click()
+        page.get_by_role("radio", name="Transfers 1").click()
+        page.get_by_role("button", name="Ship all").click()
         expect(page.get_by_role("dialog")).to_contain_text("40 × Green tea11 in stockThat is 29 more than is available.")
         assert_fits_wide_and_narrow(shop, page, "ship-too-many")
         page.keyboard.press("Enter")
         expect(page.locator(".waiting")).to_contain_text("40 × Green tea")
         assert writes == []
 
-        page.get_by_role("button", name="All of it has left").click()
+        page.get_by_role("button", name="Ship all").click()
         agree(page, "It’s all here: ship anyway")
         expect(page.locator(DONE)).to_contain_text("-29 on the shelf now")
         assert writes == [("ship", {"lines": [{"sku": tea, "quantity": 40}], "inHand": True})]
@@ -89,11 +89,11 @@ def the_till_ships_the_scanned_part_of_a_transfer(shop):
         create_transfer(shop, place, asking.new_location(shop.node), {tea: 6, jam: 1})
         writes = record_writes(page)
         read = Scanner(page).read
-        page.get_by_role("radio", name="Deliveries 1").click()
-        page.get_by_role("button", name="Scan what leaves").press("Enter")
+        page.get_by_role("radio", name="Transfers 1").click()
+        page.get_by_role("button", name="Scan to ship").press("Enter")
         expect(page.get_by_role("button", name="Ship", exact=True)).to_be_disabled()
         read(mug_code)
-        expect(page.locator(REFUSED)).to_have_text("Mug is not to be shipped with this transfer.")
+        expect(page.locator(REFUSED)).to_have_text("Mug isn’t on this transfer. Don’t pack it.")
         read(tea, tea, jam_code, jam_code)
         expect(page.locator(REFUSED)).to_have_text("Fig jam: this transfer has only 1 left to ship.")
         expect(note(page, tea)).to_have_text("6 to ship · 20 in stock")
@@ -104,7 +104,7 @@ def the_till_ships_the_scanned_part_of_a_transfer(shop):
         read(mug_code)
         page.keyboard.press("F2")
         expect(page.locator(DONE)).to_contain_text("Mug: 4 on the shelf now")
-        page.get_by_role("radio", name="Deliveries").click()
+        page.get_by_role("radio", name="Transfers").click()
         page.keyboard.press("F2")
         expect(page.get_by_role("dialog")).to_contain_text("Units left to ship later: 4.")
         agree(page, "Ship")
@@ -117,8 +117,8 @@ def the_till_ships_the_scanned_part_of_a_transfer(shop):
 def the_till_asks_again_if_the_stock_is_sold_before_it_ships(shop):
     with till(shop, stock=11) as (page, tea, place):
         create_transfer(shop, place, asking.new_location(shop.node), {tea: 10})
-        page.get_by_role("radio", name="Deliveries 1").click()
-        page.get_by_role("button", name="All of it has left").click()
+        page.get_by_role("radio", name="Transfers 1").click()
+        page.get_by_role("button", name="Ship all").click()
         expect(page.get_by_role("dialog")).to_contain_text("11 in stock")
         assert page.request.post(f"{page.url}v1/sales", data={"lines": [{"sku": tea, "quantity": 3}]},
                                  headers={"idempotency-key": asking.new_id()}).ok
@@ -139,8 +139,8 @@ def the_till_receives_short_damaged_and_surplus_units_once_each(shop):
         transfer = send_to(shop, place, {tea: 10, jam: 2})
         writes = record_writes(page)
         read, press = Scanner(page).read, page.keyboard.press
-        page.get_by_role("radio", name="Deliveries 1").click()
-        page.get_by_role("button", name="Scan what arrived").click()
+        page.get_by_role("radio", name="Transfers 1").click()
+        page.get_by_role("button", name="Scan to receive").click()
         read(jam_code, jam_code, jam_code, mug_code, tea)
         press("F7")
         expect(page.get_by_label("Good units of Green tea")).to_be_focused()
@@ -154,14 +154,14 @@ def the_till_receives_short_damaged_and_surplus_units_once_each(shop):
         assert_fits_wide_and_narrow(shop, page, "arrival")
 
         press("F2")
-        expect(page.get_by_label("3 missing. How many are lost for good?")).to_be_focused()
+        expect(page.get_by_label("3 missing. How many are lost and won’t arrive?")).to_be_focused()
         assert_fits_wide_and_narrow(shop, page, "arrival-question")
         assert writes == []
         intercept(page, "**/v1/receipts", lambda route: (route.fetch(), route.abort()), times=1)
         by_hand(page, "1")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()
-        page.get_by_role("button", name="Ask again").click()
+        page.get_by_role("button", name="Try again").click()
         expect(page.locator(DONE)).to_contain_text("Green tea: 27 on the shelf now (26 in stock + 1 damaged)")
         expect(page.locator(".waiting li")).to_have_text(["2 × Green tea"])
         assert [name for name, _ in writes] == ["arrive", "receipts", "receipts", "damage"]
@@ -176,17 +176,17 @@ def the_till_keeps_only_the_unbooked_units_after_a_refused_surplus(shop):
         asking.ask(shop.node, "UpsertItem", sku=jam, title="Fig jam", state=2, barcodes=[jam_code])
         eventually(lambda: item(page, jam)["state"] == "ARCHIVED", 30, "the agent knows that the item is archived")
         send_to(shop, place, {tea: 2})
-        page.get_by_role("radio", name="Deliveries 1").click()
-        page.get_by_role("button", name="Scan what arrived").click()
+        page.get_by_role("radio", name="Transfers 1").click()
+        page.get_by_role("button", name="Scan to receive").click()
         Scanner(page).read(tea, tea, tea, jam)
         page.keyboard.press("F2")
-        agree(page, "Book arrival")
+        agree(page, "Confirm arrival")
         expect(page.locator(REFUSED)).to_contain_text("Fig jam can’t be received: head office has archived it.")
-        expect(page.locator(REFUSED)).to_contain_text("The other units are booked.")
+        expect(page.locator(REFUSED)).to_contain_text("The other units were recorded.")
         expect(page.get_by_label("Good units of Green tea")).to_have_value("1")
-        page.get_by_role("button", name="Take Fig jam off").click()
+        page.get_by_role("button", name="Remove Fig jam").click()
         page.keyboard.press("F2")
-        agree(page, "Book arrival")
+        agree(page, "Confirm arrival")
         expect(page.locator(DONE)).to_be_visible()
         assert ledger_level(shop, page, tea, place) == (23, 0, 0)
 
@@ -195,8 +195,8 @@ def the_till_keeps_only_the_unbooked_units_after_a_refused_surplus(shop):
 def the_till_warns_if_another_till_has_received_the_same_transfer(shop):
     with till(shop) as (page, tea, place):
         transfer = send_to(shop, place, {tea: 2})
-        page.get_by_role("radio", name="Deliveries 1").click()
-        page.get_by_role("button", name="Scan what arrived").click()
+        page.get_by_role("radio", name="Transfers 1").click()
+        page.get_by_role("button", name="Scan to receive").click()
         Scanner(page).read(tea, tea)
         expect(page.get_by_label("Good units of Green tea")).to_have_value("2")
         assert page.request.post(f"{page.url}v1/transfers/{transfer}/arrive", data={"lines": [{"sku": tea, "ok": 2}]},
@@ -210,14 +210,14 @@ def the_till_warns_if_another_till_has_received_the_same_transfer(shop):
 def the_till_books_units_that_arrive_before_their_shipment_is_known_on_the_transfer(shop):
     with till(shop, locale="pt-BR") as (page, tea, place):
         transfer = send_to(shop, place, {tea: 3}, shipped={tea: 2})
-        page.get_by_role("radio", name="Entregas 1").click()
-        page.get_by_role("button", name="Conferir o que chegou").click()
+        page.get_by_role("radio", name="Transferências 1").click()
+        page.get_by_role("button", name="Conferir e receber").click()
         Scanner(page).read(tea, tea, tea)
         expect(note(page, tea)).to_have_text("2 a receber · 1 ainda sem registro de envio")
         assert_fits_wide_and_narrow(shop, page, "arrival-pt")
         page.keyboard.press("F2")
         expect(page.get_by_role("dialog")).to_be_visible()
         asking.ask(shop.node, "ShipTransfer", transfer_id=transfer)
-        agree(page, "Registrar chegada")
+        agree(page, "Confirmar chegada")
         expect(page.locator(DONE)).to_be_visible()
         assert ledger_level(shop, page, tea, place) == (23, 0, 0)

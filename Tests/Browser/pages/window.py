@@ -73,15 +73,15 @@ def the_button_is_under_the_price_and_sold_out_says_where_and_when(shop):
         assert page.evaluate(SHIFT) < 0.1
         ready(page).locator(".place", has_text="Braga").click()
         expect(button).to_be_disabled()
-        expect(button).to_have_text("Out of stock here")
+        expect(button).to_have_text("Out of stock at this store")
         expect(page.locator(".prospects")).to_contain_text("We don’t know yet when")
         transfer = asking.new_name("transfer")
         asking.ask(shop.node, "CreateTransfer", transfer_id=transfer, from_location_id=evora, to_location_id=braga,
                    lines=[{"sku": sku, "quantity": 2}])
         asking.ask(shop.node, "ShipTransfer", transfer_id=transfer)
-        for day, said in (("2999-03-30", ["Expected back on 30 March 2999."]), ("2001-03-04", [])):
+        for day, said in (("2999-03-30", ["Expected back in stock on 30 March 2999."]), ("2001-03-04", [])):
             asking.ask(shop.node, "UpsertItem", sku=sku, title="Tin watering can", state=1, attributes={"restock": day})
-            expect(page.locator(".prospects p")).to_have_text(["More is on its way to Braga.", *said])
+            expect(page.locator(".prospects p")).to_have_text(["More stock is on its way to Braga.", *said])
         assert_accessible(page, "sold out")
         page.get_by_role("button", name="In stock at").first.click()
         page.keyboard.press("Enter")

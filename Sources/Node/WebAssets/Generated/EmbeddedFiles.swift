@@ -63,7 +63,7 @@ function conflictRow(conflict) {
   const when = new Date(conflict.time);
   const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
   return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
-    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind))),
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind, "otherKind"))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
     right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
@@ -1403,272 +1403,290 @@ Object.assign(words["pt-BR"], {
 export const portuguese = {
   "HTTP API": "API HTTP",
   "Search": "Buscar",
-  "The same for programs": "O mesmo para programas",
-  "Takes": "Recebe",
-  "Gives": "Devolve",
-  "Problems": "Problemas",
+  "OpenAPI document": "Documento OpenAPI",
+  "Request body:": "Corpo da requisição:",
+  "Response:": "Resposta:",
+  "Errors": "Erros",
   "Schemas": "Esquemas",
   "One of": "Um de",
   "list of": "lista de",
   "path": "caminho",
   "query": "consulta",
   "header": "cabeçalho",
-  "Every read may say what it must promise: `stale` (a consistent prefix of the log, with its age stated), `bounded` (no older than asked), `session` (includes a position that was seen before) or `linearizable` (everything acknowledged before it). What can't be had is refused with 503 and `Retry-After`, never given in silence. Errors are `application/problem+json` with a stable `type`. Everything that knows GET knows HEAD and OPTIONS.":
-    "Toda leitura pode dizer o que deve garantir: `stale` (um prefixo consistente do log, com a idade declarada), `bounded` (não mais antiga que o pedido), `session` (inclui uma posição já vista) ou `linearizable` (tudo o que foi confirmado antes dela). O que não pode ser garantido é recusado com 503 e `Retry-After`, nunca entregue em silêncio. Os erros são `application/problem+json` com um `type` estável. Tudo o que aceita GET aceita HEAD e OPTIONS.",
+  "Choose a consistency level for each read with `consistency=`: `stale` (whatever the node has, with its staleness bound), `bounded` (no staler than you allow), `session` (includes a position that you have seen) or `linearizable` (includes every write acknowledged before the read). A node that can't meet the level replies 503 with `Retry-After`, and never falls back to a weaker one. Errors are `application/problem+json` with a stable `type`. Every GET route also supports HEAD and OPTIONS.":
+    "Escolha o nível de consistência de cada leitura com `consistency=`: `stale` (o que o nó tiver, com a defasagem máxima informada), `bounded` (no máximo a defasagem que você permitir), `session` (inclui uma posição que você já viu) ou `linearizable` (inclui toda gravação confirmada antes da leitura). Um nó que não consegue atender o nível responde 503 com `Retry-After`, e nunca recorre a um nível mais fraco. Os erros são `application/problem+json` com um `type` estável. Toda rota GET também aceita HEAD e OPTIONS.",
   "Digital channel": "Canal digital",
-  "What customers see, from any node, with its age stated.": "O que os clientes veem, de qualquer nó, com a idade declarada.",
+  "The catalogue and availability for customers. Any node answers, and states how stale its data may be.":
+    "O catálogo e a disponibilidade para os clientes. Qualquer nó responde e informa a defasagem máxima dos dados.",
   "Carts": "Carrinhos",
-  "Holds of customers, written to the log through any node.": "Reservas de clientes, gravadas no log por qualquer nó.",
+  "Customers' holds on stock. Any node accepts these writes.": "As reservas de estoque dos clientes. Qualquer nó aceita estas gravações.",
   "Shops": "Lojas",
-  "What a store's till writes, at any node: for those who are known, or at the address for staff.":
-    "O que o caixa de uma loja grava, em qualquer nó: para quem é identificado, ou no endereço da equipe.",
+  "A store's sales and stock changes. Any node accepts them from authenticated callers, or at its staff address.":
+    "As vendas e movimentações de estoque de uma loja. Qualquer nó as aceita de usuários autenticados, ou no endereço da equipe.",
   "Staff": "Equipe",
-  "Exact numbers, documents and the past.": "Números exatos, documentos e o histórico.",
+  "Exact stock, documents and history.": "Estoque exato, documentos e histórico.",
   "Operations": "Operações",
-  "The node's health, its cluster and this description.": "A saúde do nó, seu cluster e esta descrição.",
+  "The node's health, its cluster's status and this reference.": "A saúde do nó, o estado do cluster e esta referência.",
   "Pages": "Páginas",
-  "What people look at; everything that it shows is read from here.": "O que as pessoas veem; tudo o que aparece é lido daqui.",
-  "What can be sold of up to 100 items": "O que pode ser vendido de até 100 produtos",
-  "Over all locations that sell online together, or at one of them. An unknown or archived SKU is an entry with status UNKNOWN_ITEM, not a failed request. The price is the one that holds at the location asked for.":
-    "Somando todos os locais que vendem online, ou em um deles. Um SKU desconhecido ou arquivado é uma entrada com status UNKNOWN_ITEM, não uma falha. O preço é o que vale no local consultado.",
-  "An item; may be repeated.": "Um produto; pode ser repetido.",
-  "A location.": "Um local.",
-  "What the answer promises; `stale` when it is left out.": "O que a resposta garante; `stale` se omitido.",
-  "With `bounded`: the greatest age, in ms or with a unit, at most 24 h.":
-    "Com `bounded`: a idade máxima, em ms ou com unidade, até 24 h.",
-  "With `session`: a position of the log that the answer must include.":
-    "Com `session`: uma posição do log que a resposta deve incluir.",
-  "The same for up to 1,000 items": "O mesmo para até 1.000 produtos",
-  "For lists that are too long for a URL. The answer is not for caches.":
-    "Para listas longas demais para uma URL. A resposta não vai para caches.",
+  "The web pages, which get all their data from this API.": "As páginas web, que obtêm todos os dados desta API.",
+  "The availability of up to 100 items": "A disponibilidade de até 100 produtos",
+  "Counts the stock of all locations that sell online, or of the one in `location`, whose own price then applies. An unknown or archived SKU gets an entry with the status UNKNOWN_ITEM, and does not fail the request.":
+    "Soma o estoque de todos os locais que vendem online, ou usa o de `location`, com o preço desse local. Um SKU desconhecido ou arquivado recebe uma entrada com status UNKNOWN_ITEM, sem que a requisição falhe.",
+  "An item's SKU; may be repeated.": "O SKU de um produto; pode ser repetido.",
+  "A location's id.": "O id de um local.",
+  "The consistency that the read requires. The default is `stale`.": "A consistência que a leitura exige. O padrão é `stale`.",
+  "With `bounded`: the maximum staleness, in ms or with a unit (`500ms`, `2s`), at most 24 h.":
+    "Com `bounded`: a defasagem máxima, em ms ou com unidade (`500ms`, `2s`), até 24 h.",
+  "With `session`: the log position that the response must include.": "Com `session`: a posição do log que a resposta deve incluir.",
+  "The availability of up to 1,000 items": "A disponibilidade de até 1.000 produtos",
+  "Use this for lists that are too long for a URL. The response is not cacheable.":
+    "Use para listas longas demais para uma URL. A resposta não pode ficar em cache.",
   "One item of the catalogue": "Um produto do catálogo",
-  "Archived items are found too, and say so in their state.": "Produtos arquivados também são encontrados, e seu estado diz isso.",
-  "An item.": "Um produto.",
+  "Archived items are returned too, with the state ARCHIVED.": "Produtos arquivados também são retornados, com o estado ARCHIVED.",
+  "An item's SKU.": "O SKU de um produto.",
   "Where an item can be picked up": "Onde um produto pode ser retirado",
-  "The locations that sell online and have the item, or had it once, in the order of their ids. What is kept back as safety stock is not offered.":
-    "Os locais que vendem online e têm ou já tiveram o produto, na ordem dos ids. O estoque de segurança não é oferecido.",
-  "Entries in a page; 100 when it is left out.": "Entradas por página; 100 se omitido.",
-  "The `nextPageToken` of the page before. All else must be asked as it was then.":
-    "O `nextPageToken` da página anterior. O resto da consulta deve ser igual.",
-  "The catalogue, searched by title or SKU": "O catálogo, com busca por título ou SKU",
-  "All words of `q` must stand in the title, the last one perhaps only as the beginning of a word; case and accents don't matter. Archived items are left out.":
-    "Todas as palavras de `q` devem estar no título; da última basta o começo. Maiúsculas e acentos não importam. Produtos arquivados ficam de fora.",
-  "Words of the title.": "Palavras do título.",
-  "What the SKU begins with.": "O começo do SKU.",
+  "Lists the locations that sell online and have ever stocked the item, sorted by id. The quantities exclude safety stock.":
+    "Lista os locais que vendem online e têm ou já tiveram o produto, ordenados por id. As quantidades não incluem o estoque de segurança.",
+  "The maximum number of entries in a page. The default is 100.": "O número máximo de entradas por página. O padrão é 100.",
+  "The previous page's `nextPageToken`. The other parameters must stay the same.":
+    "O `nextPageToken` da página anterior. Os demais parâmetros devem ser os mesmos.",
+  "Lists or searches the catalogue, by title or SKU": "Lista o catálogo ou busca nele, por título ou SKU",
+  "The title must contain every word of `q`; the last word may be a prefix. Case and accents are ignored. Archived items are omitted.":
+    "O título deve conter todas as palavras de `q`; da última basta o começo. Maiúsculas e acentos são ignorados. Produtos arquivados são omitidos.",
+  "Words that the title must contain.": "Palavras que o título deve conter.",
+  "A prefix that the SKU must have.": "O prefixo que o SKU deve ter.",
   "All stores and warehouses": "Todas as lojas e depósitos",
-  "In the order of their creation, the closed ones too.": "Na ordem de criação, inclusive os fechados.",
+  "Sorted by creation, including closed locations.": "Em ordem de criação, inclusive os locais fechados.",
   "One store or warehouse": "Uma loja ou um depósito",
-  "What changes, as a stream of server-sent events": "O que muda, como fluxo de server-sent events",
-  "Events are `availability`, `price`, `item` and `location`; the data of each is the present state of what it is about, with `position` and `prev`. `prev` is the position of the event before, so that nothing can be missing unnoticed. An `id` is a position, valid on every node: come back with it, anywhere. Without a cursor the state of each SKU and location that is named comes first. A stream gets a `bookmark` each second, with the age; `reset` asks to begin anew, without a cursor.":
-    "Os eventos são `availability`, `price`, `item` e `location`; cada um traz o estado atual do seu assunto, com `position` e `prev`. `prev` é a posição do evento anterior, para que nada falte sem ser notado. Um `id` é uma posição, válida em todos os nós: volte com ela a qualquer um. Sem cursor, vem primeiro o estado de cada SKU e local indicado. Um fluxo recebe um `bookmark` por segundo, com a idade; `reset` pede para recomeçar sem cursor.",
-  "A location; may be repeated.": "Um local; pode ser repetido.",
-  "`latest`: of each key the last change, after its present state; `log`: each change in order.":
-    "`latest`: a última mudança de cada chave, após seu estado atual; `log`: cada mudança, em ordem.",
-  "Everything up to this position is known; a `Last-Event-ID` header wins over it.":
-    "Tudo até esta posição é conhecido; o cabeçalho `Last-Event-ID` tem precedência.",
-  "The same events as one answer, which waits for the first": "Os mesmos eventos em uma resposta, que espera pelo primeiro",
-  "Ask again with `next` as `after`.": "Pergunte de novo com `next` como `after`.",
-  "How long to wait for a change, at most 60 s; 20 s when it is left out.":
-    "Quanto esperar por uma mudança, até 60 s; 20 s se omitido.",
-  "Takes a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
-  "A line without a location is placed where the ledger finds it. A location that does not sell online has nothing for carts (INSUFFICIENT_STOCK with 0 `available`), as its availability says. With `replaces`, that hold of the same cart is given back in the same step. The same `requestId` has the same answer, so that a request without one is sent again. There are no accounts: a hold belongs to whoever knows the `cart`, a random secret, of which the ledger has a digest only. Pages of other origins may not ask. A node may limit what callers without a name hold (TOO_MANY_HOLDS).":
-    "Uma linha sem local é reservada onde houver estoque. Um local que não vende online não tem nada para carrinhos (INSUFFICIENT_STOCK com `available` 0), como diz sua disponibilidade. Com `replaces`, essa reserva do mesmo carrinho é liberada no mesmo passo. O mesmo `requestId` tem a mesma resposta: uma requisição sem resposta pode ser reenviada. Não há contas: a reserva é de quem conhece o `cart`, um segredo aleatório do qual o livro só guarda um hash. Páginas de outras origens não podem pedir. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
-  "Extends, confirms or gives back a hold": "Prorroga, confirma ou libera uma reserva",
-  "The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order` or `recipient`, and takes what has expired again if it is still there) or `:release`.":
-    "O caminho termina em `:extend` (com `ttlMs`), `:confirm` (com `order` ou `recipient`; retoma o que venceu, se ainda houver) ou `:release`.",
-  "The id of a reservation, a UUID, with what is to become of it behind a colon.":
-    "O id de uma reserva, um UUID, com a ação após dois-pontos.",
-  "The node, its leader, the members, and the node's counters": "O nó, seu líder, os membros e os contadores do nó",
-  "Each member tells its own state; it is asked at most twice a second, however many look, and one that does not answer in time is said to be silent.":
-    "Cada membro informa seu estado; é consultado no máximo duas vezes por segundo, não importa quantos olhem, e quem não responde a tempo consta como calado.",
-  "The node's last hour, a point a second": "A última hora do nó, um ponto por segundo",
-  "It is kept in memory, so it begins anew with each start.": "Fica na memória, e por isso recomeça a cada reinício.",
-  "Signs a browser in by a token, or out again": "Abre a sessão de um navegador com um token, ou a encerra",
-  "Where nodes are started with `--access roles`, who asks is known by `Authorization: Bearer`, by a certificate, or by the cookie that this sets. Scripts can't read it.":
-    "Em nós iniciados com `--access roles`, quem pede é identificado por `Authorization: Bearer`, por certificado ou pelo cookie definido aqui. Scripts não conseguem lê-lo.",
+  "Streams changes as server-sent events": "Transmite as mudanças como server-sent events",
+  "The event types are `availability`, `price`, `item` and `location`. Each event's data is the current state of its subject, plus `position` and `prev`. `prev` is the previous event's position, so a client can detect a gap. An event's `id` is a position that you can resume from on any node. Without a cursor, the stream starts with the state of each requested SKU and location. A `bookmark` event reports the staleness bound every second. After a `reset` event, reconnect without a cursor.":
+    "Os tipos de evento são `availability`, `price`, `item` e `location`. Cada evento traz o estado atual do seu objeto, além de `position` e `prev`. `prev` é a posição do evento anterior, o que permite detectar lacunas. O `id` de um evento é uma posição a partir da qual se pode retomar em qualquer nó. Sem cursor, o fluxo começa com o estado de cada SKU e local solicitado. Um evento `bookmark` informa a defasagem máxima a cada segundo. Após um evento `reset`, reconecte sem cursor.",
+  "A location's id; may be repeated.": "O id de um local; pode ser repetido.",
+  "`latest` (the default) sends the current state first, and may skip superseded changes. `log` sends every change in order.":
+    "`latest` (o padrão) envia primeiro o estado atual e pode pular mudanças já superadas. `log` envia todas as mudanças, em ordem.",
+  "The cursor: only changes after this position are sent. A `Last-Event-ID` header overrides it.":
+    "O cursor: só as mudanças após esta posição são enviadas. O cabeçalho `Last-Event-ID` tem precedência.",
+  "Waits for changes and returns them in one response (long poll)": "Espera por mudanças e as retorna em uma só resposta (long polling)",
+  "The events are those of the stream. To continue, pass `next` as `after`.":
+    "Os eventos são os mesmos do fluxo. Para continuar, passe `next` como `after`.",
+  "How long to wait for a change, at most 60 s. The default is 20 s.": "Quanto esperar por uma mudança, no máximo 60 s. O padrão é 20 s.",
+  "Places a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
+  "For a line without a location, the ledger chooses one. A location that does not sell online has no stock for carts (INSUFFICIENT_STOCK with 0 `available`). `replaces` releases another hold of the same cart in the same step. The same `requestId` always gets the same answer, so it is safe to retry. Shoppers have no accounts: a hold belongs to whoever knows `cart`, a random secret of which the ledger stores only a digest. Cross-origin requests are rejected. A node may limit the holds of anonymous callers (TOO_MANY_HOLDS).":
+    "Para uma linha sem local, o sistema escolhe um. Um local que não vende online não tem estoque para carrinhos (INSUFFICIENT_STOCK com `available` 0). `replaces` libera outra reserva do mesmo carrinho no mesmo passo. O mesmo `requestId` sempre recebe a mesma resposta, então é seguro reenviar. Os clientes não têm conta: a reserva é de quem conhece `cart`, um segredo aleatório do qual o sistema só guarda um hash. Requisições de outras origens são recusadas. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
+  "Extends, confirms or releases a hold": "Prorroga, confirma ou libera uma reserva",
+  "End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes `order` or `recipient`, and reserves an expired hold's stock again if it is still available.":
+    "Termine o caminho com `:extend`, `:confirm` ou `:release`. `:extend` aceita `ttlMs`. `:confirm` aceita `order` ou `recipient` e, se a reserva expirou, reserva o estoque de novo caso ainda esteja disponível.",
+  "The reservation's id (a UUID), followed by a colon and the action.": "O id da reserva (um UUID), seguido de dois-pontos e da ação.",
+  "The status of this node, its leader and the members, with this node's counters":
+    "O estado deste nó, do líder e dos membros, com os contadores deste nó",
+  "Each member reports its own status, and is queried at most twice a second however many clients call this. A member that does not reply in time has a null `state`.":
+    "Cada membro informa o próprio estado e é consultado no máximo duas vezes por segundo, qualquer que seja o número de clientes. Um membro que não responde a tempo tem `state` nulo.",
+  "The node's key metrics over the last hour, one point per second": "As principais métricas do nó na última hora, um ponto por segundo",
+  "The history is kept in memory, so a restart clears it.": "O histórico fica na memória, então um reinício o apaga.",
+  "Signs a browser in with a token, or signs it out": "Abre a sessão de um navegador com um token, ou a encerra",
+  "A node started with `--access roles` identifies callers by `Authorization: Bearer`, by a certificate, or by the cookie that this request sets. Scripts can't read the cookie.":
+    "Um nó iniciado com `--access roles` identifica o usuário por `Authorization: Bearer`, por certificado ou pelo cookie que esta requisição define. Scripts não conseguem ler o cookie.",
   "The storefront": "A vitrine",
-  "So are `/item/{sku}`, `/order/{reservation}` and `/cart`; `/ops` is the operations page.":
-    "Assim como `/item/{sku}`, `/order/{reservation}` e `/cart`; `/ops` é a página de operações.",
-  "What the pages are made of": "Os arquivos das páginas",
+  "`/item/{sku}`, `/order/{reservation}` and `/cart` serve the storefront too. `/ops` is the operations page.":
+    "`/item/{sku}`, `/order/{reservation}` e `/cart` também servem a vitrine. `/ops` é a página de operações.",
+  "The pages' scripts, styles and images": "Os scripts, estilos e imagens das páginas",
   "The name of a file.": "O nome de um arquivo.",
-  "Sells from the shelf, all lines or none": "Vende da prateleira, todas as linhas ou nenhuma",
-  "With `sale`, which stands on the receipt, goods can come back later. What things were sold for isn't kept.":
-    "Com `sale`, que consta no recibo, a mercadoria pode ser devolvida depois. O valor da venda não é guardado.",
-  "Names the request, such as a UUID: sent again under the same name it is done once, and answered the same.":
-    "Identifica a requisição, por exemplo um UUID: reenviada com o mesmo nome, é feita uma só vez e tem a mesma resposta.",
-  "Takes in a delivery": "Recebe uma entrega",
-  "Takes back what was sold, or handed over for a reservation": "Aceita de volta o que foi vendido, ou entregue por uma reserva",
-  "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.":
-    "Indica `sale` ou `reservation`. `soldAt` é onde a linha foi vendida, se em outro local.",
-  "Corrects stock by what was counted": "Corrige o estoque pela contagem",
-  "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.":
-    "`book` é o estoque mostrado no início da contagem: o que foi vendido nesse meio-tempo continua vendido.",
-  "Keeps goods that can't be sold apart": "Separa mercadoria que não pode ser vendida",
-  "They stay on hand until they are written off.": "Ela continua no estoque até a baixa.",
-  "Writes off what was kept apart": "Dá baixa no que foi separado",
+  "Records a sale, for all lines or for none": "Registra uma venda, de todas as linhas ou de nenhuma",
+  "Set `sale` to the id on the receipt, so that goods can be returned later. Sale prices are not recorded.":
+    "Informe em `sale` o id que consta no recibo, para permitir devoluções depois. Os preços de venda não são registrados.",
+  "A unique id for the request, such as a UUID. A retry with the same key is applied only once, and gets the same answer.":
+    "Um id único para a requisição, como um UUID. Um reenvio com a mesma chave é aplicado uma só vez e recebe a mesma resposta.",
+  "Records a delivery of goods": "Registra o recebimento de mercadoria",
+  "Records a return of goods from a sale or a reservation": "Registra a devolução de mercadoria de uma venda ou reserva",
+  "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location.":
+    "Informe `sale` ou `reservation`. Use `soldAt` se a linha foi vendida em outro local.",
+  "Records a stock count": "Registra uma contagem de estoque",
+  "`book` is the stock on hand that was shown when counting began. The stock changes by the difference, so sales during the count are preserved.":
+    "`book` é o estoque físico mostrado no início da contagem. O estoque muda pela diferença, então as vendas feitas durante a contagem são preservadas.",
+  "Marks goods as damaged, so that they can't be sold": "Marca mercadoria como avariada, para que não seja vendida",
+  "The goods stay on hand until they are written off.": "A mercadoria continua no estoque físico até a baixa.",
+  "Writes off goods that are marked as damaged": "Dá baixa em mercadoria marcada como avariada",
   "Corrects stock by a difference, up or down": "Ajusta o estoque por uma diferença, para mais ou para menos",
-  "It needs a `reason`.": "Exige `reason`.",
-  "Sets what an item costs at a location": "Define o preço de um produto em um local",
-  "With null the item's own price holds there again.": "Com null, volta a valer ali o preço do produto.",
-  "Hands over what was reserved": "Entrega o que foi reservado",
-  "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.":
-    "Sem `lines`, tudo o que está em aberto, onde estiver; `location` acompanha `lines`.",
+  "`reason` is required.": "`reason` é obrigatório.",
+  "Sets an item's price at a location": "Define o preço de um produto em um local",
+  "A null `price` restores the item's catalogue price there.": "Com `price` nulo, o preço do catálogo volta a valer no local.",
+  "Hands over reserved goods": "Entrega a mercadoria reservada",
+  "Without `lines`, everything that is still open is handed over, at any location. Give `location` only together with `lines`.":
+    "Sem `lines`, entrega tudo o que ainda está em aberto, em qualquer local. Informe `location` apenas junto com `lines`.",
   "The id of a reservation.": "O id de uma reserva.",
   "Records that an order has been paid": "Registra que um pedido foi pago",
-  "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.": "A reserva deve estar confirmada ou entregue. `payment` é o id do pagamento no seu sistema.",
-  "Plans to move goods to another location": "Planeja uma transferência para outro local",
-  "Nothing moves before it is shipped.": "Nada se move antes do envio.",
-  "Sends goods of a transfer on their way": "Envia a mercadoria de uma transferência",
-  "Without `lines` everything that wasn't shipped yet.": "Sem `lines`, tudo o que ainda não foi enviado.",
+  "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.":
+    "A reserva deve estar confirmada ou entregue. `payment` é o id do pagamento no seu sistema.",
+  "Creates a transfer of goods to another location": "Cria uma transferência de mercadoria para outro local",
+  "No stock moves until the transfer is shipped.": "O estoque só muda quando a transferência é enviada.",
+  "Ships the goods of a transfer": "Envia a mercadoria de uma transferência",
+  "Without `lines`, everything that has not been shipped yet is shipped.": "Sem `lines`, envia tudo o que ainda não foi enviado.",
   "The id of a transfer.": "O id de uma transferência.",
-  "Takes in goods of a transfer": "Recebe a mercadoria de uma transferência",
-  "Without `lines` everything on its way arrived, fit to be sold.": "Sem `lines`, tudo o que estava a caminho chegou em bom estado.",
-  "Creates an item, or replaces all of it": "Cria um produto, ou o substitui por inteiro",
-  "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.":
-    "Para administradores. O que é omitido fica vazio, exceto códigos de barras e imagem, e o produto fica ACTIVE. Veja `only`.",
-  "Creates a location, or replaces all of it": "Cria um local, ou o substitui por inteiro",
-  "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.":
-    "Para administradores. Por padrão é STORE, ACTIVE, vende online e tem prioridade 100.",
+  "Receives the goods of a transfer": "Recebe a mercadoria de uma transferência",
+  "Without `lines`, everything in transit is received in saleable condition.":
+    "Sem `lines`, recebe tudo o que está em trânsito, em condição de venda.",
+  "Creates or replaces an item": "Cria ou substitui um produto",
+  "For admins. Omitted members are cleared, except the barcodes and the image, and the state defaults to ACTIVE. To update only some members, use `only`.":
+    "Para administradores. Os campos omitidos são apagados, exceto os códigos de barras e a imagem, e o estado padrão é ACTIVE. Para atualizar só alguns campos, use `only`.",
+  "Creates or replaces a location": "Cria ou substitui um local",
+  "For admins. By default, a location is an ACTIVE STORE that sells online, with priority 100.":
+    "Para administradores. Por padrão, um local é STORE, está ACTIVE, vende online e tem prioridade 100.",
   "The exact stock of an item at a location": "O estoque exato de um produto em um local",
-  "Every bucket; all zeros where the item never had stock. With `as_of`, the stock after a position of the log or at a time, from the journal; `consistency` doesn't go with that.":
-    "Todos os saldos; zeros onde o produto nunca teve estoque. Com `as_of`, o estoque após uma posição do log ou em um instante, pelo diário; não combina com `consistency`.",
-  "A position, or a time (RFC 3339).": "Uma posição ou um instante (RFC 3339).",
-  "What is different about an item at a location": "O que um produto tem de diferente em um local",
-  "Not found where nothing is.": "Não encontrado onde nada difere.",
+  "Returns every quantity; all are zero if the location has never stocked the item. With `as_of`, returns the stock at a past position or time, and `consistency` must be omitted.":
+    "Retorna todas as quantidades; são zero se o local nunca teve o produto. Com `as_of`, retorna o estoque em uma posição ou um instante do passado, e `consistency` deve ser omitido.",
+  "A past log position, or a time (RFC 3339).": "Uma posição passada do log, ou um instante (RFC 3339).",
+  "An item's own price and attributes at a location": "O preço e os atributos próprios de um produto em um local",
+  "Returns 404 if the item has no offer at the location.": "Retorna 404 se o produto não tem oferta no local.",
   "The journal: what happened, when, by whom and why": "O diário: o que aconteceu, quando, por quem e por quê",
-  "Asked by item, location or both, or by one of reservation, document, request, sale and transfer; without any of them, everything. Refused requests are told too.":
-    "Por produto, local ou ambos, ou por reserva, documento, requisição, venda ou transferência; sem nenhum deles, tudo. Requisições recusadas também aparecem.",
+  "Filter by item, location or both, or by exactly one of reservation, document, request, sale and transfer. Without a filter, all entries are listed. Refused requests are included.":
+    "Filtre por produto, local ou ambos, ou por apenas um entre reserva, documento, requisição, venda e transferência. Sem filtro, todas as entradas são listadas. Requisições recusadas são incluídas.",
   "The reference of a document.": "A referência de um documento.",
   "The id of a request.": "O id de uma requisição.",
   "The id of a sale.": "O id de uma venda.",
-  "Not before this time (RFC 3339).": "A partir deste instante (RFC 3339).",
-  "Before this time (RFC 3339).": "Antes deste instante (RFC 3339).",
-  "`newest_first` when it is left out.": "`newest_first` se omitido.",
+  "Only entries at or after this time (RFC 3339).": "Só entradas a partir deste instante (RFC 3339).",
+  "Only entries before this time (RFC 3339).": "Só entradas antes deste instante (RFC 3339).",
+  "The default is `newest_first`.": "O padrão é `newest_first`.",
   "A reservation with its lines": "Uma reserva com suas linhas",
   "A transfer between locations": "Uma transferência entre locais",
-  "A sale, and what came back of it": "Uma venda e suas devoluções",
-  "The stores that have an agent, and how much of each is known": "As lojas que têm agente, e quanto se sabe de cada uma",
-  "A store's agent sells while it is cut off, and tells afterwards.": "O agente de uma loja vende sem conexão e informa depois.",
+  "A sale with its returned quantities": "Uma venda com as quantidades devolvidas",
+  "The stores that have an agent, and how up to date each one is": "As lojas que têm agente, e quão atualizada está cada uma",
+  "A store's agent keeps selling while it is offline, and reports its sales afterwards.":
+    "O agente de uma loja continua vendendo sem conexão e informa as vendas depois.",
   "The agent of one store": "O agente de uma loja",
-  "What late facts left for people to look at": "O que fatos tardios deixaram para alguém conferir",
-  "Of all stores, or with `location` of one. Who decides does so by gRPC.":
-    "De todas as lojas ou, com `location`, de uma. As decisões são tomadas por gRPC.",
-  "Whether the process serves": "Se o processo atende",
-  "Answered even when the node has all the connections that it serves.": "Respondido mesmo com o nó no limite de conexões.",
-  "Whether the node can read": "Se o nó pode ler",
-  "It has loaded its own state.": "Ele carregou seu estado.",
+  "The open conflicts that stores' late facts have caused": "Os conflitos abertos causados por fatos tardios das lojas",
+  "Lists the conflicts of all stores, or of the one in `location`. Conflicts are resolved through gRPC or the command line.":
+    "Lista os conflitos de todas as lojas, ou da loja em `location`. Os conflitos são resolvidos por gRPC ou pela linha de comando.",
+  "Whether the process is alive": "Se o processo está ativo",
+  "Responds even when the node has reached its connection limit.": "Responde mesmo com o nó no limite de conexões.",
+  "Whether the node can serve reads": "Se o nó pode atender leituras",
+  "Succeeds once the node has loaded its state.": "Tem sucesso depois que o nó carrega seu estado.",
   "Whether the node has caught up since it started": "Se o nó se atualizou desde que foi iniciado",
-  "Wait for this before you restart the next node. A later outage does not change it.": "Espere por isto antes de reiniciar o próximo nó. Uma falha posterior não altera a resposta.",
-  "Whether the node can have something written": "Se o nó pode encaminhar gravações",
-  "A leader is known, and this node refuses no writes.": "Há um líder conhecido, e este nó não recusa gravações.",
+  "Wait for this before you restart the next node. A later outage does not change it.":
+    "Espere por isto antes de reiniciar o próximo nó. Uma falha posterior não altera a resposta.",
+  "Whether the node can accept writes": "Se o nó pode aceitar gravações",
+  "Succeeds if the node knows a leader and is not refusing writes.":
+    "Tem sucesso se o nó conhece um líder e não está recusando gravações.",
   "Counters and gauges for Prometheus": "Contadores e medidores para o Prometheus",
-  "This description": "Esta descrição",
-  "This description for people": "Esta descrição para pessoas",
-  "How that looks": "A folha de estilo dela",
+  "The API's OpenAPI document": "O documento OpenAPI da API",
+  "The API reference as a web page": "A referência da API como página web",
+  "The style sheet of the API reference": "A folha de estilo da referência da API",
   "1 to 64 printable ASCII characters without spaces.": "De 1 a 64 caracteres ASCII imprimíveis, sem espaços.",
-  "1 to 64 bytes of letters, digits and signs, with single spaces inside.":
-    "De 1 a 64 bytes de letras, dígitos e sinais, com espaços simples no meio.",
-  "Units; signed where facts may overtake.": "Unidades; com sinal onde fatos podem chegar fora de ordem.",
-  "Rises with each change of what is told here; 0 for what isn't there.":
-    "Sobe a cada mudança do que consta aqui; 0 para o que não existe.",
-  "The log's time in UTC, to the microsecond.": "A hora do log em UTC, em microssegundos.",
-  "Null for what has no price.": "Null para o que não tem preço.",
-  "Minor units, such as cents.": "Na menor unidade, como centavos.",
+  "1 to 64 bytes of letters, digits and symbols, with single spaces inside.":
+    "De 1 a 64 bytes de letras, dígitos e símbolos, com espaços simples no meio.",
+  "A number of units. It can be negative, such as after a store's late sale.":
+    "Um número de unidades. Pode ser negativo, por exemplo após uma venda informada com atraso.",
+  "Increases with each change of the record; 0 if the record doesn't exist.":
+    "Aumenta a cada mudança do registro; 0 se o registro não existe.",
+  "A time by the ledger's clock, in UTC, with microseconds.": "Um instante pelo relógio do sistema, em UTC, com microssegundos.",
+  "Null if there is no price.": "Nulo se não há preço.",
+  "In minor units, such as cents.": "Na menor unidade da moeda, como centavos.",
   "ISO 4217.": "ISO 4217.",
-  "Asks for the next page; null behind the last.": "Pede a próxima página; null após a última.",
-  "The parameter that is wrong.": "O parâmetro que está errado.",
-  "With STALE: the age that the node could have given.": "Com STALE: a idade que o nó poderia oferecer.",
-  "With SESSION_AHEAD: how far the node is.": "Com SESSION_AHEAD: até onde o nó chegou.",
-  "Every field that is wrong.": "Todos os campos errados.",
-  "With INSUFFICIENT_STOCK: the lines that can't be had.": "Com INSUFFICIENT_STOCK: as linhas em falta.",
-  "With RESERVATION_CLOSED: what has become of it.": "Com RESERVATION_CLOSED: o que aconteceu com ela.",
-  "With HOLD_QUOTA_EXCEEDED.": "Com HOLD_QUOTA_EXCEEDED.",
+  "Pass it as `page_token` to get the next page; null on the last page.":
+    "Passe como `page_token` para obter a próxima página; nulo na última página.",
+  "The name of the invalid parameter.": "O nome do parâmetro inválido.",
+  "With STALE: the node's current staleness bound.": "Com STALE: a defasagem máxima atual do nó.",
+  "With SESSION_AHEAD: the position that the node has reached.": "Com SESSION_AHEAD: a posição a que o nó chegou.",
+  "Every invalid field.": "Todos os campos inválidos.",
+  "With INSUFFICIENT_STOCK: the lines that lack stock.": "Com INSUFFICIENT_STOCK: as linhas sem estoque suficiente.",
+  "With RESERVATION_CLOSED: the reservation's state.": "Com RESERVATION_CLOSED: o estado da reserva.",
+  "With HOLD_QUOTA_EXCEEDED: the maximum number of open holds.": "Com HOLD_QUOTA_EXCEEDED: o número máximo de reservas abertas.",
   "Units on the shelf as the ledger last knew it, up to 100.": "Unidades na prateleira segundo o último registro, até 100.",
-  "The part of `available` that can be promised without asking any store.": "A parte de `available` que pode ser prometida sem consultar nenhuma loja.",
-  "False if a store is offline. Then only `guaranteed` units are sure to be reservable.": "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
-  "The stores' sales up to this time are included. Null without an agent, or before its first report.": "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
-  "There may be more than `available`.": "Pode haver mais que `available`.",
-  "What people call it.": "Como as pessoas o chamam.",
-  "Named properties.": "Propriedades com nome.",
-  "Where no offer says otherwise.": "Onde nenhuma oferta diz outra coisa.",
-  "Instead of the item's own.": "Em vez do preço do próprio item.",
-  "Over the item's own.": "Valem sobre as do próprio item.",
-  "ARCHIVED: no longer sold.": "ARCHIVED: fora de linha.",
-  "Each finds this item and no other.": "Cada um encontra este produto e nenhum outro.",
-  "The address of its picture.": "O endereço da imagem.",
-  "STORE unless it is said.": "STORE por padrão.",
-  "Lower is tried first when an order is placed.": "O menor é tentado primeiro ao alocar um pedido.",
-  "Whether the digital channel may sell its stock.": "Se o canal digital pode vender seu estoque.",
-  "DRAINING takes no goods or holds.": "DRAINING não aceita mercadoria nem reservas.",
-  "By the ledger's time; a store that sells cut off is silent.": "Pela hora do livro; uma loja que vende sem conexão fica calada.",
-  "The cursor behind these, for `after`.": "O cursor após estes, para `after`.",
-  "An Availability (at a location with `location`), a price, an Item or a Location, with `position` and `prev`.":
-    "Uma Availability (em um local, com `location`), um preço, um Item ou uma Location, com `position` e `prev`.",
-  "Of a part of a batch: which one it was.": "De uma parte de um lote: qual delas.",
-  "Raised when rights are revoked or another agent takes over.": "Sobe quando direitos são revogados ou outro agente assume.",
-  "The last fact that was taken in; 0: none yet.": "O último fato recebido; 0: nenhum ainda.",
-  "Since then, by the ledger's time.": "Desde então, pela hora do livro.",
-  "Everything that happened at the store until then is known.": "Tudo o que aconteceu na loja até então é conhecido.",
-  "Since then, by the ledger's time; null: it never told all.": "Desde então, pela hora do livro; null: nunca informou tudo.",
-  "Facts taken in.": "Fatos recebidos.",
-  "Conflicts that are open; 1,000: that many or more.": "Conflitos abertos; 1.000: esse número ou mais.",
-  "Facts that are put aside; 1,000: that many or more.": "Fatos postos de lado; 1.000: esse número ou mais.",
-  "Percent of what is on hand that is never allotted.": "Percentual do estoque que nunca é alocado.",
-  "Whether holds are released when a late fact has taken what they promised.":
-    "Se reservas são liberadas quando um fato tardio levou o que prometiam.",
-  "Names it where it is decided.": "Identifica-o na hora de decidir.",
-  "Which fact of which store; null for no fact.": "Qual fato de qual loja; null se nenhum.",
-  "In lower case.": "Em minúsculas.",
-  "Random, and told to nobody: it is the right to change the cart's holds.":
-    "Aleatório e secreto: é o direito de alterar as reservas do carrinho.",
-  "How long from now, in ms; ten minutes when it is left out.": "Por quanto tempo a partir de agora, em ms; dez minutos se omitido.",
-  "The same request was answered before.": "A mesma requisição já foi respondida.",
-  "Empty to sign out.": "Vazio para sair.",
-  "The cluster's identity.": "A identidade do cluster.",
-  "A NodeState; null when none answers.": "Um NodeState; null se nenhum responde.",
-  "Two majorities decide together.": "Duas maiorias decidem juntas.",
-  "No majority of the voters' clocks agrees.": "Não há maioria entre os relógios dos votantes.",
-  "The node's own, by their names in `/metrics`.": "Os do próprio nó, pelos nomes em `/metrics`.",
-  "What is applied, and shown to readers.": "O que está aplicado e visível aos leitores.",
-  "An upper bound on the age of what it shows, when this answer is written; of other nodes the time since they were asked is in it. Null when unknown.":
-    "Um limite para a idade do que ele mostra, no momento desta resposta; para outros nós, inclui o tempo desde a consulta. Null se desconhecido.",
-  "When the node has no valid certificate any more, since 1970.": "Quando o nó deixa de ter certificado válido, desde 1970.",
-  "Addresses open to other machines where everything passes in the clear.":
-    "Endereços abertos a outras máquinas em que tudo passa sem cifra.",
-  "Those where whoever comes may do everything.": "Aqueles em que qualquer um pode fazer tudo.",
-  "What the leader knows that it has.": "O que o líder sabe que ele tem.",
-  "Entries of the leader's log that it lacks.": "Entradas do log do líder que lhe faltam.",
-  "So long the leader has heard nothing of it.": "Há quanto tempo o líder não tem notícia dele.",
-  "A NodeState, told by the member itself; null when it does not answer.":
-    "Um NodeState informado pelo próprio membro; null se ele não responde.",
-  "So long this node has asked it in vain.": "Há quanto tempo este nó o consulta em vão.",
-  "So long this node has had no connection to it.": "Há quanto tempo este nó está sem conexão com ele.",
-  "Ahead of the others' clocks, below 0 behind; 0 within a second.":
-    "Adiantamento em relação aos outros relógios, negativo se atrasado; 0 até um segundo.",
-  "Upper bounds; a last bucket without one follows.": "Limites superiores; segue-se uma última faixa sem limite.",
-  "Replaces just these, of one that exists. Without it `title` is required.":
-    "Substitui só estes, de um que já existe. Sem isso, `title` é obrigatório.",
-  "Replaces just these, of one that exists. Without it `name` is required.":
-    "Substitui só estes, de um que já existe. Sem isso, `name` é obrigatório.",
-  "A `session` read with it as `min_position` includes the write.":
-    "Uma leitura `session` com ela como `min_position` inclui a gravação.",
-  "Of a sale: its name.": "De uma venda: seu nome.",
-  "Barcodes that mean several units, each as CODE=UNITS.":
-    "Códigos de barras que valem várias unidades, cada um como CÓDIGO=UNIDADES.",
-  "A line that changes stock by more must say `really`; 0: no bound.":
-    "Uma linha que altere o estoque em mais que isso exige `really`; 0: sem limite.",
-  "Also beyond the location's `quantityBound`.": "Mesmo acima do `quantityBound` do local.",
-  "Left out when it is picked up.": "Omitido em caso de retirada.",
-  "The values of attributes, by their names.": "Os valores dos atributos, por nome.",
-  "More is on its way there.": "Há mais a caminho.",
-  "`forgiving`: `q` finds plurals, beginnings of SKUs and words that are a letter off too.":
-    "`forgiving`: `q` também encontra plurais, começos de SKU e palavras com uma letra errada.",
-  "`name:value`, which an item must have; may be repeated.": "`nome:valor` que o produto deve ter; pode ser repetido.",
-  "The order; prices are compared within each currency.": "A ordem; os preços são comparados dentro de cada moeda.",
-  "Whether the answer lists the attributes to choose from among all that is found.":
-    "Se a resposta lista os atributos disponíveis em tudo o que foi encontrado.",
-  "Minor units.": "Na menor unidade.",
-  "The stock that it left.": "O estoque que restou.",
+  "The part of `available` that can be reserved without contacting any store.":
+    "A parte de `available` que pode ser reservada sem consultar nenhuma loja.",
+  "False if a store is offline. Then only `guaranteed` units are sure to be reservable.":
+    "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
+  "The stores' sales up to this time are included. Null without an agent, or before its first report.":
+    "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
+  "Whether there may be more units than `available` shows.": "Se pode haver mais unidades do que `available` mostra.",
+  "The item's display name.": "O nome de exibição do produto.",
+  "The location's display name.": "O nome de exibição do local.",
+  "The item's properties, as names with values.": "As propriedades do produto, como nomes com valores.",
+  "The default price. An offer overrides it at one location.": "O preço padrão. Uma oferta o substitui em um local.",
+  "The price at this location, which overrides the item's own price.": "O preço neste local, que substitui o preço do produto.",
+  "Attributes at this location, which override the item's own.": "Os atributos neste local, que substituem os do produto.",
+  "An ARCHIVED item can't be sold.": "Um produto ARCHIVED não pode ser vendido.",
+  "The item's barcodes. No other item may have the same barcode.": "Os códigos de barras do produto. Nenhum outro produto pode ter o mesmo código.",
+  "The URL of the item's picture.": "A URL da imagem do produto.",
+  "The kind of location. The default is STORE.": "O tipo de local. O padrão é STORE.",
+  "The rank used when the ledger chooses a location for an order. Lower values are tried first.": "A ordem em que o sistema escolhe um local para um pedido. Valores menores são tentados primeiro.",
+  "Whether the digital channel may sell this location's stock.": "Se o canal digital pode vender o estoque deste local.",
+  "A DRAINING location accepts no new goods or holds.": "Um local DRAINING não aceita novas mercadorias nem reservas.",
+  "The time since the agent was last seen, by the ledger's clock. It grows while the store is offline.":
+    "O tempo desde o último contato do agente, pelo relógio do sistema. Cresce enquanto a loja está sem conexão.",
+  "The cursor to pass as `after` in the next poll.": "O cursor a passar como `after` na próxima consulta.",
+  "An Availability (with `location` if it is for one location), a price, an Item or a Location, plus `position` and `prev`.":
+    "Uma Availability (com `location`, se for de um só local), um preço, um Item ou uma Location, além de `position` e `prev`.",
+  "The command's index, if it was part of an atomic batch.": "O índice do comando, se ele fez parte de um lote atômico.",
+  "Increases when allotments are revoked or another agent takes over.": "Aumenta quando cotas são revogadas ou outro agente assume.",
+  "The sequence number of the last fact accepted; 0 if there is none yet.":
+    "O número de sequência do último fato aceito; 0 se ainda não há nenhum.",
+  "The time since `lastSeen`, by the ledger's clock.": "O tempo desde `lastSeen`, pelo relógio do sistema.",
+  "The ledger has every fact that happened at the store up to this time.":
+    "O sistema tem todos os fatos ocorridos na loja até este instante.",
+  "The time since `knownThrough`, by the ledger's clock; null if the store has never been fully in sync.":
+    "O tempo desde `knownThrough`, pelo relógio do sistema; nulo se a loja nunca esteve totalmente sincronizada.",
+  "The number of facts accepted.": "O número de fatos aceitos.",
+  "The number of open conflicts, capped at 1,000.": "O número de conflitos abertos, limitado a 1.000.",
+  "The number of quarantined facts, capped at 1,000.": "O número de fatos em quarentena, limitado a 1.000.",
+  "The percentage of the stock on hand that is never allotted to the store.":
+    "O percentual do estoque físico que nunca entra na cota da loja.",
+  "Whether holds are released automatically when a late fact has taken their stock.":
+    "Se as reservas são liberadas automaticamente quando um fato tardio consome o estoque delas.",
+  "The id with which the conflict is resolved.": "O id usado para resolver o conflito.",
+  "Identifies one fact of one store; null if there is no fact.": "Identifica um fato de uma loja; nulo se não há fato.",
+  "A UUID in lower case.": "Um UUID em minúsculas.",
+  "A random secret that authorizes changes to the cart's holds. Don't share it.":
+    "Um segredo aleatório que autoriza alterar as reservas do carrinho. Não o compartilhe.",
+  "The hold's lifetime from now, in ms. The default is ten minutes.":
+    "A duração da reserva a partir de agora, em ms. O padrão é dez minutos.",
+  "Whether this repeats the answer to an earlier request with the same id.":
+    "Se esta é a resposta repetida de uma requisição anterior com o mesmo id.",
+  "The access token, or an empty string to sign out.": "O token de acesso, ou um texto vazio para sair.",
+  "The cluster's id.": "O id do cluster.",
+  "The leader's NodeState; null if no leader replies.": "O NodeState do líder; nulo se nenhum líder responde.",
+  "Whether a membership change is in joint consensus.": "Se uma mudança de membros está em consenso conjunto.",
+  "Whether no majority of the voters' clocks agrees.": "Se não há acordo entre a maioria dos relógios dos votantes.",
+  "This node's counters, by their names in `/metrics`.": "Os contadores deste nó, pelos nomes em `/metrics`.",
+  "The last applied position, which reads reflect.": "A última posição aplicada, que as leituras refletem.",
+  "The node's staleness bound at the time of this response; for other nodes it includes the time since they were queried. Null if unknown.":
+    "A defasagem máxima do nó no momento desta resposta; para outros nós, inclui o tempo desde a consulta. Nulo se desconhecida.",
+  "When the node's last certificate expires, in seconds since 1970.": "Quando o último certificado do nó expira, em segundos desde 1970.",
+  "Addresses that other machines can reach and that don't use TLS.": "Endereços acessíveis a outras máquinas e que não usam TLS.",
+  "Addresses that other machines can reach and that have no access control.":
+    "Endereços acessíveis a outras máquinas e sem controle de acesso.",
+  "The last position that the leader knows the member to have.": "A última posição que o líder sabe que o membro tem.",
+  "The number of the leader's log entries that the member lacks.": "O número de entradas do log do líder que faltam ao membro.",
+  "The time since the leader's last message from the member.": "O tempo desde a última mensagem que o líder recebeu do membro.",
+  "The NodeState that the member itself reports; null if it does not reply.":
+    "O NodeState informado pelo próprio membro; nulo se ele não responde.",
+  "For how long the member has failed to answer this node's status queries.":
+    "Há quanto tempo o membro não responde às consultas de estado deste nó.",
+  "For how long this node has had no connection to the member.": "Há quanto tempo este nó está sem conexão com o membro.",
+  "How far the member's clock is ahead of the others; negative if behind, and 0 if within a second.":
+    "Quanto o relógio do membro está adiantado em relação aos outros; negativo se atrasado, e 0 se a diferença é menor que um segundo.",
+  "The buckets' upper bounds. One more bucket has no bound.": "Os limites superiores das faixas. Há mais uma faixa, sem limite.",
+  "Updates only these members of an existing record. Without `only`, `title` is required.":
+    "Atualiza só estes campos de um registro existente. Sem `only`, `title` é obrigatório.",
+  "Updates only these members of an existing record. Without `only`, `name` is required.":
+    "Atualiza só estes campos de um registro existente. Sem `only`, `name` é obrigatório.",
+  "The write's log position. Pass it as `min_position` of a `session` read to see the write.":
+    "A posição da gravação no log. Passe como `min_position` de uma leitura `session` para ver a gravação.",
+  "For a sale: its id.": "Para uma venda: o id dela.",
+  "Barcodes of packs that contain several units, each written as CODE=UNITS.": "Códigos de barras de embalagens com várias unidades, cada um no formato CÓDIGO=UNIDADES.",
+  "The largest stock change that one line may make unless the command sets `really`. 0 means no limit.":
+    "A maior alteração de estoque que uma linha pode fazer sem `really`. 0 significa sem limite.",
+  "Confirms quantities that exceed the location's `quantityBound`.": "Confirma quantidades acima do `quantityBound` do local.",
+  "The delivery address. Omit it for a pickup.": "O endereço de entrega. Omita em caso de retirada.",
+  "The attribute values among the results, by attribute name.": "Os valores de atributos entre os resultados, por nome de atributo.",
+  "Whether more units are in transit to the location.": "Se há mais unidades a caminho do local.",
+  "With `forgiving`, `q` also matches plurals, SKU prefixes and words with one wrong letter.":
+    "Com `forgiving`, `q` também encontra plurais, começos de SKU e palavras com uma letra errada.",
+  "An attribute that items must have, as `name:value`; may be repeated.":
+    "Um atributo que os produtos devem ter, como `nome:valor`; pode ser repetido.",
+  "The sort order. Prices are compared within each currency.": "A ordenação. Os preços são comparados dentro de cada moeda.",
+  "Whether the response also lists the attribute values of all matching items.":
+    "Se a resposta também lista os valores de atributos de todos os produtos encontrados.",
+  "The stock levels after the write.": "Os níveis de estoque após a gravação.",
 };
 
 """##
@@ -1935,8 +1953,8 @@ text: ##"""
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta name="description" content="Files that staff bring into the ledger: checked first, then imported.">
-<title>Import · Estoque</title>
+<meta name="description" content="Check and import spreadsheets of products, prices and stock.">
+<title>Import a file · Estoque</title>
 <link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="/assets/base.css">
 <link rel="stylesheet" href="/assets/import.css">
@@ -1945,6 +1963,8 @@ text: ##"""
 <link rel="modulepreload" href="/assets/words.js">
 <link rel="modulepreload" href="/assets/importwords.js">
 <link rel="modulepreload" href="/assets/importstate.js">
+<link rel="modulepreload" href="/assets/importnotes.js">
+<link rel="modulepreload" href="/assets/reasons.js">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/signin.js">
 <script type="module" src="/assets/import.js"></script>
@@ -1964,14 +1984,14 @@ text: ##"""
   <div class="lead"><h1 data-text="importTitle">Import a file</h1><p class="muted" data-text="importLead"></p></div>
   <form id="drop" class="drop panel">
     <fieldset class="kinds">
-      <legend data-text="importWhat">What is in it?</legend>
-      <label><input type="radio" name="kind" value="stock" checked><span data-text="importKind_stock">Deliveries and counts</span></label>
-      <label><input type="radio" name="kind" value="items"><span data-text="importKind_items">Items</span></label>
-      <label><input type="radio" name="kind" value="offers"><span data-text="importKind_offers">Prices of shops</span></label>
-      <label><input type="radio" name="kind" value="locations"><span data-text="importKind_locations">Shops</span></label>
-      <label><input type="radio" name="kind" value="reservations"><span data-text="importKind_reservations">Holds</span></label>
+      <legend data-text="importWhat">What does the file contain?</legend>
+      <label><input type="radio" name="kind" value="stock" checked><span data-text="importKind_stock">Deliveries and stock counts</span></label>
+      <label><input type="radio" name="kind" value="items"><span data-text="importKind_items">Products</span></label>
+      <label><input type="radio" name="kind" value="offers"><span data-text="importKind_offers">Store prices</span></label>
+      <label><input type="radio" name="kind" value="locations"><span data-text="importKind_locations">Stores</span></label>
+      <label><input type="radio" name="kind" value="reservations"><span data-text="importKind_reservations">Reservations</span></label>
     </fieldset>
-    <label class="file"><span data-text="importChoose">Drop a spreadsheet here, or choose one</span>
+    <label class="file"><span data-text="importChoose">Drop a spreadsheet here, or choose a file</span>
       <input type="file" id="file" accept=".csv,.tsv,.txt,.xlsx,.gz,.xz"></label>
   </form>
   <section id="current" aria-live="polite" aria-labelledby="h-current" hidden>
@@ -1979,10 +1999,10 @@ text: ##"""
     <div id="state"></div>
   </section>
   <section aria-labelledby="h-earlier" id="earlier-panel" hidden>
-    <h2 id="h-earlier" data-text="importEarlier">Earlier files</h2>
+    <h2 id="h-earlier" data-text="importEarlier">Recent files</h2>
     <ul id="earlier" class="earlier"></ul>
   </section>
-  <noscript><p class="empty">This page is drawn by a script from this server. Without scripts, `estoque import` does the same.</p></noscript>
+  <noscript><p class="empty">Turn on JavaScript to import files here.</p></noscript>
 </main>
 <div id="announcer" class="hidden" aria-live="polite" role="status"></div>
 </body>
@@ -1999,7 +2019,7 @@ import { ask, get, segment } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { show } from "./importstate.js";
 import { offerSignOut } from "./signin.js";
-import { onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { named, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
 const drop = $("drop");
@@ -2042,7 +2062,7 @@ function refuse({ status }) {
 
 function complain(failure) {
   if (refuse(failure)) return;
-  const notice = h("p", { class: "notice", role: "alert" }, t("importFailed", { detail: failure.message }));
+  const notice = h("p", { class: "notice", role: "alert" }, named(`importFailed_${failure.reason}`, "importFailed"));
   $("current").hidden = false;
   $("state").append(notice);
 }
@@ -2106,9 +2126,13 @@ async function earlier() {
   }
 }
 
+function title() { document.title = `${t("importTitle")} · Estoque`; }
+
 startLanguage();
+title();
 offerSignOut();
 onLanguage(() => {
+  title();
   shown = "";
   if (current) draw(current);
   earlier();
@@ -2132,13 +2156,102 @@ earlier();
 """##
         ),
         EmbeddedFile(
+name: "importnotes.js",
+text: ##"""
+// Translates the import's findings. The server reports them as `estoque import` does: in English, and with flags.
+// Only the flags and the field names are stable, so nothing here depends on the wording of a message.
+import { h } from "./dom.js";
+import { presentable } from "./reasons.js";
+import { named, t } from "./text.js";
+
+/** @typedef {{phase: string, message?: string, report?: {understood?: string | null, cameBefore?: string | null}}} ImportState */
+
+/** For each flag that a message may recommend, the key of the text that points to the same option on the page. */
+const QUESTIONS = new Map([
+  ["--decimal", "importAskDecimal"], ["--map", "importAskColumns"], ["--import-id", "importAskDelivery"],
+  ["--accept-short-history", "importAskHistory"], ["--new-codes", "importAskZeros"],
+]);
+
+/** The fields whose values are fixed words, not the shop's own data. */
+const ENUMERATED = ["state", "kind", "online"];
+
+/**
+ * Returns a general text, followed by the server's message if the page may show it.
+ * @param {string} key
+ * @param {string | undefined} message
+ * @returns {string}
+ */
+const withCause = (key, message) => [t(key), presentable(message)].filter(Boolean).join("\n\n");
+
+/**
+ * Returns what staff must decide or correct before the file can be checked.
+ * @param {string} message
+ * @returns {string}
+ */
+function question(message) {
+  const [, name, column] = /--map "([^"]+)=([a-z_]+)"/.exec(message) ?? [];
+  if (column) return t(column === "receive" ? "importAskQuantity" : "importAskColumn", { name, column });
+  const [, key] = [...QUESTIONS].find(([flag]) => message.includes(flag)) ?? [];
+  return key ? t(key) : withCause("importAskOther", message);
+}
+
+/**
+ * Returns the paragraphs that say how a file was read, and why its check or import stopped.
+ * @param {ImportState} state
+ * @returns {HTMLElement[]}
+ */
+export function notes({ phase, message, report }) {
+  const { understood, cameBefore } = report ?? {};
+  const problem = phase === "asks" || phase === "stopped" ? message : null;
+  const originals = [understood, cameBefore, problem].filter(Boolean);
+  const remarks = [
+    understood && (presentable(understood) ?? t("importUnderstood")),
+    originals.some((text) => text.includes("--sheet NAME")) && t("importOtherSheets"),
+    cameBefore && t("importCameBefore"),
+  ];
+  const notice = phase === "stopped" ? withCause("importStopped", message) : phase === "asks" && question(message ?? "");
+  // The server's text names the lines and values concerned, so it stays available as a file.
+  const details = `data:text/plain;charset=utf-8,${encodeURIComponent(`${originals.join("\n")}\n`)}`;
+  return [
+    ...remarks.filter(Boolean).map((text) => h("p", { class: "understood" }, text)),
+    notice && h("p", { class: "notice", role: "alert" }, notice),
+    originals.length > 0 && h("p", {}, h("a", { href: details, download: "import.txt" }, t("importDetails"))),
+  ].filter(Boolean);
+}
+
+/**
+ * Translates one change of a dry run, which the server writes as "FIELD OLD → NEW".
+ * @param {string} change
+ * @returns {string}
+ */
+export function changeText(change) {
+  const [field] = change.split(" ", 1);
+  const values = change.slice(field.length + 1);
+  const shown = ENUMERATED.includes(field) ? values.replace(/\w+/g, (word) => named(`importValue_${word.toLowerCase()}`)) : values;
+  return `${named(`importField_${field}`, "importFieldOther")}: ${shown}`;
+}
+
+/**
+ * Returns the name of a changed record. The server names a store's price "SKU at LOCATION".
+ * @param {{noun: string, name: string}} change
+ * @returns {string}
+ */
+export const changeName = ({ noun, name }) => (noun === "offer" ? name.replace(/ at (?=\S+$)/, " @ ") : name);
+
+"""##
+        ),
+        EmbeddedFile(
 name: "importstate.js",
 text: ##"""
 // How it stands with one file, as people read it; and what can be said about a file.
 import { h } from "./dom.js";
-import { number, t } from "./text.js";
+import { changeName, changeText, notes } from "./importnotes.js";
+import { reasonLabel } from "./reasons.js";
+import { hasText, number, t } from "./text.js";
 
 const SHOWN = 100;
+
+const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
 
 function counts(report) {
   const { lines } = report;
@@ -2148,7 +2261,8 @@ function counts(report) {
   ].filter(([, count, always]) => always || count > 0)
     .map(([name, count]) => h("tr", { "data-count": name }, h("th", { scope: "row" }, t(name)), h("td", { class: "number" }, number(count))));
   const reasons = Object.entries(lines.refusedByReason)
-    .map(([reason, count]) => h("tr", { class: "reason" }, h("th", { scope: "row" }, reason), h("td", { class: "number" }, number(count))));
+    .map(([reason, count]) => h("tr", { class: "reason", "data-reason": reason },
+      h("th", { scope: "row" }, rejection(reason)), h("td", { class: "number" }, number(count))));
   const silent = lines.unanswered > 0
     ? h("tr", {}, h("th", { scope: "row" }, t("importUnanswered")), h("td", { class: "number" }, number(lines.unanswered))) : null;
   return h("table", { class: "counts" }, h("tbody", {}, rows, reasons, silent));
@@ -2167,7 +2281,7 @@ function table(title, heads, rows) {
 function effects(report) {
   if (!report.effects) return [];
   const changes = report.effects.changes.map((change) => h("tr", {},
-    h("th", { scope: "row" }, change.name), h("td", {}, change.new ? t("importNew") : change.details.join("; "))));
+    h("th", { scope: "row" }, changeName(change)), h("td", {}, change.new ? t("importNew") : change.details.map(changeText).join("; "))));
   const movements = report.effects.movements.map((move) => h("tr", {},
     h("th", { scope: "row" }, move.sku), h("td", {}, move.location),
     h("td", { class: "amount number" }, number(move.before)), h("td", { class: "amount number" }, number(move.after))));
@@ -2219,8 +2333,7 @@ export function show(state, { check, run }) {
   const parts = [h("p", { class: "muted", "data-phase": phase }, t(`importPhase_${phase}`))];
   if (phase === "checking" || phase === "importing") return [...parts, ...bar(state)];
   // Two things may be one; the program says what it understood, and what it can't know.
-  for (const said of [report?.understood, report?.cameBefore]) if (said) parts.push(h("p", { class: "understood" }, said));
-  if (state.message && (phase === "asks" || phase === "stopped")) parts.push(h("p", { class: "notice", role: "alert" }, state.message));
+  parts.push(...notes(state));
   if (report?.lines) {
     parts.push(counts(report));
     if (report.lines.refused > 0) parts.push(h("a", { href: `/v1/imports/${state.id}/refused.csv`, download: "refused.csv" }, t("importRefusedRows")));
@@ -2249,117 +2362,234 @@ import { words } from "./words.js";
 export const importWords = {
   en: {
     importTitle: "Import a file",
-    importLead: "Every line is checked first. Nothing changes until you say so.",
-    importWhat: "What is in it?",
-    importKind_stock: "Deliveries and counts",
-    importKind_items: "Items",
-    importKind_offers: "Prices of shops",
-    importKind_locations: "Shops",
-    importKind_reservations: "Holds",
-    importChoose: "Drop a spreadsheet here, or choose one",
-    importEarlier: "Earlier files",
-    importSending: "Sending {name} …",
-    importPhase_checking: "Being checked",
+    importLead: "Every line is checked first. Nothing changes until you confirm the import.",
+    importWhat: "What does the file contain?",
+    importKind_stock: "Deliveries and stock counts",
+    importKind_items: "Products",
+    importKind_offers: "Store prices",
+    importKind_locations: "Stores",
+    importKind_reservations: "Reservations",
+    importChoose: "Drop a spreadsheet here, or choose a file",
+    importEarlier: "Recent files",
+    importSending: "Uploading {name} …",
+    importPhase_checking: "Checking",
     importPhase_checked: "Checked, not imported yet",
-    importPhase_asks: "Needs an answer",
-    importPhase_importing: "Being imported",
+    importPhase_asks: "Needs your attention",
+    importPhase_importing: "Importing",
     importPhase_imported: "Imported",
-    importPhase_stopped: "Broke off",
+    importPhase_stopped: "Interrupted",
     importLines: { one: "{count} line so far", other: "{count} lines so far" },
-    importCloseLaptop: "It goes on without this page.",
+    importCloseLaptop: "You can close this page; the work continues.",
     importRead: "Lines in the file",
     importWould: "To be imported",
     importDid: "Imported",
-    importThere: "In the ledger already",
-    importPassedOver: "Passed over",
-    importRefused: "Refused",
-    importUnanswered: "Without an answer",
-    importRefusedRows: "Download the refused lines, with the reason for each",
+    importThere: "Already recorded",
+    importPassedOver: "Skipped",
+    importRefused: "Rejected",
+    importUnanswered: "Not confirmed",
+    importRefusedRows: "Download the rejected lines, with the reason for each",
     importDo: { one: "Import {count} line", other: "Import {count} lines" },
     importNothing: "There is nothing to import.",
-    importGoOn: "Go on",
-    importDecide: "Read it differently",
+    importGoOn: "Resume import",
+    importDecide: "Import options",
     importAgain: "Check again",
-    importDecimal: "What stands before decimals",
-    importDecimalAuto: "as the file shows",
-    importPoint: "a point: 12.90",
-    importComma: "a comma: 12,90",
-    importCurrency: "Currency of prices that name none",
-    importSheet: "Sheet of the workbook",
-    importColumns: "Columns, one on a line, such as Qty=receive",
-    importDelivery: "Name of the delivery",
-    importContinue: "These lines belong to a delivery that came in before, in part",
-    importClearEmpty: "An empty field empties what is there",
-    importShortHistory: "This delivery was not imported before the journal's oldest row",
-    importNewCodes: "Codes are of other items than those that differ by zeros in front",
+    importDecimal: "Decimal separator",
+    importDecimalAuto: "Detect automatically",
+    importPoint: "Point: 12.90",
+    importComma: "Comma: 12,90",
+    importCurrency: "Currency for prices without one, such as EUR",
+    importSheet: "Name of the sheet to import",
+    importColumns: "Column mapping: one per line, such as Qty=receive",
+    importDelivery: "Delivery name, if this is a new delivery that repeats an earlier one",
+    importContinue: "This delivery was partly imported before: add only the missing lines",
+    importClearEmpty: "Erase the current value where a cell is empty",
+    importShortHistory: "I have checked that this delivery was not imported before",
+    importNewCodes: "Treat codes that differ only by leading zeros (123 and 00123) as different products",
     importNew: "new",
-    importChanges: "What changes",
-    importMovements: "Stock that moves",
-    importItem: "Item",
-    importPlace: "Shop",
+    importChanges: "Changes",
+    importMovements: "Stock changes",
+    importItem: "Product",
+    importPlace: "Store",
     importBefore: "Before",
     importAfter: "After",
-    importFirst: "The first {count} are shown.",
-    importFailed: "That didn't work: {detail}",
+    importFirst: "Showing the first {count}.",
+    importFailed: "Something went wrong. Try again, and ask your administrator if it keeps happening.",
+    importFailed_BODY_TOO_LARGE: "The file is too large. Split it into smaller files.",
+    importFailed_INVALID_ARGUMENT: "The file is empty, or its name or an option is too long. Correct that and try again.",
+    importFailed_NOT_FOUND: "This file is no longer available. Upload it again.",
+    importFailed_OVERLOADED: "This file or others are being processed. Wait a moment, then reload the page.",
+    importFailed_UNREACHABLE: "The server isn’t responding. Check your connection and try again.",
+    importAskDecimal: "It isn’t clear whether this file writes decimals with a point or a comma. Choose the decimal separator below, then check again.",
+    importAskColumn: "The column “{column}” is missing. If the file calls it something else, enter Name={column} under “Column mapping”, with the file’s name for it. Then check again.",
+    importAskColumns: "A required column is missing. Add it to the file, or fill in “Column mapping” below and check again.",
+    importAskQuantity: "It isn’t clear what the column “{name}” means. Under “Column mapping”, enter {name}=receive for a delivery, {name}=counted for a stock count, or {name}=adjust for a correction. Then check again.",
+    importAskDelivery: "Lines like these were imported before. If this is a new delivery, enter a delivery name below. If it is the same one, tick “This delivery was partly imported before”. Then check again.",
+    importAskHistory: "Older records have been deleted, so this delivery may have been imported before. If you are sure that it wasn’t, confirm that below and check again.",
+    importAskZeros: "Some product codes seem to have lost their leading zeros. Format the column as text, enter the codes again and upload the file again. If they really are different products, confirm that below.",
+    importAskOther: "The file couldn’t be checked, and nothing was imported. Make sure that it opens in a spreadsheet, that you chose the right kind of file above, and that it has the right columns. Then try again.",
+    importStopped: "The import stopped before the end. You can resume it: no line is imported twice.",
+    importOtherSheets: "The file has several sheets, and only one was read. To use another, enter its name in the import options.",
+    importUnderstood: "The file’s format was detected automatically. Some columns may have been renamed or ignored, and hidden rows are included. Check the result.",
+    importCameBefore: "Some of these lines were imported before, and aren’t added again. If this is a new delivery, enter a delivery name in the import options.",
+    importDetails: "Download the technical details",
+    importWhy_BELOW_ZERO: "The count would make the stock negative. Count again.",
+    importWhy_COUNT_OUTDATED: "The stock has changed since the count began. Count again.",
+    importWhy_HISTORY_DROPPED: "The line may have been imported before. Check that, then confirm it in the import options.",
+    importWhy_INVALID_CELL: "A cell has an error, a formula without a result, or a rounded code. Correct it in the spreadsheet.",
+    importWhy_INVALID_DOCUMENT: "The document number or reason isn’t valid. Correct it.",
+    importWhy_INVALID_LOCATION: "The store code isn’t valid. Correct it.",
+    importWhy_INVALID_NUMBER: "A number isn’t valid. Check it and the decimal separator.",
+    importWhy_INVALID_PRICE: "The price isn’t valid or has no currency. Check it and the import options.",
+    importWhy_INVALID_QUANTITY: "The quantity isn’t valid. Correct it.",
+    importWhy_INVALID_SKU: "The product code isn’t valid. Correct it.",
+    importWhy_INVALID_WORD: "A cell has a value that its column doesn’t accept. Correct it.",
+    importWhy_ITEM_NOT_FOUND: "Product not found. Check the code, or import the product first.",
+    importWhy_LOCATION_NOT_FOUND: "Store not found. Check the code, or import the store first.",
+    importWhy_MALFORMED_CSV: "The line can’t be read. Check its quotation marks.",
+    importWhy_NOT_THERE_YET: "The product or store is new, and needs a name. Add it.",
+    importWhy_REPEATED: "Several lines are about the same product or store. Combine them.",
+    importWhy_ROLE: "You don’t have permission to import this. Ask your administrator.",
+    importWhy_STORE_SCOPE: "You don’t have permission for this store. Ask your administrator.",
+    importWhy_WRONG_COLUMNS: "The line has too many or too few columns. Check its separators.",
+    importField_attributes: "Attributes",
+    importField_barcodes: "Barcodes",
+    importField_bound: "Quantity limit",
+    importField_cases: "Case barcodes",
+    importField_image: "Image",
+    importField_kind: "Type",
+    importField_name: "Name",
+    importField_online: "Sells online",
+    importField_price: "Price",
+    importField_priority: "Priority",
+    importField_state: "Status",
+    importField_title: "Name",
+    importFieldOther: "Other field",
+    importValue_active: "active",
+    importValue_archived: "archived",
+    importValue_closed: "closed",
+    importValue_draining: "closing down",
+    importValue_no: "no",
+    importValue_store: "store",
+    importValue_warehouse: "warehouse",
+    importValue_yes: "yes",
   },
   "pt-BR": {
     importTitle: "Importar um arquivo",
-    importLead: "Cada linha é conferida primeiro. Nada muda até você mandar.",
-    importWhat: "O que há nele?",
-    importKind_stock: "Entregas e contagens",
-    importKind_items: "Artigos",
-    importKind_offers: "Preços de lojas",
+    importLead: "Todas as linhas são conferidas primeiro. Nada muda até você confirmar a importação.",
+    importWhat: "O que o arquivo contém?",
+    importKind_stock: "Entradas e contagens de estoque",
+    importKind_items: "Produtos",
+    importKind_offers: "Preços por loja",
     importKind_locations: "Lojas",
     importKind_reservations: "Reservas",
-    importChoose: "Solte uma planilha aqui ou escolha uma",
-    importEarlier: "Arquivos anteriores",
+    importChoose: "Arraste uma planilha para cá ou escolha um arquivo",
+    importEarlier: "Arquivos recentes",
     importSending: "Enviando {name} …",
-    importPhase_checking: "Em conferência",
+    importPhase_checking: "Conferindo",
     importPhase_checked: "Conferido, ainda não importado",
-    importPhase_asks: "Precisa de uma resposta",
-    importPhase_importing: "Sendo importado",
+    importPhase_asks: "Precisa da sua atenção",
+    importPhase_importing: "Importando",
     importPhase_imported: "Importado",
     importPhase_stopped: "Interrompido",
     importLines: { one: "{count} linha até agora", other: "{count} linhas até agora" },
-    importCloseLaptop: "Continua sem esta página.",
+    importCloseLaptop: "Você pode fechar esta página; o processamento continua.",
     importRead: "Linhas no arquivo",
     importWould: "A importar",
     importDid: "Importadas",
-    importThere: "Já estão no livro",
-    importPassedOver: "Sem nada a fazer",
-    importRefused: "Recusadas",
-    importUnanswered: "Sem resposta",
-    importRefusedRows: "Baixar as linhas recusadas, com o motivo de cada uma",
+    importThere: "Já registradas",
+    importPassedOver: "Ignoradas",
+    importRefused: "Rejeitadas",
+    importUnanswered: "Sem confirmação",
+    importRefusedRows: "Baixar as linhas rejeitadas, com o motivo de cada uma (em inglês)",
     importDo: { one: "Importar {count} linha", other: "Importar {count} linhas" },
     importNothing: "Não há nada a importar.",
-    importGoOn: "Continuar",
-    importDecide: "Ler de outro modo",
+    importGoOn: "Retomar importação",
+    importDecide: "Opções de importação",
     importAgain: "Conferir de novo",
-    importDecimal: "O que vem antes dos decimais",
-    importDecimalAuto: "como o arquivo mostra",
-    importPoint: "um ponto: 12.90",
-    importComma: "uma vírgula: 12,90",
-    importCurrency: "Moeda dos preços que não dizem qual",
-    importSheet: "Planilha do arquivo",
-    importColumns: "Colunas, uma por linha, como Qtd=receive",
-    importDelivery: "Nome da entrega",
-    importContinue: "Estas linhas são de uma entrega que já entrou em parte",
-    importClearEmpty: "Um campo vazio esvazia o que há",
-    importShortHistory: "Esta entrega não foi importada antes da linha mais antiga do diário",
-    importNewCodes: "Os códigos são de outros itens que os que só diferem por zeros à esquerda",
+    importDecimal: "Separador decimal",
+    importDecimalAuto: "Detectar automaticamente",
+    importPoint: "Ponto: 12.90",
+    importComma: "Vírgula: 12,90",
+    importCurrency: "Moeda dos preços sem moeda, como BRL",
+    importSheet: "Nome da aba a importar",
+    importColumns: "Correspondência de colunas: uma por linha, como Qtd=receive",
+    importDelivery: "Nome da entrega, se for uma entrega nova igual a uma anterior",
+    importContinue: "Esta entrega já foi importada em parte: incluir só as linhas que faltam",
+    importClearEmpty: "Apagar o valor atual quando a célula estiver vazia",
+    importShortHistory: "Conferi que esta entrega não foi importada antes",
+    importNewCodes: "Tratar códigos que só diferem nos zeros à esquerda (123 e 00123) como produtos diferentes",
     importNew: "novo",
-    importChanges: "O que muda",
-    importMovements: "Estoque que se move",
-    importItem: "Artigo",
+    importChanges: "Alterações",
+    importMovements: "Alterações de estoque",
+    importItem: "Produto",
     importPlace: "Loja",
     importBefore: "Antes",
     importAfter: "Depois",
-    importFirst: "Mostram-se os primeiros {count}.",
-    importFailed: "Não deu certo: {detail}",
+    importFirst: "Mostrando as primeiras {count} linhas.",
+    importFailed: "Algo deu errado. Tente de novo e, se o problema continuar, fale com o administrador.",
+    importFailed_BODY_TOO_LARGE: "O arquivo é grande demais. Divida-o em arquivos menores.",
+    importFailed_INVALID_ARGUMENT: "O arquivo está vazio, ou o nome dele ou uma opção é longa demais. Corrija e tente de novo.",
+    importFailed_NOT_FOUND: "Este arquivo não está mais disponível. Envie-o de novo.",
+    importFailed_OVERLOADED: "Este ou outros arquivos estão sendo processados. Aguarde um pouco e recarregue a página.",
+    importFailed_UNREACHABLE: "O servidor não responde. Verifique a conexão e tente de novo.",
+    importAskDecimal: "Não está claro se este arquivo usa ponto ou vírgula nos decimais. Escolha o separador decimal abaixo e confira de novo.",
+    importAskColumn: "Falta a coluna “{column}”. Se ela tem outro nome no arquivo, digite Nome={column} em “Correspondência de colunas”, com o nome usado no arquivo. Depois, confira de novo.",
+    importAskColumns: "Falta uma coluna obrigatória. Inclua-a no arquivo, ou preencha “Correspondência de colunas” abaixo e confira de novo.",
+    importAskQuantity: "Não está claro o que a coluna “{name}” significa. Em “Correspondência de colunas”, digite {name}=receive para uma entrada, {name}=counted para uma contagem ou {name}=adjust para um ajuste. Depois, confira de novo.",
+    importAskDelivery: "Linhas como estas já foram importadas. Se a entrega é nova, dê um nome a ela abaixo. Se é a mesma, marque “Esta entrega já foi importada em parte”. Depois, confira de novo.",
+    importAskHistory: "Os registros mais antigos foram apagados, e esta entrega pode já ter sido importada. Se tiver certeza de que não foi, confirme abaixo e confira de novo.",
+    importAskZeros: "Alguns códigos de produto parecem ter perdido os zeros à esquerda. Formate a coluna como texto, digite os códigos de novo e reenvie o arquivo. Se forem mesmo produtos diferentes, confirme abaixo.",
+    importAskOther: "Não foi possível conferir o arquivo, e nada foi importado. Verifique se ele abre em uma planilha, se você escolheu o tipo certo acima e se ele tem as colunas certas. Depois, tente de novo.",
+    importStopped: "A importação parou antes do fim. Você pode retomá-la: nenhuma linha é importada duas vezes.",
+    importOtherSheets: "O arquivo tem várias abas, e só uma foi lida. Para usar outra, informe o nome dela nas opções de importação.",
+    importUnderstood: "O formato do arquivo foi detectado automaticamente. Algumas colunas podem ter sido renomeadas ou ignoradas, e as linhas ocultas são incluídas. Confira o resultado.",
+    importCameBefore: "Algumas destas linhas já foram importadas e não entram de novo. Se a entrega é nova, dê um nome a ela nas opções de importação.",
+    importDetails: "Baixar os detalhes técnicos (em inglês)",
+    importWhy_BELOW_ZERO: "A contagem deixaria o estoque negativo. Conte de novo.",
+    importWhy_COUNT_OUTDATED: "O estoque mudou desde o início da contagem. Conte de novo.",
+    importWhy_HISTORY_DROPPED: "A linha pode já ter sido importada. Verifique e confirme nas opções de importação.",
+    importWhy_INVALID_CELL: "Uma célula tem um erro, uma fórmula sem resultado ou um código arredondado. Corrija-a na planilha.",
+    importWhy_INVALID_DOCUMENT: "O número do documento ou o motivo não é válido. Corrija-o.",
+    importWhy_INVALID_LOCATION: "O código da loja não é válido. Corrija-o.",
+    importWhy_INVALID_NUMBER: "Um número não é válido. Confira o valor e o separador decimal.",
+    importWhy_INVALID_PRICE: "O preço não é válido ou está sem moeda. Confira o valor e as opções de importação.",
+    importWhy_INVALID_QUANTITY: "A quantidade não é válida. Corrija-a.",
+    importWhy_INVALID_SKU: "O código do produto não é válido. Corrija-o.",
+    importWhy_INVALID_WORD: "Uma célula tem um valor que a coluna não aceita. Corrija-a.",
+    importWhy_ITEM_NOT_FOUND: "Produto não encontrado. Confira o código ou importe o produto primeiro.",
+    importWhy_LOCATION_NOT_FOUND: "Loja não encontrada. Confira o código ou importe a loja primeiro.",
+    importWhy_MALFORMED_CSV: "Não foi possível ler a linha. Confira as aspas.",
+    importWhy_NOT_THERE_YET: "O produto ou a loja ainda não existe e precisa de um nome. Informe-o.",
+    importWhy_REPEATED: "Há várias linhas sobre o mesmo produto ou a mesma loja. Junte-as.",
+    importWhy_ROLE: "Você não tem permissão para importar isto. Fale com o administrador.",
+    importWhy_STORE_SCOPE: "Você não tem permissão para esta loja. Fale com o administrador.",
+    importWhy_WRONG_COLUMNS: "A linha tem colunas a mais ou a menos. Confira os separadores.",
+    importField_attributes: "Atributos",
+    importField_barcodes: "Códigos de barras",
+    importField_bound: "Limite de quantidade",
+    importField_cases: "Códigos de caixa",
+    importField_image: "Imagem",
+    importField_kind: "Tipo",
+    importField_name: "Nome",
+    importField_online: "Vende on-line",
+    importField_price: "Preço",
+    importField_priority: "Prioridade",
+    importField_state: "Situação",
+    importField_title: "Nome",
+    importFieldOther: "Outro campo",
+    importValue_active: "ativo",
+    importValue_archived: "arquivado",
+    importValue_closed: "fechado",
+    importValue_draining: "em encerramento",
+    importValue_no: "não",
+    importValue_store: "loja",
+    importValue_warehouse: "depósito",
+    importValue_yes: "sim",
   },
 };
 
-for (const language of Object.keys(importWords)) Object.assign(words[language], importWords[language]);
+Object.assign(words.en, importWords.en);
+Object.assign(words["pt-BR"], importWords["pt-BR"]);
 
 """##
         ),
@@ -2370,7 +2600,8 @@ text: ##"""
 import { get } from "./api.js";
 import { h, say } from "./dom.js";
 import { table } from "./nodes.js";
-import { named, number, onLanguage, t, timeOfDay } from "./text.js";
+import { presentable, reasonLabel } from "./reasons.js";
+import { hasText, named, number, onLanguage, t, timeOfDay } from "./text.js";
 
 const ROWS = 30;
 /** So many rows are looked through at a time for those that a filter lets pass. */
@@ -2382,14 +2613,18 @@ let asked = 0;
 let shown = "";
 let last = 0;
 
-function refusal({ reason, detail, lines }) {
+function refusal({ reason, detail, lines, sku, location }, documentId) {
   const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
     `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
-  return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
+  const subject = presentable(detail) ?? ([sku, location].filter(Boolean).join(" @ ") || documentId);
+  return [h("strong", { class: "move", "data-reason": reason }, reasonLabel(reason)), " ", short ?? subject];
 }
 
+/** Translates the reasons that the ledger writes itself. Any other reason is the user's own text. */
+const cause = (reason) => (hasText(`cause_${reason}`) ? t(`cause_${reason}`) : reason);
+
 function effect(entry) {
-  if (entry.refusal) return refusal(entry.refusal);
+  if (entry.refusal) return refusal(entry.refusal, entry.document);
   const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
@@ -2397,10 +2632,10 @@ function effect(entry) {
     return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
   });
   if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));
-  return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? entry.reason ?? "–");
+  return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? cause(entry.reason) ?? "–");
 }
 
-const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind);
+const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind, "otherKind");
 
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },
@@ -2416,7 +2651,8 @@ const isFiltered = () => filters.refused.checked || wanted().length > 0;
 
 function passes(entry) {
   const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
-  const text = [kindName(entry), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+  const label = entry.refusal && reasonLabel(entry.refusal.reason);
+  const text = [kindName(entry), label, entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
     .join(" ").toLowerCase();
   return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
 }
@@ -2459,7 +2695,7 @@ export async function refreshJournal() {
 pause.addEventListener("click", () => setPaused(!isPaused));
 older.addEventListener("click", () => {
   setPaused(true);
-  load(page.nextPageToken).catch((failure) => say(reach, failure.message));
+  load(page.nextPageToken).catch(() => say(reach, t("journalFailed")));
 });
 filters.addEventListener("input", draw);
 filters.addEventListener("submit", (event) => event.preventDefault());
@@ -2514,7 +2750,8 @@ name: "nodes.js",
 text: ##"""
 // The nodes and members of the cluster as tables.
 import { h } from "./dom.js";
-import { age, named, number, t } from "./text.js";
+import { presentable } from "./reasons.js";
+import { age, hasText, named, number, t } from "./text.js";
 
 const dash = () => h("span", { class: "muted" }, "–");
 const cell = (content, className) => h("td", { class: className }, content ?? dash());
@@ -2562,6 +2799,9 @@ export function verdict(state) {
   return ["warn", t(spare === 0 ? "verdictLast" : "verdictSome", values), lasted];
 }
 
+/** A connection that has failed is described by the node, in English. */
+const connection = (state) => (hasText(state) ? t(state) : presentable(state) ?? t("notConnected"));
+
 /** The table of nodes. */
 export function nodesTable(state) {
   const rows = nodeRows(state).map((row) => h("tr", { "data-node": row.id, "data-role": row.role },
@@ -2572,7 +2812,7 @@ export function nodesTable(state) {
     cell(row.lag === null ? null : t("lagEntries", { count: row.lag }), "number right"),
     cell(row.age === undefined ? h("span", { class: "muted", title: t("ageNotTold") }, "–", h("span", { class: "hidden" }, t("ageNotTold")))
       : row.age === null ? t("ageUnknown") : `${number(row.age)} ms`, "number right"),
-    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: duration(row.silent) })) : named(row.state))));
+    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: duration(row.silent) })) : connection(row.state))));
   return table("nodes", ["node", "role", "term", "position", "lag", "ageColumn", "state"], rows, [2, 3, 4, 5]);
 }
 
@@ -2828,6 +3068,7 @@ text: ##"""
 <link rel="modulepreload" href="/assets/text.js">
 <link rel="modulepreload" href="/assets/words.js">
 <link rel="modulepreload" href="/assets/opswords.js">
+<link rel="modulepreload" href="/assets/reasons.js">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/signin.js">
 <link rel="modulepreload" href="/assets/chart.js">
@@ -2861,7 +3102,7 @@ text: ##"""
   <section aria-labelledby="h-charts">
     <div class="panel-head">
       <h2 id="h-charts" data-text="thisNode">This node</h2><p id="machine" class="muted small number"></p>
-      <select id="span" aria-label="Time shown" data-label="span"><option value="2">2 min</option><option value="15" selected>15 min</option><option value="60">1 h</option></select>
+      <select id="span" aria-label="Time range" data-label="span"><option value="2">2 min</option><option value="15" selected>15 min</option><option value="60">1 h</option></select>
     </div>
     <div class="charts" id="charts"></div>
   </section>
@@ -2892,7 +3133,7 @@ text: ##"""
     <div class="scroll" id="journal" tabindex="0" role="region" aria-labelledby="h-journal"></div>
     <div class="panel-head panel-foot"><p id="reach" class="muted small number"></p><button type="button" class="button" id="older" data-text="older">Older</button></div>
   </section>
-  <noscript><p class="empty">This page is drawn by a script from this server. Without scripts, /v1/cluster and /metrics have the same numbers.</p></noscript>
+  <noscript><p class="empty">Turn on JavaScript to use this page. The same figures are at /v1/cluster and /metrics.</p></noscript>
 </main>
 <div id="announcer" class="hidden" aria-live="polite" role="status"></div>
 </body>
@@ -2910,6 +3151,7 @@ import { get, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
 import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
+import { presentable, reasonLabel } from "./reasons.js";
 import { offerSignOut } from "./signin.js";
 import { age, number, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
 import { bytes, drawVitals, takeVitals } from "./vitals.js";
@@ -2929,7 +3171,8 @@ function problems() {
   if (!state) return [];
   const found = [];
   if (!state.leader) found.push(["bad", `${t("noLeaderTitle")}. ${t("noLeaderHint")}`]);
-  if (state.node.writeRefusal) found.push(["bad", t("writeRefused", { why: state.node.writeRefusal })]);
+  const why = presentable(state.node.writeRefusal);
+  if (state.node.writeRefusal) found.push(["bad", `${t("writeRefused")}${why ? ` ${t("writeRefusedCause", { why })}` : ""}`]);
   if (state.joint) found.push(["warn", t("isJoint")]);
   if (state.clocksDisputed) found.push(["warn", t("clocksDisputed")]);
   for (const { id, clockAheadMs } of state.members) {
@@ -2989,7 +3232,7 @@ function drawReservations() {
   element("reservations").replaceChildren(
     h("dl", { class: "tally" }, tally.map(([key, value]) => h("div", {}, h("dt", {}, t(key)), h("dd", { class: "number", id: key }, number(value))))),
     h("h3", {}, t("refusedBy")),
-    refused.length ? h("ul", { class: "reasons" }, refused.slice(0, 12).map(([reason, value]) => h("li", {}, h("code", {}, reason.toUpperCase()), h("span", { class: "number" }, number(value)))))
+    refused.length ? h("ul", { class: "reasons" }, refused.slice(0, 12).map(([reason, value]) => h("li", {}, h("span", {}, reasonLabel(reason.toUpperCase())), h("span", { class: "number" }, number(value)))))
       : h("p", { class: "muted small" }, t("noneRefused")));
 }
 
@@ -3047,286 +3290,324 @@ import { words } from "./words.js";
 
 Object.assign(words.en, {
   opsTitle: "Operations",
-  opsLead: "What each node says of itself, and the leader of all. It only looks; changes are made with the command line.",
+  opsLead: "The live state of the cluster and its stores. This page is read-only; use the command line to make changes.",
   nodes: "Nodes",
   node: "Node",
   role: "Role",
   term: "Term",
   position: "Position",
   lag: "Lag",
-  ageColumn: "Age",
+  ageColumn: "Staleness",
   state: "State",
   leader: "leader",
   follower: "follower",
   candidate: "candidate",
   learner: "learner",
-  askedHere: "you are here",
+  askedHere: "this node",
   ageUnknown: "unknown",
-  ageNotTold: "not known, as it doesn’t answer",
+  ageNotTold: "unknown, because the node isn’t responding",
   lagEntries: { one: "{count} entry", other: "{count} entries" },
-  self: "itself",
+  self: "up",
   connected: "connected",
-  silent: "silent for {age}",
-  noLeaderTitle: "No leader answers",
-  verdictWell: { one: "All {all} nodes are up. One may fail, and writes go on.", other: "All {all} nodes are up. {count} may fail, and writes go on." },
-  verdictAlone: "All is up, but writes stop when one node fails. With three nodes they don’t.",
-  verdictSome: "{up} of {all} nodes are up, and writes go on. Start {lost} again, or replace it.",
-  verdictLast: "{up} of {all} nodes are up: one more failure stops writes. Start {lost} again, or replace it.",
-  verdictStopped: "{up} of {all} nodes are up: nothing can be written. Start {lost} again.",
+  connecting: "connecting",
+  notConnected: "not connected",
+  removed: "removed",
+  unknown: "unknown",
+  silent: "no response for {age}",
+  noLeaderTitle: "No leader is reachable",
+  verdictWell: { one: "All {all} nodes are up. Writes continue if one fails.", other: "All {all} nodes are up. Writes continue if up to {count} fail." },
+  verdictAlone: "All nodes are up, but one failure would stop writes. Run three nodes to survive a failure.",
+  verdictSome: "{up} of {all} nodes are up, and writes continue. Restart or replace {lost}.",
+  verdictLast: "{up} of {all} nodes are up: one more failure stops writes. Restart or replace {lost}.",
+  verdictStopped: "{up} of {all} nodes are up: writes have stopped. Restart {lost}.",
   verdictFrozen: { one: "{count} store is frozen ({names}).", other: "{count} stores are frozen ({names})." },
   verdictSilent: { one: "{count} store has been silent for over a minute ({names}).", other: "{count} stores have been silent for over a minute ({names})." },
   verdictConflicts: { one: "{count} conflict is open.", other: "{count} conflicts are open." },
   verdictManyConflicts: "More than {count} conflicts are open.",
   verdictQuarantine: { one: "{count} store has facts in quarantine ({names}).", other: "{count} stores have facts in quarantine ({names})." },
-  verdictStoresUnknown: "The state of the stores can’t be read.",
-  noLeaderHint: "Writes are refused until one is elected; reads go on, with their age.",
-  nodeGone: "This node doesn’t answer. Last heard {age} ago.",
-  writeRefused: "This node refuses writes: {why}",
-  certificatesEnd: "This node's certificates end in {days} days.",
-  certificatesEnded: "This node's certificates have expired.",
-  speaksPlaintext: "Plain text at {where}: whoever is on the way reads and changes what passes.",
-  isUnguarded: "Whoever reaches {where} may do everything.",
-  isJoint: "The members are changing: two majorities decide together.",
+  verdictStoresUnknown: "The status of the stores couldn’t be loaded.",
+  noLeaderHint: "Writes are refused until a leader is elected, and reads may be stale. Check that a majority of the nodes are up and connected.",
+  nodeGone: "This node isn’t responding. It was last seen {age} ago. Check it, or open this page on another node.",
+  writeRefused: "This node refuses writes because of a problem with its disk or database. Check its free space and its log.",
+  writeRefusedCause: "Cause: {why}",
+  certificatesEnd: "This node’s certificates expire in {days} days. Renew them.",
+  certificatesEnded: "This node’s certificates have expired. Renew them now.",
+  speaksPlaintext: "Unencrypted connections are accepted at {where}. Anyone on the network can read or change that traffic. Require TLS.",
+  isUnguarded: "Anyone who can reach {where} has full access. Turn on roles.",
+  isJoint: "A membership change is in progress. Writes need a majority of both the old and the new voters.",
   members: "Members",
-  part: "Part",
+  part: "Membership",
   voter: "voter",
-  incoming: "joining the voters",
-  outgoing: "leaving the voters",
-  address: "Address for peers",
+  incoming: "incoming voter",
+  outgoing: "outgoing voter",
+  address: "Peer address",
   connection: "Connection",
-  sending: "Sending",
-  probe: "finding its place",
-  replicate: "keeping up",
-  snapshot: "gets a whole state",
+  sending: "Replication",
+  probe: "probing",
+  replicate: "replicating",
+  snapshot: "receiving a snapshot",
   writes: "Writes",
-  writesHint: "entries of the log, whole cluster",
+  writesHint: "log entries per second, whole cluster",
   perSecond: "{value} / s",
   latency: "Write latency",
-  latencyHint: "50 % · 99 % of what this node was asked, within",
+  latencyHint: "median · 99th percentile, on this node",
   reads: "HTTP latency",
-  readsHint: "99 % of this node’s answers within",
-  age: "Age",
-  ageHint: "of what this node shows, at most",
+  readsHint: "99th percentile, on this node",
+  age: "Staleness",
+  ageHint: "upper bound for reads on this node",
   reservations: "Reservations",
-  reservationsHint: "since this node started",
-  heldCount: "held",
+  reservationsHint: "Since this node started",
+  heldCount: "created",
   confirmedCount: "confirmed",
   expiredCount: "expired",
-  releasedCount: "given back",
+  releasedCount: "released",
   refusedCount: "refused",
   refusedBy: "Refused, by reason",
-  noneRefused: "Nothing has been refused.",
+  noneRefused: "No reservations were refused.",
   journal: "Journal",
-  journalHint: "the newest rows of the ledger, as they are written",
-  journalEmpty: "Nothing has happened yet.",
+  journalHint: "The latest transactions, updated live",
+  journalEmpty: "No transactions yet.",
   time: "Time",
-  what: "What",
-  who: "Who",
-  effect: "Effect",
+  what: "Type",
+  who: "By",
+  effect: "Details",
   refused: "refused",
-  expiry: "the clock",
+  expiry: "automatic",
   thisNode: "This node",
-  machine: "{node} · version {version} · up for {uptime} · its clock {clock}",
-  span: "Time shown",
+  machine: "{node} · version {version} · up for {uptime} · clock {clock}",
+  span: "Time range",
   since: "Since {time} ({age}).",
   memory: "Memory",
-  memoryHint: "of this node’s process",
-  disk: "Free disk",
-  diskHint: "where its data is",
-  diskLow: "Only {free} are left on this node’s disk. Make room, or it will stop writing.",
-  clocksDisputed: "No majority of the nodes’ clocks agrees. Check their time service.",
-  clockAhead: "The clock of {node} is {by} ahead. Check its time service.",
-  clockBehind: "The clock of {node} is {by} behind. Check its time service.",
-  shortLine: "{requested} asked for, {available} to be had",
-  shortLineUnreachable: "{requested} asked for, {available} to be had, {unreachable} in a store that can’t be reached",
-  journalWords: "Item, shop, kind, who or why",
+  memoryHint: "used by this node’s process",
+  disk: "Free disk space",
+  diskHint: "on this node’s data disk",
+  diskLow: "This node’s disk has only {free} left. Free up space, or the node will refuse writes.",
+  clocksDisputed: "The nodes’ clocks disagree. Check time synchronization on every node.",
+  clockAhead: "The clock of {node} is {by} ahead. Check its time synchronization.",
+  clockBehind: "The clock of {node} is {by} behind. Check its time synchronization.",
+  shortLine: "{requested} requested, {available} available",
+  shortLineUnreachable: "{requested} requested, {available} available, {unreachable} in an offline store",
+  journalWords: "Item, store, type, user or reason",
   onlyRefused: "Only refused",
   journalReach: "Positions {from} to {to}",
-  journalNoMatch: "Nothing like that at these positions.",
+  journalNoMatch: "No matching transactions at these positions.",
   older: "Older",
   chartNow: "{name}: {value} now, at most {most} in the last {minutes} minutes",
   pause: "Pause",
-  resume: "Go on",
+  resume: "Resume",
   stores: "Stores",
-  storesHint: "sell while they are cut off, and tell afterwards; those of which least is known come first",
+  storesHint: "Stores keep selling while offline, and sync when they reconnect. The most out of date come first.",
   epoch: "Epoch",
-  knownAge: "Age of what is known",
-  heardOf: "Heard of",
+  knownAge: "Staleness",
+  heardOf: "Last seen",
   ago: "{age} ago",
-  neverTold: "never told all",
+  neverTold: "never fully synced",
   lastFact: "Last fact",
   allotted: "Allotted",
   conflicts: "Conflicts",
-  putAside: "Put aside",
+  putAside: "In quarantine",
   openConflicts: "Open conflicts",
-  noConflicts: "Nothing waits for anybody.",
-  moreStores: "{shown} of {all} stores: those that wait for a person, and those of which least is known. /v1/stores has all.",
-  moreConflicts: "The first {count} are shown; /v1/conflicts has the others.",
-  kind: "Kind",
+  noConflicts: "No open conflicts.",
+  moreStores: "Showing {shown} of {all} stores: those that need attention, and the most out of date. The full list is at /v1/stores.",
+  moreConflicts: "Showing the first {count}. The full list is at /v1/conflicts.",
+  kind: "Type",
   item: "Item",
   units: "Units",
   fact: "Fact",
   factName: "{sequence} of epoch {epoch}",
-  conflictName: "Name",
-  lateFact: "a late fact",
+  conflictName: "Conflict id",
+  lateFact: "late store sync",
   ACTIVE: "active", FROZEN: "frozen",
-  OVERSOLD: "more promised than there is", NEGATIVE_ON_HAND: "less than nothing on hand", UNKNOWN_ITEM: "unknown item",
-  UNMATCHED: "document doesn’t match", EDIT: "price changed on both sides", FORK: "two databases for one store",
-  COUNT_OUTDATED: "stock moved around a count",
+  OVERSOLD: "oversold", NEGATIVE_ON_HAND: "negative stock", UNKNOWN_ITEM: "unknown item",
+  UNMATCHED: "document doesn’t match", EDIT: "price changed both centrally and in store", FORK: "two databases for one store",
+  COUNT_OUTDATED: "stock moved around the time of a count",
   cluster: "Cluster {id}",
   programVersion: "Version",
-  onHand: "on hand", reserved: "reserved", allottedUnits: "allotted", unavailable: "set aside", onItsWay: "on its way",
-  UPSERT_ITEM: "item", UPSERT_LOCATION: "location", RECEIVE: "receipt", ADJUST: "adjustment", SELL: "sale",
-  RESERVE: "hold", EXTEND: "extension", CONFIRM: "confirmation", FULFILL: "handover", RELEASE: "release", EXPIRE: "expiry",
-  MARK_UNAVAILABLE: "set aside", WRITE_OFF: "write-off", SET_STOCK_POLICY: "policy", RETURN: "return", COUNT: "count",
-  CREATE_TRANSFER: "transfer", SHIP_TRANSFER: "shipment", RECEIVE_TRANSFER: "arrival", CANCEL_TRANSFER: "transfer’s end",
-  MARK_PAID: "payment", SET_OFFER: "offer", BATCH: "batch",
-  REGISTER_STORE: "store’s agent", SUBMIT_FACTS: "facts", GRANT_ALLOTMENT: "allotment", RECALL_ALLOTMENT: "recall",
-  REVOKE_ALLOTMENT: "revocation", RESOLVE_CONFLICT: "decision", REPLAY_FACT: "replayed fact", RETURN_ALLOTMENT: "rights given back",
-  SET_ASIDE_FACT: "fact put aside", SET_RETENTION: "days kept", REOPEN: "reopened for a return",
+  onHand: "on hand", reserved: "reserved", allottedUnits: "allotted", unavailable: "unavailable", onItsWay: "incoming",
+  UPSERT_ITEM: "item saved", UPSERT_LOCATION: "location saved", RECEIVE: "goods received", ADJUST: "adjustment", SELL: "sale",
+  RESERVE: "reservation", EXTEND: "reservation extended", CONFIRM: "order confirmed", FULFILL: "order fulfilled", RELEASE: "reservation released", EXPIRE: "reservation expired",
+  MARK_UNAVAILABLE: "unavailable stock changed", WRITE_OFF: "write-off", SET_STOCK_POLICY: "stock policy", RETURN: "return", COUNT: "count",
+  CREATE_TRANSFER: "transfer created", SHIP_TRANSFER: "transfer shipped", RECEIVE_TRANSFER: "transfer received", CANCEL_TRANSFER: "transfer cancelled",
+  MARK_PAID: "payment", SET_OFFER: "store offer", BATCH: "batch",
+  REGISTER_STORE: "store registered", SUBMIT_FACTS: "store sync", GRANT_ALLOTMENT: "allotment granted", RECALL_ALLOTMENT: "allotment recalled",
+  REVOKE_ALLOTMENT: "allotment revoked", RESOLVE_CONFLICT: "conflict resolved", REPLAY_FACT: "fact replayed", RETURN_ALLOTMENT: "allotment returned",
+  SET_ASIDE_FACT: "fact quarantined", SET_RETENTION: "retention changed", REOPEN: "reopened for a return",
+  SET_ACCESS: "access changed",
   DISCONNECT_STORE: "store offline", storeConnected: "store connected",
+  otherKind: "other",
+  journalFailed: "Older transactions couldn’t be loaded. Try again, or open this page on another node.",
+  cause_GRANT_ADMIN: "admin role granted",
+  cause_GRANT_CHANNEL: "channel role granted",
+  cause_GRANT_OPERATOR: "operator role granted",
+  cause_GRANT_READER: "reader role granted",
+  cause_GRANT_STORE: "store role granted",
+  cause_REVOKE: "access revoked",
+  cause_CONNECTED: "store connected",
+  cause_COUNT: "stock count",
+  cause_LATE_ITEM: "item created after its sale",
+  cause_LOST_IN_TRANSIT: "lost in transit",
+  cause_UNMATCHED_FACT: "document doesn’t match",
 });
 
 Object.assign(words["pt-BR"], {
   opsTitle: "Operações",
-  opsLead: "O que cada nó diz de si, e o líder de todos. Aqui só se olha; mudanças são feitas na linha de comando.",
+  opsLead: "O estado atual do cluster e das lojas. Esta página é somente para consulta; faça alterações pela linha de comando.",
   nodes: "Nós",
   node: "Nó",
   role: "Papel",
   term: "Mandato",
   position: "Posição",
   lag: "Atraso",
-  ageColumn: "Idade",
+  ageColumn: "Defasagem",
   state: "Estado",
   leader: "líder",
   follower: "seguidor",
   candidate: "candidato",
   learner: "aprendiz",
-  askedHere: "você está aqui",
+  askedHere: "este nó",
   ageUnknown: "desconhecida",
-  ageNotTold: "não se sabe, pois ele não responde",
+  ageNotTold: "desconhecida, pois o nó não responde",
   lagEntries: { one: "{count} entrada", other: "{count} entradas" },
-  self: "ele mesmo",
+  self: "no ar",
   connected: "conectado",
-  silent: "calado há {age}",
-  noLeaderTitle: "Nenhum líder responde",
-  verdictWell: { one: "Os {all} nós estão no ar. Um pode falhar, e a escrita continua.", other: "Os {all} nós estão no ar. {count} podem falhar, e a escrita continua." },
-  verdictAlone: "Tudo está no ar, mas a escrita para quando um nó falha. Com três nós, não para.",
-  verdictSome: "{up} de {all} nós estão no ar, e a escrita continua. Inicie {lost} de novo, ou substitua.",
-  verdictLast: "{up} de {all} nós estão no ar: mais uma falha interrompe a escrita. Inicie {lost} de novo, ou substitua.",
-  verdictStopped: "{up} de {all} nós estão no ar: nada pode ser escrito. Inicie {lost} de novo.",
+  connecting: "conectando",
+  notConnected: "sem conexão",
+  removed: "removido",
+  unknown: "desconhecido",
+  silent: "sem resposta há {age}",
+  noLeaderTitle: "Nenhum líder está acessível",
+  verdictWell: { one: "Os {all} nós estão no ar. As gravações continuam se um falhar.", other: "Os {all} nós estão no ar. As gravações continuam se até {count} falharem." },
+  verdictAlone: "Todos os nós estão no ar, mas uma falha interromperia as gravações. Use três nós para tolerar uma falha.",
+  verdictSome: "{up} de {all} nós no ar, e as gravações continuam. Reinicie ou substitua {lost}.",
+  verdictLast: "{up} de {all} nós no ar: mais uma falha interrompe as gravações. Reinicie ou substitua {lost}.",
+  verdictStopped: "{up} de {all} nós no ar: as gravações pararam. Reinicie {lost}.",
   verdictFrozen: { one: "{count} loja está congelada ({names}).", other: "{count} lojas estão congeladas ({names})." },
   verdictSilent: { one: "{count} loja está sem comunicação há mais de um minuto ({names}).", other: "{count} lojas estão sem comunicação há mais de um minuto ({names})." },
   verdictConflicts: { one: "{count} conflito está aberto.", other: "{count} conflitos estão abertos." },
   verdictManyConflicts: "Mais de {count} conflitos estão abertos.",
   verdictQuarantine: { one: "{count} loja tem fatos em quarentena ({names}).", other: "{count} lojas têm fatos em quarentena ({names})." },
-  verdictStoresUnknown: "Não foi possível ler o estado das lojas.",
-  noLeaderHint: "Escritas são recusadas até um ser eleito; leituras continuam, com sua idade.",
-  nodeGone: "Este nó não responde. Última notícia: {age} atrás.",
-  writeRefused: "Este nó recusa escritas: {why}",
-  certificatesEnd: "Os certificados deste nó acabam dentro de {days} dias.",
-  certificatesEnded: "Os certificados deste nó já não são válidos.",
-  speaksPlaintext: "Sem cifra em {where}: quem estiver no caminho lê e altera o que passa.",
-  isUnguarded: "Quem chegar a {where} pode fazer tudo.",
-  isJoint: "Os membros estão mudando: duas maiorias decidem juntas.",
+  verdictStoresUnknown: "Não foi possível carregar o estado das lojas.",
+  noLeaderHint: "As gravações são recusadas até a eleição de um líder, e as leituras podem estar defasadas. Verifique se a maioria dos nós está no ar e conectada.",
+  nodeGone: "Este nó não responde. O último contato foi há {age}. Verifique-o ou abra esta página em outro nó.",
+  writeRefused: "Este nó recusa gravações por um problema no disco ou no banco de dados. Verifique o espaço livre e o log dele.",
+  writeRefusedCause: "Causa: {why}",
+  certificatesEnd: "Os certificados deste nó expiram em {days} dias. Renove-os.",
+  certificatesEnded: "Os certificados deste nó expiraram. Renove-os agora.",
+  speaksPlaintext: "Conexões sem criptografia são aceitas em {where}. Qualquer pessoa na rede pode ler ou alterar esse tráfego. Exija TLS.",
+  isUnguarded: "Qualquer pessoa que alcance {where} tem acesso total. Ative o controle de acesso por papéis.",
+  isJoint: "Há uma mudança de membros em andamento. As gravações precisam da maioria dos votantes antigos e da maioria dos novos.",
   members: "Membros",
-  part: "Parte",
+  part: "Participação",
   voter: "votante",
-  incoming: "entrando nos votantes",
-  outgoing: "saindo dos votantes",
-  address: "Endereço entre pares",
+  incoming: "votante entrando",
+  outgoing: "votante saindo",
+  address: "Endereço de replicação",
   connection: "Conexão",
-  sending: "Envio",
-  probe: "achando seu lugar",
-  replicate: "acompanhando",
-  snapshot: "recebe um estado inteiro",
-  writes: "Escritas",
-  writesHint: "entradas do log, cluster inteiro",
+  sending: "Replicação",
+  probe: "em sondagem",
+  replicate: "replicando",
+  snapshot: "recebendo cópia do banco",
+  writes: "Gravações",
+  writesHint: "entradas de log por segundo, em todo o cluster",
   perSecond: "{value} / s",
-  latency: "Latência de escrita",
-  latencyHint: "50 % · 99 % do que foi pedido a este nó, em até",
+  latency: "Latência de gravação",
+  latencyHint: "mediana · percentil 99, neste nó",
   reads: "Latência HTTP",
-  readsHint: "99 % das respostas deste nó em até",
-  age: "Idade",
-  ageHint: "do que este nó mostra, no máximo",
+  readsHint: "percentil 99, neste nó",
+  age: "Defasagem",
+  ageHint: "limite máximo nas leituras deste nó",
   reservations: "Reservas",
-  reservationsHint: "desde que este nó começou",
-  heldCount: "feitas",
+  reservationsHint: "Desde que este nó foi iniciado",
+  heldCount: "criadas",
   confirmedCount: "confirmadas",
-  expiredCount: "vencidas",
-  releasedCount: "devolvidas",
+  expiredCount: "expiradas",
+  releasedCount: "liberadas",
   refusedCount: "recusadas",
   refusedBy: "Recusadas, por motivo",
-  noneRefused: "Nada foi recusado.",
+  noneRefused: "Nenhuma reserva foi recusada.",
   journal: "Diário",
-  journalHint: "as linhas mais novas do livro, conforme são escritas",
-  journalEmpty: "Nada aconteceu ainda.",
+  journalHint: "As operações mais recentes, em tempo real",
+  journalEmpty: "Ainda não há operações.",
   time: "Hora",
-  what: "O quê",
-  who: "Quem",
-  effect: "Efeito",
+  what: "Tipo",
+  who: "Autor",
+  effect: "Detalhes",
   refused: "recusado",
-  expiry: "o relógio",
+  expiry: "automático",
   thisNode: "Este nó",
   machine: "{node} · versão {version} · no ar há {uptime} · relógio {clock}",
   span: "Período",
   since: "Desde {time} ({age}).",
   memory: "Memória",
-  memoryHint: "do processo deste nó",
-  disk: "Disco livre",
-  diskHint: "onde ficam os dados",
-  diskLow: "Restam só {free} no disco deste nó. Libere espaço, ou ele deixará de gravar.",
-  clocksDisputed: "Não há maioria entre os relógios dos nós. Verifique o serviço de hora.",
-  clockAhead: "O relógio de {node} está {by} adiantado. Verifique o serviço de hora.",
-  clockBehind: "O relógio de {node} está {by} atrasado. Verifique o serviço de hora.",
-  shortLine: "pedido {requested}, disponível {available}",
-  shortLineUnreachable: "pedido {requested}, disponível {available}, {unreachable} em uma loja sem conexão",
-  journalWords: "Item, loja, tipo, quem ou por quê",
+  memoryHint: "usada pelo processo deste nó",
+  disk: "Espaço livre em disco",
+  diskHint: "no disco de dados deste nó",
+  diskLow: "Restam só {free} no disco deste nó. Libere espaço, ou ele recusará gravações.",
+  clocksDisputed: "Os relógios dos nós divergem. Verifique a sincronização de horário em todos eles.",
+  clockAhead: "O relógio de {node} está {by} adiantado. Verifique a sincronização de horário.",
+  clockBehind: "O relógio de {node} está {by} atrasado. Verifique a sincronização de horário.",
+  shortLine: "solicitado {requested}, disponível {available}",
+  shortLineUnreachable: "solicitado {requested}, disponível {available}, {unreachable} em uma loja sem conexão",
+  journalWords: "Item, loja, tipo, autor ou motivo",
   onlyRefused: "Só recusados",
   journalReach: "Posições {from} a {to}",
-  journalNoMatch: "Nada assim nestas posições.",
+  journalNoMatch: "Nenhuma operação correspondente nestas posições.",
   older: "Anteriores",
   chartNow: "{name}: {value} agora, no máximo {most} nos últimos {minutes} minutos",
   pause: "Pausar",
-  resume: "Continuar",
+  resume: "Retomar",
   stores: "Lojas",
-  storesHint: "vendem enquanto estão isoladas, e contam depois; primeiro aquelas de que menos se sabe",
+  storesHint: "As lojas continuam vendendo sem conexão e sincronizam ao reconectar. As mais defasadas aparecem primeiro.",
   epoch: "Época",
-  knownAge: "Idade do que se sabe",
-  heardOf: "Última notícia",
-  ago: "{age} atrás",
-  neverTold: "nunca contou tudo",
+  knownAge: "Defasagem",
+  heardOf: "Último contato",
+  ago: "há {age}",
+  neverTold: "nunca sincronizou tudo",
   lastFact: "Último fato",
   allotted: "Alocado",
   conflicts: "Conflitos",
-  putAside: "De lado",
+  putAside: "Em quarentena",
   openConflicts: "Conflitos abertos",
-  noConflicts: "Nada espera por ninguém.",
-  moreStores: "{shown} de {all} lojas: as que esperam por alguém e aquelas de que menos se sabe. /v1/stores tem todas.",
-  moreConflicts: "Estes são os primeiros {count}; /v1/conflicts tem os outros.",
+  noConflicts: "Nenhum conflito aberto.",
+  moreStores: "Mostrando {shown} de {all} lojas: as que precisam de atenção e as mais defasadas. A lista completa está em /v1/stores.",
+  moreConflicts: "Mostrando os primeiros {count}. A lista completa está em /v1/conflicts.",
   kind: "Tipo",
   item: "Item",
   units: "Unidades",
   fact: "Fato",
   factName: "{sequence} da época {epoch}",
-  conflictName: "Nome",
-  lateFact: "um fato tardio",
+  conflictName: "Identificador",
+  lateFact: "sincronização tardia",
   ACTIVE: "ativa", FROZEN: "congelada",
-  OVERSOLD: "prometido mais do que há", NEGATIVE_ON_HAND: "menos que nada em mãos", UNKNOWN_ITEM: "item desconhecido",
-  UNMATCHED: "documento não confere", EDIT: "preço mudado dos dois lados", FORK: "dois bancos de dados para uma loja",
-  COUNT_OUTDATED: "estoque movimentado perto de uma contagem",
+  OVERSOLD: "vendido além do estoque", NEGATIVE_ON_HAND: "estoque negativo", UNKNOWN_ITEM: "item desconhecido",
+  UNMATCHED: "documento não confere", EDIT: "preço alterado na central e na loja", FORK: "dois bancos de dados para uma loja",
+  COUNT_OUTDATED: "estoque movimentado perto do horário de uma contagem",
   cluster: "Cluster {id}",
   programVersion: "Versão",
-  onHand: "em mãos", reserved: "reservado", allottedUnits: "alocado", unavailable: "separado", onItsWay: "a caminho",
-  UPSERT_ITEM: "item", UPSERT_LOCATION: "local", RECEIVE: "recebimento", ADJUST: "ajuste", SELL: "venda",
-  RESERVE: "reserva", EXTEND: "prorrogação", CONFIRM: "confirmação", FULFILL: "entrega", RELEASE: "devolução", EXPIRE: "vencimento",
-  MARK_UNAVAILABLE: "separação", WRITE_OFF: "baixa", SET_STOCK_POLICY: "política", RETURN: "retorno", COUNT: "contagem",
-  CREATE_TRANSFER: "transferência", SHIP_TRANSFER: "envio", RECEIVE_TRANSFER: "chegada", CANCEL_TRANSFER: "fim da transferência",
-  MARK_PAID: "pagamento", SET_OFFER: "oferta", BATCH: "lote",
-  REGISTER_STORE: "agente da loja", SUBMIT_FACTS: "fatos", GRANT_ALLOTMENT: "alocação", RECALL_ALLOTMENT: "pedido de volta",
-  REVOKE_ALLOTMENT: "revogação", RESOLVE_CONFLICT: "decisão", REPLAY_FACT: "fato retomado", RETURN_ALLOTMENT: "direitos devolvidos",
-  SET_ASIDE_FACT: "fato posto de lado", SET_RETENTION: "dias guardados", REOPEN: "reaberto para devolução",
+  onHand: "físico", reserved: "reservado", allottedUnits: "alocado", unavailable: "indisponível", onItsWay: "a caminho",
+  UPSERT_ITEM: "cadastro de item", UPSERT_LOCATION: "cadastro de local", RECEIVE: "entrada", ADJUST: "ajuste", SELL: "venda",
+  RESERVE: "reserva", EXTEND: "reserva renovada", CONFIRM: "pedido confirmado", FULFILL: "pedido atendido", RELEASE: "reserva liberada", EXPIRE: "reserva expirada",
+  MARK_UNAVAILABLE: "estoque indisponível alterado", WRITE_OFF: "baixa", SET_STOCK_POLICY: "política de estoque", RETURN: "devolução", COUNT: "contagem",
+  CREATE_TRANSFER: "transferência criada", SHIP_TRANSFER: "transferência enviada", RECEIVE_TRANSFER: "transferência recebida", CANCEL_TRANSFER: "transferência cancelada",
+  MARK_PAID: "pagamento", SET_OFFER: "oferta da loja", BATCH: "lote",
+  REGISTER_STORE: "loja registrada", SUBMIT_FACTS: "sincronização da loja", GRANT_ALLOTMENT: "alocação concedida", RECALL_ALLOTMENT: "alocação pedida de volta",
+  REVOKE_ALLOTMENT: "alocação revogada", RESOLVE_CONFLICT: "conflito resolvido", REPLAY_FACT: "fato reprocessado", RETURN_ALLOTMENT: "alocação devolvida",
+  SET_ASIDE_FACT: "fato em quarentena", SET_RETENTION: "retenção alterada", REOPEN: "reaberto para devolução",
+  SET_ACCESS: "acesso alterado",
   DISCONNECT_STORE: "loja sem conexão", storeConnected: "loja conectada",
+  otherKind: "outro",
+  journalFailed: "Não foi possível carregar as operações anteriores. Tente de novo ou abra esta página em outro nó.",
+  cause_GRANT_ADMIN: "papel de administrador concedido",
+  cause_GRANT_CHANNEL: "papel de canal concedido",
+  cause_GRANT_OPERATOR: "papel de operador concedido",
+  cause_GRANT_READER: "papel de leitor concedido",
+  cause_GRANT_STORE: "papel de loja concedido",
+  cause_REVOKE: "acesso revogado",
+  cause_CONNECTED: "loja conectada",
+  cause_COUNT: "contagem",
+  cause_LATE_ITEM: "item cadastrado após a venda",
+  cause_LOST_IN_TRANSIT: "extraviado em trânsito",
+  cause_UNMATCHED_FACT: "documento não confere",
 });
 
 """##
@@ -3534,7 +3815,7 @@ import { t } from "./text.js";
 const KNOWN = new Set([
   "INSUFFICIENT_STOCK", "ITEM_NOT_FOUND", "ITEM_ARCHIVED", "LOCATION_NOT_FOUND", "LOCATION_CLOSED", "RESERVATION_EXPIRED",
   "RESERVATION_CLOSED", "RESERVATION_NOT_FOUND", "MAX_TTL_REACHED", "HOLD_QUOTA_EXCEEDED", "TOO_MANY_HOLDS", "NO_LEADER",
-  "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE",
+  "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE", "INVALID_ARGUMENT",
 ]);
 
 /**
@@ -3775,6 +4056,129 @@ function orderForm(item) {
     draw(isLive);
   } };
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "reasons.js",
+text: ##"""
+// Short labels for the ledger's refusals, and the rule for showing a server's own text.
+import { currentLanguage, named } from "./text.js";
+import { words } from "./words.js";
+
+Object.assign(words.en, {
+  reason_ALREADY_PAID: "Order already paid",
+  reason_BARCODE_TAKEN: "Barcode belongs to another product",
+  reason_BATCH_REFUSED: "A command in the batch was refused",
+  reason_CONFLICT_NOT_FOUND: "Conflict not found",
+  reason_CONFLICT_STANDS: "The cause of the conflict must be fixed first",
+  reason_COUNT_OUTDATED: "Stock changed during the count",
+  reason_EPOCH_FENCED: "The store’s database has been replaced",
+  reason_EXCEEDS_IN_TRANSIT: "More than is in transit",
+  reason_EXCEEDS_OPEN_QUANTITY: "More than is still reserved",
+  reason_EXCEEDS_REQUESTED: "More than is left to ship",
+  reason_EXCEEDS_SOLD_QUANTITY: "More than was sold",
+  reason_EXCEEDS_UNAVAILABLE: "More than is marked as unavailable",
+  reason_FACT_NOT_FOUND: "Fact not in quarantine",
+  reason_FORKED: "Two databases for one store",
+  reason_HOLD_QUOTA_EXCEEDED: "Too many open reservations",
+  reason_IDEMPOTENCY_KEY_REUSED: "Request id already used for another request",
+  reason_INSUFFICIENT_STOCK: "Not enough stock",
+  reason_ITEM_ARCHIVED: "Product no longer sold",
+  reason_ITEM_NOT_FOUND: "Product not found",
+  reason_LOCATION_CLOSED: "Location closed",
+  reason_LOCATION_NOT_FOUND: "Location not found",
+  reason_MALFORMED: "A value is missing or invalid",
+  reason_MAX_TTL_REACHED: "Reservation can’t be extended again",
+  reason_QUANTITY_OVERFLOW: "Quantity too large",
+  reason_QUANTITY_UNUSUAL: "Quantity above the location’s limit",
+  reason_REASON_REQUIRED: "A reason is required",
+  reason_RESERVATION_CLOSED: "Reservation already confirmed or closed",
+  reason_RESERVATION_EXISTS: "Reservation already exists",
+  reason_RESERVATION_EXPIRED: "Reservation expired",
+  reason_RESERVATION_NOT_CONFIRMED: "Reservation not confirmed yet",
+  reason_RESERVATION_NOT_FOUND: "Reservation not found",
+  reason_SALE_EXISTS: "Sale already recorded",
+  reason_SALE_NOT_FOUND: "Sale not found",
+  reason_SEQUENCE_GAP: "Earlier facts of the store are missing",
+  reason_STALE_EPOCH: "Allotment of a replaced database",
+  reason_STOCK_REMAINS: "There is still stock",
+  reason_STORE_FROZEN: "Store frozen",
+  reason_STORE_NOT_REGISTERED: "Store has no registered agent",
+  reason_STORE_TAKEN: "Another agent runs this store",
+  reason_TRANSFER_CLOSED: "Transfer already completed or cancelled",
+  reason_TRANSFER_EXISTS: "Transfer already exists",
+  reason_TRANSFER_NOT_FOUND: "Transfer not found",
+  reason_VERSION_MISMATCH: "Changed by someone else in the meantime",
+  reasonOther: "Other reason",
+});
+
+Object.assign(words["pt-BR"], {
+  reason_ALREADY_PAID: "Pedido já pago",
+  reason_BARCODE_TAKEN: "Código de barras de outro produto",
+  reason_BATCH_REFUSED: "Um comando do lote foi recusado",
+  reason_CONFLICT_NOT_FOUND: "Conflito não encontrado",
+  reason_CONFLICT_STANDS: "A causa do conflito precisa ser corrigida antes",
+  reason_COUNT_OUTDATED: "O estoque mudou durante a contagem",
+  reason_EPOCH_FENCED: "O banco de dados da loja foi substituído",
+  reason_EXCEEDS_IN_TRANSIT: "Mais do que está em trânsito",
+  reason_EXCEEDS_OPEN_QUANTITY: "Mais do que ainda está reservado",
+  reason_EXCEEDS_REQUESTED: "Mais do que falta enviar",
+  reason_EXCEEDS_SOLD_QUANTITY: "Mais do que foi vendido",
+  reason_EXCEEDS_UNAVAILABLE: "Mais do que está marcado como indisponível",
+  reason_FACT_NOT_FOUND: "Fato não encontrado na quarentena",
+  reason_FORKED: "Dois bancos de dados para uma loja",
+  reason_HOLD_QUOTA_EXCEEDED: "Reservas abertas demais",
+  reason_IDEMPOTENCY_KEY_REUSED: "Identificador já usado em outra requisição",
+  reason_INSUFFICIENT_STOCK: "Estoque insuficiente",
+  reason_ITEM_ARCHIVED: "Produto fora de linha",
+  reason_ITEM_NOT_FOUND: "Produto não encontrado",
+  reason_LOCATION_CLOSED: "Local fechado",
+  reason_LOCATION_NOT_FOUND: "Local não encontrado",
+  reason_MALFORMED: "Um valor está ausente ou é inválido",
+  reason_MAX_TTL_REACHED: "A reserva não pode mais ser renovada",
+  reason_QUANTITY_OVERFLOW: "Quantidade grande demais",
+  reason_QUANTITY_UNUSUAL: "Quantidade acima do limite do local",
+  reason_REASON_REQUIRED: "É preciso informar o motivo",
+  reason_RESERVATION_CLOSED: "Reserva já confirmada ou encerrada",
+  reason_RESERVATION_EXISTS: "A reserva já existe",
+  reason_RESERVATION_EXPIRED: "Reserva expirada",
+  reason_RESERVATION_NOT_CONFIRMED: "Reserva ainda não confirmada",
+  reason_RESERVATION_NOT_FOUND: "Reserva não encontrada",
+  reason_SALE_EXISTS: "Venda já registrada",
+  reason_SALE_NOT_FOUND: "Venda não encontrada",
+  reason_SEQUENCE_GAP: "Faltam fatos anteriores da loja",
+  reason_STALE_EPOCH: "Alocação de um banco de dados substituído",
+  reason_STOCK_REMAINS: "Ainda há estoque",
+  reason_STORE_FROZEN: "Loja congelada",
+  reason_STORE_NOT_REGISTERED: "Loja sem agente registrado",
+  reason_STORE_TAKEN: "Outro agente atende esta loja",
+  reason_TRANSFER_CLOSED: "Transferência já concluída ou cancelada",
+  reason_TRANSFER_EXISTS: "A transferência já existe",
+  reason_TRANSFER_NOT_FOUND: "Transferência não encontrada",
+  reason_VERSION_MISMATCH: "Alterado por outra pessoa nesse meio-tempo",
+  reasonOther: "Outro motivo",
+});
+
+/**
+ * Returns the label of a refusal in the reader's language, or a general label if the reason is unknown.
+ * @param {string} reason
+ * @returns {string}
+ */
+export function reasonLabel(reason) {
+  // HTTP has its own name for MALFORMED.
+  return named(`reason_${reason === "INVALID_ARGUMENT" ? "MALFORMED" : reason}`, "reasonOther");
+}
+
+const FLAG_OR_CODE = /(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b/;
+
+/**
+ * Returns a server's message if the page may show it. Servers write English, often for a terminal,
+ * so the message is shown only on an English page, and only if it has no flag and no error code.
+ * @param {string | null | undefined} message
+ * @returns {string | null}
+ */
+export const presentable = (message) => (message && currentLanguage() === "en" && !FLAG_OR_CODE.test(message) ? message : null);
 
 """##
         ),
@@ -4319,12 +4723,12 @@ text: ##"""
   </div>
 </header>
 <main id="main" tabindex="-1">
-  <noscript><p class="empty">The shelves are drawn by a script from this server, and scripts are switched off. The same data is at <a href="/v1/items">/v1/items</a>.</p></noscript>
+  <noscript><p class="empty">Please turn on JavaScript to see our products.</p></noscript>
 </main>
 <footer class="foot">
-  <p data-text="footer">What is in your cart is held for you.</p>
+  <p data-text="footer">Items in your cart are reserved for you.</p>
 </footer>
-<aside class="certificate" id="certificate" aria-label="How fresh the stock is" data-label="freshness">
+<aside class="certificate" id="certificate" aria-label="Last stock update" data-label="freshness">
   <div class="certificate-inner"><span class="certificate-dot" aria-hidden="true"></span><p id="certificate-text"></p></div>
 </aside>
 <div id="announcer" class="hidden" aria-live="polite" role="status"></div>
@@ -4516,8 +4920,10 @@ export function t(key, values = {}) {
   });
 }
 
-/** Whether there are words for a key: other names are shown as they are. */
-export const named = (key) => (Object.hasOwn(words[language], key) ? t(key) : key);
+export const hasText = (key) => Object.hasOwn(words[language], key);
+
+/** Returns the text for a key that comes from a server, or the text of `fallback` if the page doesn't know the key. */
+export const named = (key, fallback = "unknownValue") => t(hasText(key) ? key : fallback);
 
 export const number = (value, options = {}) => format(Intl.NumberFormat, options).format(value);
 
@@ -4744,6 +5150,10 @@ hr { border: 0; border-top: 1px dashed; }
   .find input::placeholder, .told { font-size: .88rem; }
   .told h3 { font-size: 1rem; }
 }
+/* Four Portuguese tabs must fit side by side. */
+@media (max-width: 22rem) {
+  .mode { font-size: .6875rem; }
+}
 @media (min-width: 40rem) {
   .modes { grid-template-columns: repeat(8, 1fr); }
   .mode { min-height: 42px; }
@@ -4811,7 +5221,7 @@ text: ##"""
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta name="description" content="The till of one store: it sells whether the cluster can be reached or not.">
+<meta name="description" content="The store’s till. It keeps selling while the store is offline.">
 <title>Till · Estoque</title>
 <link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="/assets/base.css">
@@ -4875,12 +5285,12 @@ text: ##"""
     <button type="button" class="mode" role="radio" aria-checked="false" data-mode="receive"><span data-text="tillReceive">Receive</span></button>
     <button type="button" class="mode" role="radio" aria-checked="false" data-mode="damage"><span data-text="tillDamage">Damaged</span></button>
     <button type="button" class="mode" role="radio" aria-checked="false" data-mode="pickups"><span data-text="tillPickups">Pick-ups</span> <span class="badge"></span></button>
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="deliveries"><span data-text="tillDeliveries">Deliveries</span> <span class="badge"></span></button>
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="day"><span data-text="tillDay">Takings</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="deliveries"><span data-text="tillDeliveries">Transfers</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="day"><span data-text="tillDay">Daily totals</span></button>
   </div>
   <form id="find" class="find" role="search">
-    <label class="hidden" for="query" data-text="tillFind">Scan or search a product</label>
-    <input id="query" name="q" type="search" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="120" enterkeyhint="go" placeholder="Scan or search a product" data-placeholder="tillFind">
+    <label class="hidden" for="query" data-text="tillFind">Scan or search for a product</label>
+    <input id="query" name="q" type="search" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="120" enterkeyhint="go" placeholder="Scan or search for a product" data-placeholder="tillFind">
   </form>
   <section class="shelf" aria-labelledby="h-shelf">
     <h2 id="h-shelf" class="hidden" data-text="tillShelf">Products</h2>
@@ -4891,12 +5301,12 @@ text: ##"""
     <h2 id="h-slip" class="hidden" data-text="tillSlip">Sales and stock</h2>
     <div id="slip">
       <fieldset id="fields">
-        <label class="field" hidden><span data-text="tillReceipt">Number on the receipt</span>
+        <label class="field" hidden><span data-text="tillReceipt">Receipt number</span>
           <input id="receipt" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
-        <label class="field" hidden><span data-text="tillReason">Why</span>
+        <label class="field" hidden><span data-text="tillReason">Reason</span>
           <select id="reason">
             <option value="broken" data-text="tillBroken">Broken</option>
-            <option value="spoiled" data-text="tillSpoiled">Spoiled</option>
+            <option value="spoiled" data-text="tillSpoiled">Spoiled or out of date</option>
             <option value="faulty" data-text="tillFaulty">Faulty</option>
           </select></label>
         <div id="guide" class="guide" hidden><h3 id="guide-title"></h3><p id="guide-text" class="muted"></p></div>
@@ -4907,7 +5317,7 @@ text: ##"""
     <div id="answer"></div>
     <fieldset id="end" class="slip-end">
       <div id="pay" class="pay">
-        <label class="field"><span data-text="tillPaidBy" data-shortcut="F4">Paid by</span>
+        <label class="field"><span data-text="tillPaidBy" data-shortcut="F4">Payment</span>
           <select id="method" aria-keyshortcuts="F4">
             <option value="CASH" data-text="tillCash">Cash</option>
             <option value="CARD" data-text="tillCard">Card</option>
@@ -4919,7 +5329,7 @@ text: ##"""
           <input id="cash" type="text" inputmode="decimal" autocomplete="off" aria-keyshortcuts="F6"></label>
         <button id="discount" type="button" class="button" aria-keyshortcuts="F8" data-text="tillDiscount">Discount</button>
       </div>
-      <label class="field condition" hidden><span data-text="tillCondition" data-shortcut="F4">Scans count as</span>
+      <label class="field condition" hidden><span data-text="tillCondition" data-shortcut="F4">Scan as</span>
         <select id="condition" aria-keyshortcuts="F4">
           <option value="good" data-text="tillGood">Good</option>
           <option value="damaged" data-text="tillDamagedUnits">Damaged</option>
@@ -4929,7 +5339,7 @@ text: ##"""
       <button id="undo" type="button" class="button quiet undo">Clear</button>
     </fieldset>
   </section>
-  <noscript><p class="empty">This till is drawn by a script from this server. Programs sell over /v1/sales.</p></noscript>
+  <noscript><p class="empty">Turn on JavaScript to use the till.</p></noscript>
 </main>
 <div id="paper" data-width="80"></div>
 <div id="announcer" class="hidden" aria-live="polite" role="status"></div>
@@ -5026,6 +5436,19 @@ const isUnknown = (failure) => failure.isUncertain
 export const staysUnknown = (failure, wasUnknown) => isUnknown(failure)
   || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)));
 
+/** The reasons that have the same text as a status or a hint of the till. */
+const SHARED_TEXTS = new Map(Object.entries({
+  UNREACHABLE: "tillGone", UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson",
+  NOT_READY: "tillNotReady", OUTBOX_FULL: "tillFull", DISK_FULL: "tillDiskFull", SALE_NOT_FOUND: "tillNoReceipt",
+  TRANSFER_NOT_FOUND: "tillTransferGone", TRANSFER_CLOSED: "tillTransferGone",
+}));
+
+/** Returns what went wrong and what to do, in the reader's language. The agent's own message is English, and is never shown. */
+export function failureText({ reason, problem }) {
+  if (problem?.state && reason === "STORE_FROZEN") return t("tillFrozen", { reason: named(problem.state, "STORE_FROZEN") });
+  return named(SHARED_TEXTS.get(reason) ?? `tillWhy_${reason}`, "tillWhyOther");
+}
+
 /** The one thing that an answer offers to do. */
 export const offer = (name, act) => h("button", {
   type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
@@ -5040,7 +5463,7 @@ export function refuse(key, values, more) {
 
 export function complain(failure) {
   if (!(failure instanceof Failure)) console.error(failure);
-  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failure.message));
+  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failureText(failure)));
 }
 
 /** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
@@ -5066,13 +5489,12 @@ function shortLine(failure, line) {
 }
 
 /** Returns the sentence for a refusal that has no lines. */
-function explanation({ reason, problem, message }) {
+function explanation({ reason, problem }) {
   const isSale = slip.mode === "sell";
   switch (reason) {
     case "ITEM_ARCHIVED": return t(isSale ? "tillArchivedSale" : "tillArchivedReceipt", { title: titleOf(problem.sku) });
     case "LOCATION_CLOSED": return t(isSale ? "tillClosedSale" : "tillClosedReceipt");
-    case "TRANSFER_NOT_FOUND": return t("tillTransferGone");
-    default: return problem.state ? t("tillFrozen", { reason: named(problem.state) }) : message;
+    default: return failureText({ reason, problem });
   }
 }
 
@@ -5354,6 +5776,7 @@ text: ##"""
 import { get } from "./api.js";
 import { h } from "./dom.js";
 import { money, number, t } from "./text.js";
+import { failureText } from "./tillanswer.js";
 import { field } from "./tillask.js";
 import { barcode, PAYING } from "./tillbars.js";
 import { labelled, sum, today } from "./tillmoney.js";
@@ -5386,7 +5809,7 @@ export function dayView() {
   const date = h("input", { type: "date", value: today(), onchange: ask });
   async function ask() {
     const day = date.value;
-    const parts = await get(`/v1/days/${day || today()}`, PATIENCE).then(({ data }) => rows(data), (failure) => (failure.status ? failure.message : t("tillGone")));
+    const parts = await get(`/v1/days/${day || today()}`, PATIENCE).then(({ data }) => rows(data), failureText);
     if (day === date.value) sums.replaceChildren(h("div", {}, parts));
   }
   async function printDay() {
@@ -6213,7 +6636,7 @@ const SILENCE = 15_000;
 export const agent = { status: null, isGone: false, refusal: null };
 export const shopName = () => agent.status?.name || agent.status?.location;
 /** What is said of refusals that a person can do something about. */
-const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson" };
+const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson" };
 /** The agent's clock less the reader's, so that ages are the agent's. */
 let skew = 0;
 const listeners = new Set();
@@ -6232,7 +6655,7 @@ function words(status) {
     case "NOT_READY": return ["stopped", t("tillNotReady")];
     case "OUTBOX_FULL": return ["stopped", t("tillFull")];
     case "DISK_FULL": return ["stopped", t("tillDiskFull")];
-    default: return ["stopped", t("tillFrozen", { reason: named(status.reason ?? "STORE_FROZEN") })];
+    default: return ["stopped", t("tillFrozen", { reason: named(status.reason, "STORE_FROZEN") })];
   }
 }
 
@@ -7188,33 +7611,33 @@ export const tillWords = {
     tillTitle: "Till",
     tillStanding: "Connection",
     tillShelf: "Products",
-    tillFind: "Scan or search a product",
+    tillFind: "Scan or search for a product",
     tillSlip: "Sales and stock",
     tillAsking: "Connecting …",
-    signInHint: "This till wants to know who sells. Your admin gives you a token.",
-    tillUnknownPerson: "Sign in to sell here.",
-    tillWrongPerson: "Your token isn’t for this till. Sign out, and come in with another.",
-    tillGone: "The shop’s computer doesn’t answer. Nothing can be sold here until it does.",
+    signInHint: "Enter your access token to use this till. If you don’t have one, ask your administrator.",
+    tillUnknownPerson: "Sign in to use this till.",
+    tillWrongPerson: "Your token doesn’t work at this till. Sign out and use another, or ask your administrator.",
+    tillGone: "The till can’t reach the store’s computer, so it can’t sell. Check that the computer is on and connected.",
     tillConnected: "Online",
-    tillCutOffBlock: "Offline since {since} ({age}). Selling goes on with what is set aside for this shop.",
-    tillCutOffOverdraw: "Offline since {since} ({age}). Selling goes on; beyond what is set aside for this shop it is marked.",
-    tillNotReady: "The products aren’t here yet. This till has to be online once.",
-    tillFull: "Too much is waiting to sync. Nothing more can be done until this till is online.",
-    tillDiskFull: "The store's disk is full. Nothing can be written down until there is room on it.",
-    tillFrozen: "This till has been stopped: {reason}. Call an operator.",
-    OLD_COPY: "its database is an old copy",
-    FORKED: "two databases speak for this store",
-    STORE_TAKEN: "another computer has taken over the shop",
-    STORE_FROZEN: "head office has blocked the shop",
-    LEDGER_LOST: "head office lost more than is kept here",
+    tillCutOffBlock: "Offline since {since} ({age}). You can keep selling the stock set aside for this store.",
+    tillCutOffOverdraw: "Offline since {since} ({age}). You can keep selling. Sales beyond the stock set aside for this store are flagged.",
+    tillNotReady: "The till isn’t ready yet. It must connect to head office to load the products. Check the connection.",
+    tillFull: "Too many transactions are waiting to sync, so the till has stopped. Check the connection to head office.",
+    tillDiskFull: "The disk of the store’s computer is full, so nothing can be recorded. Call your administrator.",
+    tillFrozen: "This till is blocked: {reason}. Call your administrator.",
+    OLD_COPY: "the store’s data is an outdated copy",
+    FORKED: "two copies of the store’s data are in use",
+    STORE_TAKEN: "another computer has taken over this store",
+    STORE_FROZEN: "head office has suspended this store",
+    LEDGER_LOST: "head office has lost records that this store can’t send again",
     tillOutboxEmpty: "All synced",
     tillOutbox: { one: "{count} waiting to sync", other: "{count} waiting to sync" },
-    tillOutboxAge: "the oldest for {age}",
+    tillOutboxAge: "the oldest from {age} ago",
 
-    tillNoItems: "No product is called that.",
+    tillNoItems: "No products found. Try another name or code.",
     tillNoCode: "No product has the code {code}.",
-    tillEmptyShelf: "This shop has no products yet.",
-    tillMore: "These are the first {count}. Type more of the name to see others.",
+    tillEmptyShelf: "This store has no products yet.",
+    tillMore: "Showing the first {count}. Search to find other products.",
     tillAdded: "{title} added.",
 
     tillSell: "Sell",
@@ -7223,74 +7646,82 @@ export const tillWords = {
     tillReceive: "Receive",
     tillDamage: "Damaged",
     tillPickups: "Pick-ups",
-    tillDeliveries: "Deliveries",
+    tillDeliveries: "Transfers",
     tillSellHint: "Scan the first product, or search for it.",
-    tillReturnHint: "Scan the receipt or type its number, then scan what comes back.",
-    tillCountHint: "Scan each unit in your part of the shop. Others can count their parts at the same time.",
-    tillReceiveHint: "Scan what has arrived.",
-    tillDamageHint: "Choose what can’t be sold any more. It stays in stock, and is promised to nobody.",
-    tillNoPickups: "No order waits to be handed over.",
-    tillNoDeliveries: "Nothing is on its way to this store, or has to leave it.",
+    tillReturnHint: "Scan the receipt or type its number, then scan the returned products.",
+    tillCountHint: "Scan every unit in your section of the store. Colleagues can count other sections at the same time.",
+    tillReceiveHint: "Scan the products that were delivered.",
+    tillDamageHint: "Scan the damaged products. They stay in the store’s records, but can’t be sold or reserved.",
+    tillNoPickups: "No orders are waiting for pick-up.",
+    tillNoDeliveries: "No transfers to ship or receive.",
     tillOrder: "Order",
     tillFrom: "From",
     tillTo: "To",
-    tillReceipt: "Number on the receipt",
-    tillReason: "Why",
+    tillReceipt: "Receipt number",
+    tillReason: "Reason",
     tillBroken: "Broken",
     tillSpoiled: "Spoiled or out of date",
     tillFaulty: "Faulty",
-    tillQuantity: "How many of {title}",
-    tillLess: "One less of {title}",
-    tillMoreOf: "One more of {title}",
-    tillRemove: "Take {title} off",
+    tillQuantity: "Quantity of {title}",
+    tillLess: "Decrease quantity of {title}",
+    tillMoreOf: "Increase quantity of {title}",
+    tillRemove: "Remove {title}",
     tillLeft: "{count} in stock",
     tillTotal: "Total",
     tillDoSell: "Sell",
-    tillDoReturn: "Take back",
+    tillDoReturn: "Accept return",
     tillDoCount: "Adjust stock",
-    tillDoReceive: "Put on the shelf",
-    tillDoDamage: "Take out of sale",
+    tillDoReceive: "Add to stock",
+    tillDoDamage: "Mark as damaged",
     tillDoHandOver: "Hand over",
-    tillDoShip: "All of it has left",
-    tillDoArrive: "All of it has arrived",
+    tillDoShip: "Ship all",
+    tillDoArrive: "Receive all",
     tillDoing: "One moment …",
     tillClear: "Clear",
 
-    tillSold: "Sold",
-    tillReturned: "Taken back",
+    tillSold: "Sale complete",
+    tillReturned: "Return complete",
     tillCounted: "Stock adjusted",
-    tillReceived: "On the shelf",
-    tillDamaged: "Out of sale",
-    tillHandedOver: "Handed over",
-    tillShipped: "On its way",
-    tillArrived: "Arrived",
+    tillReceived: "Added to stock",
+    tillDamaged: "Marked as damaged",
+    tillHandedOver: "Order handed over",
+    tillShipped: "Shipped",
+    tillArrived: "Received",
     tillReceiptIs: "Receipt",
     tillNowOnShelf: { one: "{title}: {count} on the shelf now", other: "{title}: {count} on the shelf now" },
-    tillOverdrawn: "{title}: {count} marked as sold beyond stock",
-    tillRefused: "That can’t be done",
-    tillShort: "There aren’t that many to sell",
-    tillShortCutOff: { one: "{title}: {count} left to sell while offline, {asked} asked for", other: "{title}: {count} left to sell while offline, {asked} asked for" },
-    tillShortLine: { one: "{title}: {count} left to sell, {asked} asked for", other: "{title}: {count} left to sell, {asked} asked for" },
-    tillExceeds: { one: "{title}: {count} left of what was sold, {asked} asked for", other: "{title}: {count} left of what was sold, {asked} asked for" },
-    tillUnknown: "Nobody knows yet whether it was done",
-    tillUnknownHint: "Ask again: it is the same request, and is done once at most.",
-    tillAskAgain: "Ask again",
+    tillOverdrawn: "{title}: {count} flagged as sold beyond available stock",
+    tillRefused: "That didn’t work",
+    tillShort: "Not enough stock for this sale",
+    tillShortCutOff: { one: "{title}: {asked} entered, but {count} available while offline", other: "{title}: {asked} entered, but {count} available while offline" },
+    tillShortLine: { one: "{title}: {asked} entered, but {count} available", other: "{title}: {asked} entered, but {count} available" },
+    tillExceeds: { one: "{title}: {asked} entered, but {count} can be returned from this sale", other: "{title}: {asked} entered, but {count} can be returned from this sale" },
+    tillUnknown: "Not confirmed yet",
+    tillUnknownHint: "The till can’t tell if this was recorded. Press “Try again”. It won’t be recorded twice.",
+    tillAskAgain: "Try again",
+    tillWhyOther: "Check the details and try again. If it keeps happening, call your administrator.",
+    tillWhy_INVALID_ARGUMENT: "Some of the details aren’t valid. Check the codes, quantities and amounts, and try again.",
+    tillWhy_ITEM_NOT_FOUND: "One of these products isn’t in the catalogue. Remove it, or ask head office to add it.",
+    tillWhy_OVERLOADED: "The store’s computer is busy. Try again in a moment.",
+    tillWhy_QUANTITY_OVERFLOW: "A quantity is too large. Correct it and try again.",
+    tillWhy_QUANTITY_UNUSUAL: "A quantity is above this store’s limit. Check it and try again.",
+    tillWhy_RESERVATION_CLOSED: "This order has already been handed over or cancelled. Check with head office before you hand over anything.",
+    tillWhy_RESERVATION_NOT_FOUND: "This order is no longer open at this store. Check with head office before you hand over anything.",
 
     tillCancel: "Cancel",
     tillApply: "Apply",
     tillTimes: "{count} × {title}",
-    tillReally: "Really that many?",
-    tillYesReally: "Yes, really",
-    tillNoQuantity: "A quantity is a whole number up to {count}. {title} stays as it was.",
-    tillSlipFull: "{count} products are the most at once. Finish these first.",
+    tillReally: "Is this quantity correct?",
+    tillYesReally: "Yes, continue",
+    tillNoQuantity: "Enter a whole number up to {count}. The quantity of {title} wasn’t changed.",
+    tillSlipFull: "The list can have at most {count} products. Finish these first.",
     tillInHand: "It’s here: sell anyway",
-    tillAttach: "Attach to a product",
+    tillAttach: "Link to a product",
     tillAttachCode: "Which product has the code {code}?",
-    tillAttachOffline: "Codes can be attached only online. For now, find the product by its name.",
-    tillCodeTaken: "The code {code} is already in use.",
-    tillSearch: "Name or article number",
+    tillAttachOffline: "Codes can be linked only while the till is online. For now, search for the product by name.",
+    tillCodeTaken: "The code {code} is already in use. Ask head office to check it.",
+    tillSearch: "Name or product code",
     tillUnits: "Units per scan",
-    tillPaidBy: "Paid by",
+    tillPaidBy: "Payment",
     tillCash: "Cash",
     tillCard: "Card",
     tillPix: "Pix",
@@ -7298,39 +7729,39 @@ export const tillWords = {
     tillOther: "Other",
     tillCashGiven: "Cash given",
     tillChange: "Change",
-    tillBadCash: "The cash given doesn’t fit the total. Correct it, or leave it empty.",
-    tillBadAmount: "Type an amount that fits, without separators of thousands.",
-    tillMixed: "A sale has one currency. Sell the other products separately.",
+    tillBadCash: "The cash given is less than the total, or isn’t a valid amount. Correct it, or leave it empty.",
+    tillBadAmount: "Enter a valid amount without thousands separators. A discount can’t exceed the total.",
+    tillMixed: "These products are priced in different currencies. Make a separate sale for each currency.",
     tillNoPrice: "No price",
-    tillPriceOf: "What does {title} cost?",
-    tillUnitPrice: "Price of one",
+    tillPriceOf: "Enter the price of {title}",
+    tillUnitPrice: "Unit price",
     tillDiscount: "Discount",
-    tillDiscountHow: "Such as 10% or 2.50; empty for none",
+    tillDiscountHow: "Percentage or amount, such as 10% or 2.50. Leave empty for no discount.",
     tillPromotion: "Promotion",
     tillFlawed: "Damaged goods",
     tillStaff: "Staff",
     tillGoodwill: "Goodwill",
     tillRefund: "Refund",
     tillSoldLine: "sold: {quantity}, returned: {returned}",
-    tillNotOnReceipt: "{title}: at most {count} can come back with this receipt.",
-    tillNoReceipt: "This shop has no sale with that receipt.",
-    tillOtherReceipt: "With a receipt that isn’t known here, goods come back but no refund is worked out.",
-    tillFinishFirst: "That is a receipt. Finish or clear these products first.",
+    tillNotOnReceipt: "{title}: at most {count} can be returned with this receipt.",
+    tillNoReceipt: "Receipt not found at this store. Check the number.",
+    tillOtherReceipt: "This store has no record of this receipt. You can accept the return, but must work out the refund yourself.",
+    tillFinishFirst: "You scanned a receipt. Finish or clear the current list before you start a return.",
     tillDoHandIn: "Show differences",
-    tillCountSoFar: "Products counted by everybody: {count}. With a difference: {differing}.",
-    tillCountLine: "counted {counted}, expected {book}, afterwards {after}",
-    tillCountMoved: "Somebody has changed the count meanwhile. Look at the differences again.",
-    tillAllCounted: "Has everybody finished counting these products?",
-    tillDiscardCount: "Throw away what everybody has counted?",
+    tillCountSoFar: "Products counted so far, at all tills: {count}. With a difference: {differing}.",
+    tillCountLine: "counted {counted}, expected {book}, new stock {after}",
+    tillCountMoved: "Someone else has changed the count. Check the differences again.",
+    tillAllCounted: "Has everyone finished counting these products?",
+    tillDiscardCount: "Discard the whole count, including what colleagues have counted?",
     tillRefresh: "Refresh",
-    tillDay: "Takings",
-    tillDate: "Day",
+    tillDay: "Daily totals",
+    tillDate: "Date",
     tillSales: "Sales",
     tillReturns: "Returns",
-    tillMarked: "Units sold beyond stock",
-    tillPaper: "Paper",
+    tillMarked: "Units sold beyond available stock",
+    tillPaper: "Paper width",
     tillPrint: "Print",
-    tillPrintCodes: "Print codes for paying",
+    tillPrintCodes: "Print payment barcodes",
 
     tillOnShelf: "{count} on the shelf",
     tillUnitsDamaged: "{count} damaged",
@@ -7339,31 +7770,31 @@ export const tillWords = {
     tillOfflineSplit: "{count} to sell while offline + {rest} kept for online orders",
     tillRestOffline: "The rest of the {stock} in stock ({count}) may have been ordered online since the connection was lost.",
     tillRestUnconfirmed: "Head office hasn’t released the rest of the {stock} in stock ({count}). Try again in a moment.",
-    tillExceedsOpen: "{title}: {count} still open, {asked} entered",
+    tillExceedsOpen: "{title}: {asked} entered, but {count} outstanding",
     tillArchivedSale: "{title} is no longer sold: head office has archived it.",
-    tillArchivedReceipt: "{title} can’t be received: head office has archived it. Take it off the list, or ask head office to restore it.",
-    tillClosedSale: "Head office has closed this shop for sales.",
-    tillClosedReceipt: "This shop can’t receive goods until head office makes it active again.",
+    tillArchivedReceipt: "{title} can’t be received: head office has archived it. Remove it from the list, or ask head office to restore it.",
+    tillClosedSale: "Head office has closed this store for sales.",
+    tillClosedReceipt: "This store can’t receive goods until head office makes it active again.",
 
     tillGood: "Good",
     tillDamagedUnits: "Damaged",
     tillAllUnits: "All units",
-    tillCondition: "Scans count as",
+    tillCondition: "Scan as",
     tillGoodQuantity: "Good units of {title}",
     tillDamagedQuantity: "Damaged units of {title}",
-    tillLessDamaged: "One damaged unit less of {title}",
-    tillMoreDamaged: "One damaged unit more of {title}",
-    tillWhatToCount: "Count every unit in the shop",
-    tillCountGuide: "Good: all that can be sold, including units reserved for orders. Damaged: all that can’t, even if already marked. Damaged units that nobody counts leave the stock.",
+    tillLessDamaged: "Decrease damaged quantity of {title}",
+    tillMoreDamaged: "Increase damaged quantity of {title}",
+    tillWhatToCount: "Count every unit in the store",
+    tillCountGuide: "Good: units fit for sale, including those reserved for orders. Damaged: all others, even if already marked. Damaged units that you don’t count are written off.",
 
-    tillScanShipment: "Scan what leaves",
-    tillScanArrival: "Scan what arrived",
-    tillShipTitle: "Shipment to {title}",
-    tillArriveTitle: "Delivery from {title}",
-    tillShipGuide: "Scan each unit that you pack, or type the numbers. The rest can be shipped later.",
-    tillArriveGuide: "Scan each unit that arrived, or type the numbers. Include damaged and extra units.",
+    tillScanShipment: "Scan to ship",
+    tillScanArrival: "Scan to receive",
+    tillShipTitle: "Transfer to {title}",
+    tillArriveTitle: "Transfer from {title}",
+    tillShipGuide: "Scan each unit that you pack, or type the quantities. You can ship the rest later.",
+    tillArriveGuide: "Scan each unit that arrived, or type the quantities. Include damaged and extra units.",
     tillShip: "Ship",
-    tillBookArrival: "Book arrival",
+    tillBookArrival: "Confirm arrival",
     tillToShip: "{count} to ship",
     tillExpected: "{count} expected",
     tillMissing: "{count} missing",
@@ -7371,71 +7802,71 @@ export const tillWords = {
     tillEarly: "{count} not yet marked as shipped",
     tillNotOnTransfer: "Not on this transfer",
     tillShipLimit: "{title}: this transfer has only {count} left to ship.",
-    tillNotToShip: "{title} is not to be shipped with this transfer.",
-    tillAskShip: "Ship this to {title}?",
+    tillNotToShip: "{title} isn’t on this transfer. Don’t pack it.",
+    tillAskShip: "Ship these products to {title}?",
     tillAskShipShort: "Ship more to {title} than is available?",
     tillShipBeyond: "That is {count} more than is available.",
     tillShipInHand: "It’s all here: ship anyway",
     tillShipLater: "Units left to ship later: {count}.",
-    tillShortShipment: "There aren’t that many to ship",
+    tillShortShipment: "Not enough stock to ship",
     tillShortToShip: "{title}: {count} available, {asked} to ship",
-    tillAskArrive: "Did this arrive from {title}?",
+    tillAskArrive: "Did these products arrive from {title}?",
     tillArrivalLine: "{quantity} good, {damaged} damaged, {expected} expected",
-    tillSurplusBooked: "{count} extra, added to this shop’s stock.",
-    tillHowManyLost: "{count} missing. How many are lost for good?",
-    tillStillToCome: "Missing units that aren’t lost are still to come.",
-    tillNothingEntered: "Nothing was booked: no unit has arrived or is lost.",
-    tillTransferChanged: "This transfer has changed, perhaps at another till. Check the numbers, so that nothing is booked twice.",
-    tillTransferGone: "This transfer has been completed or cancelled.",
-    tillPartlyBooked: "The other units are booked. The numbers above show only what is left.",
+    tillSurplusBooked: "{count} extra will be added to this store’s stock.",
+    tillHowManyLost: "{count} missing. How many are lost and won’t arrive?",
+    tillStillToCome: "Missing units that aren’t lost stay in transit.",
+    tillNothingEntered: "Nothing was recorded. Enter the units that arrived, or say how many are lost.",
+    tillTransferChanged: "This transfer has changed, perhaps at another till. Check the quantities, so that nothing is recorded twice.",
+    tillTransferGone: "This transfer has already been completed or cancelled.",
+    tillPartlyBooked: "The other units were recorded. The list shows only the units that weren’t.",
   },
   "pt-BR": {
     tillTitle: "Caixa",
     tillStanding: "Conexão",
     tillShelf: "Produtos",
-    tillFind: "Leia o código ou procure um produto",
+    tillFind: "Leia o código ou busque um produto",
     tillSlip: "Vendas e estoque",
     tillAsking: "Conectando …",
-    signInHint: "Este caixa quer saber quem vende. Quem administra lhe dá um token.",
-    tillUnknownPerson: "Entre para vender aqui.",
-    tillWrongPerson: "Seu token não é para este caixa. Saia e entre com outro.",
-    tillGone: "O computador da loja não responde. Nada pode ser vendido aqui até que responda.",
+    signInHint: "Informe seu token de acesso para usar este caixa. Se você não tem um, peça ao administrador.",
+    tillUnknownPerson: "Entre para usar este caixa.",
+    tillWrongPerson: "Seu token não vale para este caixa. Saia e use outro, ou fale com o administrador.",
+    tillGone: "O caixa não consegue acessar o computador da loja e não pode vender. Verifique se ele está ligado e conectado.",
     tillConnected: "On-line",
-    tillCutOffBlock: "Off-line desde {since} ({age}). A venda continua com o que está reservado para esta loja.",
-    tillCutOffOverdraw: "Off-line desde {since} ({age}). A venda continua; além do reservado para esta loja, fica marcada.",
-    tillNotReady: "Os produtos ainda não chegaram. Este caixa precisa ficar on-line uma vez.",
-    tillFull: "Há coisa demais por sincronizar. Nada mais pode ser feito até o caixa ficar on-line.",
-    tillDiskFull: "O disco da loja está cheio. Nada pode ser anotado até haver espaço nele.",
-    tillFrozen: "Este caixa foi parado: {reason}. Chame um operador.",
-    OLD_COPY: "o banco de dados é uma cópia antiga",
-    FORKED: "dois bancos de dados falam por esta loja",
-    STORE_TAKEN: "outro computador assumiu a loja",
-    STORE_FROZEN: "a central bloqueou a loja",
-    LEDGER_LOST: "a central perdeu mais do que se guarda aqui",
+    tillCutOffBlock: "Off-line desde {since} ({age}). Você pode continuar vendendo o estoque separado para esta loja.",
+    tillCutOffOverdraw: "Off-line desde {since} ({age}). Você pode continuar vendendo. Vendas além do estoque separado para esta loja ficam sinalizadas.",
+    tillNotReady: "O caixa ainda não está pronto. Ele precisa se conectar à central para carregar os produtos. Verifique a conexão.",
+    tillFull: "Há operações demais aguardando sincronização, e o caixa parou. Verifique a conexão com a central.",
+    tillDiskFull: "O disco do computador da loja está cheio, e nada pode ser registrado. Chame o administrador.",
+    tillFrozen: "Este caixa está bloqueado: {reason}. Chame o administrador.",
+    OLD_COPY: "os dados da loja são uma cópia desatualizada",
+    FORKED: "há duas cópias dos dados da loja em uso",
+    STORE_TAKEN: "outro computador assumiu esta loja",
+    STORE_FROZEN: "a central suspendeu esta loja",
+    LEDGER_LOST: "a central perdeu registros que esta loja não consegue reenviar",
     tillOutboxEmpty: "Tudo sincronizado",
-    tillOutbox: { one: "{count} por sincronizar", other: "{count} por sincronizar" },
+    tillOutbox: { one: "{count} a sincronizar", other: "{count} a sincronizar" },
     tillOutboxAge: "o mais antigo há {age}",
 
-    tillNoItems: "Nenhum produto se chama assim.",
+    tillNoItems: "Nenhum produto encontrado. Tente outro nome ou código.",
     tillNoCode: "Nenhum produto tem o código {code}.",
     tillEmptyShelf: "Esta loja ainda não tem produtos.",
-    tillMore: "Estes são os primeiros {count}. Digite mais do nome para ver outros.",
-    tillAdded: "{title} incluído.",
+    tillMore: "Mostrando os primeiros {count}. Use a busca para ver outros produtos.",
+    tillAdded: "{title} adicionado.",
 
-    tillSell: "Vender",
-    tillReturn: "Devolver",
-    tillCount: "Contar",
-    tillReceive: "Receber",
-    tillDamage: "Avaria",
+    tillSell: "Venda",
+    tillReturn: "Devolução",
+    tillCount: "Contagem",
+    tillReceive: "Entrada",
+    tillDamage: "Avarias",
     tillPickups: "Retiradas",
-    tillDeliveries: "Entregas",
-    tillSellHint: "Leia o código do primeiro produto ou procure por ele.",
-    tillReturnHint: "Leia o recibo ou digite o número, depois leia o que volta.",
-    tillCountHint: "Leia cada unidade da sua parte da loja. Outros podem contar as suas ao mesmo tempo.",
-    tillReceiveHint: "Leia o que chegou.",
-    tillDamageHint: "Escolha o que não pode mais ser vendido. Continua no estoque, e não é prometido a ninguém.",
-    tillNoPickups: "Nenhum pedido espera para ser entregue.",
-    tillNoDeliveries: "Nada está a caminho desta loja, nem precisa sair dela.",
+    tillDeliveries: "Transferências",
+    tillSellHint: "Leia o código do primeiro produto ou busque pelo nome.",
+    tillReturnHint: "Leia o código do recibo ou digite o número. Depois, leia os produtos devolvidos.",
+    tillCountHint: "Leia cada unidade da sua seção da loja. Colegas podem contar outras seções ao mesmo tempo.",
+    tillReceiveHint: "Leia os códigos dos produtos recebidos.",
+    tillDamageHint: "Leia os códigos dos produtos avariados. Eles continuam registrados na loja, mas não podem ser vendidos nem reservados.",
+    tillNoPickups: "Nenhum pedido aguardando retirada.",
+    tillNoDeliveries: "Nenhuma transferência a enviar ou receber.",
     tillOrder: "Pedido",
     tillFrom: "De",
     tillTo: "Para",
@@ -7444,56 +7875,64 @@ export const tillWords = {
     tillBroken: "Quebrado",
     tillSpoiled: "Estragado ou vencido",
     tillFaulty: "Com defeito",
-    tillQuantity: "Quantos de {title}",
-    tillLess: "Um a menos de {title}",
-    tillMoreOf: "Um a mais de {title}",
-    tillRemove: "Tirar {title}",
+    tillQuantity: "Quantidade de {title}",
+    tillLess: "Diminuir quantidade de {title}",
+    tillMoreOf: "Aumentar quantidade de {title}",
+    tillRemove: "Remover {title}",
     tillLeft: "{count} em estoque",
     tillTotal: "Total",
     tillDoSell: "Vender",
-    tillDoReturn: "Aceitar de volta",
+    tillDoReturn: "Aceitar devolução",
     tillDoCount: "Ajustar estoque",
-    tillDoReceive: "Pôr na prateleira",
-    tillDoDamage: "Tirar da venda",
+    tillDoReceive: "Dar entrada",
+    tillDoDamage: "Registrar avaria",
     tillDoHandOver: "Entregar ao cliente",
-    tillDoShip: "Saiu tudo",
-    tillDoArrive: "Chegou tudo",
+    tillDoShip: "Enviar tudo",
+    tillDoArrive: "Receber tudo",
     tillDoing: "Um momento …",
     tillClear: "Limpar",
 
-    tillSold: "Vendido",
-    tillReturned: "Devolvido",
+    tillSold: "Venda concluída",
+    tillReturned: "Devolução concluída",
     tillCounted: "Estoque ajustado",
-    tillReceived: "Na prateleira",
-    tillDamaged: "Fora da venda",
-    tillHandedOver: "Entregue",
-    tillShipped: "A caminho",
-    tillArrived: "Chegou",
+    tillReceived: "Entrada registrada",
+    tillDamaged: "Avaria registrada",
+    tillHandedOver: "Pedido entregue",
+    tillShipped: "Envio registrado",
+    tillArrived: "Recebimento registrado",
     tillReceiptIs: "Recibo",
     tillNowOnShelf: { one: "{title}: agora {count} na prateleira", other: "{title}: agora {count} na prateleira" },
-    tillOverdrawn: "{title}: {count} com marca de venda além do estoque",
-    tillRefused: "Isso não pode ser feito",
-    tillShort: "Não há tantos para vender",
-    tillShortCutOff: { one: "{title}: resta {count} para vender off-line, pedido de {asked}", other: "{title}: restam {count} para vender off-line, pedido de {asked}" },
-    tillShortLine: { one: "{title}: resta {count} para vender, pedido de {asked}", other: "{title}: restam {count} para vender, pedido de {asked}" },
-    tillExceeds: { one: "{title}: resta {count} do que foi vendido, pedido de {asked}", other: "{title}: restam {count} do que foi vendido, pedido de {asked}" },
-    tillUnknown: "Ninguém sabe ainda se foi feito",
-    tillUnknownHint: "Pergunte de novo: é o mesmo pedido, e é feito no máximo uma vez.",
-    tillAskAgain: "Perguntar de novo",
+    tillOverdrawn: "{title}: {count} além do estoque disponível (venda sinalizada)",
+    tillRefused: "Não foi possível concluir",
+    tillShort: "Estoque insuficiente para esta venda",
+    tillShortCutOff: { one: "{title}: quantidade {asked}, mas há {count} disponível off-line", other: "{title}: quantidade {asked}, mas há {count} disponíveis off-line" },
+    tillShortLine: { one: "{title}: quantidade {asked}, mas há {count} disponível", other: "{title}: quantidade {asked}, mas há {count} disponíveis" },
+    tillExceeds: { one: "{title}: quantidade {asked}, mas esta venda permite devolver {count}", other: "{title}: quantidade {asked}, mas esta venda permite devolver {count}" },
+    tillUnknown: "Ainda sem confirmação",
+    tillUnknownHint: "O caixa não sabe se a operação foi registrada. Pressione “Tentar de novo”. Ela não será registrada duas vezes.",
+    tillAskAgain: "Tentar de novo",
+    tillWhyOther: "Confira os dados e tente de novo. Se o problema continuar, chame o administrador.",
+    tillWhy_INVALID_ARGUMENT: "Alguns dados não são válidos. Confira os códigos, as quantidades e os valores, e tente de novo.",
+    tillWhy_ITEM_NOT_FOUND: "Um destes produtos não está no catálogo. Remova-o ou peça à central que o cadastre.",
+    tillWhy_OVERLOADED: "O computador da loja está ocupado. Tente de novo em instantes.",
+    tillWhy_QUANTITY_OVERFLOW: "Uma das quantidades é grande demais. Corrija-a e tente de novo.",
+    tillWhy_QUANTITY_UNUSUAL: "Uma das quantidades passa do limite desta loja. Confira-a e tente de novo.",
+    tillWhy_RESERVATION_CLOSED: "Este pedido já foi entregue ou cancelado. Confirme com a central antes de entregar qualquer item.",
+    tillWhy_RESERVATION_NOT_FOUND: "Este pedido não está mais aberto nesta loja. Confirme com a central antes de entregar qualquer item.",
 
     tillCancel: "Cancelar",
     tillApply: "Aplicar",
     tillTimes: "{count} × {title}",
-    tillReally: "Tudo isso mesmo?",
-    tillYesReally: "Sim, isso mesmo",
-    tillNoQuantity: "A quantidade é um número inteiro até {count}. {title} fica como estava.",
-    tillSlipFull: "No máximo {count} produtos por vez. Conclua estes primeiro.",
-    tillInHand: "Está aqui: vender",
+    tillReally: "A quantidade está certa?",
+    tillYesReally: "Sim, continuar",
+    tillNoQuantity: "Digite um número inteiro até {count}. A quantidade de {title} não foi alterada.",
+    tillSlipFull: "A lista aceita no máximo {count} produtos. Conclua estes primeiro.",
+    tillInHand: "Está aqui: vender assim mesmo",
     tillAttach: "Vincular a um produto",
     tillAttachCode: "Qual produto tem o código {code}?",
-    tillAttachOffline: "Só é possível vincular códigos on-line. Por ora, procure o produto pelo nome.",
-    tillCodeTaken: "O código {code} já está em uso.",
-    tillSearch: "Nome ou referência",
+    tillAttachOffline: "Só é possível vincular códigos com o caixa on-line. Por enquanto, busque o produto pelo nome.",
+    tillCodeTaken: "O código {code} já está em uso. Peça à central que o confira.",
+    tillSearch: "Nome ou código do produto",
     tillUnits: "Unidades por leitura",
     tillPaidBy: "Pagamento",
     tillCash: "Dinheiro",
@@ -7501,16 +7940,16 @@ export const tillWords = {
     tillPix: "Pix",
     tillVoucher: "Vale",
     tillOther: "Outro",
-    tillCashGiven: "Recebido",
+    tillCashGiven: "Valor recebido",
     tillChange: "Troco",
-    tillBadCash: "O valor recebido não confere com o total. Corrija ou deixe vazio.",
-    tillBadAmount: "Digite um valor possível, sem separador de milhar.",
-    tillMixed: "Uma venda tem uma só moeda. Venda os outros produtos à parte.",
+    tillBadCash: "O valor recebido é menor que o total ou não é válido. Corrija-o ou deixe o campo vazio.",
+    tillBadAmount: "Digite um valor válido, sem separador de milhar. Um desconto não pode passar do total.",
+    tillMixed: "Estes produtos têm preços em moedas diferentes. Faça uma venda para cada moeda.",
     tillNoPrice: "Sem preço",
-    tillPriceOf: "Quanto custa {title}?",
+    tillPriceOf: "Informe o preço de {title}",
     tillUnitPrice: "Preço unitário",
     tillDiscount: "Desconto",
-    tillDiscountHow: "Como 10% ou 2,50; vazio para nenhum",
+    tillDiscountHow: "Percentual ou valor, como 10% ou 2,50. Deixe vazio para não dar desconto.",
     tillPromotion: "Promoção",
     tillFlawed: "Produto avariado",
     tillStaff: "Funcionário",
@@ -7518,22 +7957,22 @@ export const tillWords = {
     tillRefund: "Reembolso",
     tillSoldLine: "vendido: {quantity}, devolvido: {returned}",
     tillNotOnReceipt: "{title}: este recibo permite devolver no máximo {count}.",
-    tillNoReceipt: "Esta loja não tem venda com esse recibo.",
-    tillOtherReceipt: "Com um recibo desconhecido aqui, os produtos voltam, mas o reembolso não é calculado.",
-    tillFinishFirst: "Isso é um recibo. Conclua ou limpe estes produtos primeiro.",
+    tillNoReceipt: "Recibo não encontrado nesta loja. Confira o número.",
+    tillOtherReceipt: "Esta loja não tem registro deste recibo. Você pode aceitar a devolução, mas precisa calcular o reembolso.",
+    tillFinishFirst: "Você leu um recibo. Conclua ou limpe a lista atual antes de iniciar uma devolução.",
     tillDoHandIn: "Ver diferenças",
-    tillCountSoFar: "Produtos contados por todos: {count}. Com diferença: {differing}.",
-    tillCountLine: "contado {counted}, no sistema {book}, depois {after}",
-    tillCountMoved: "Alguém alterou a contagem. Confira as diferenças de novo.",
+    tillCountSoFar: "Produtos contados até agora, em todos os caixas: {count}. Com diferença: {differing}.",
+    tillCountLine: "contado {counted}, esperado {book}, novo estoque {after}",
+    tillCountMoved: "Outra pessoa alterou a contagem. Confira as diferenças de novo.",
     tillAllCounted: "Todos já terminaram de contar estes produtos?",
-    tillDiscardCount: "Descartar o que todos contaram?",
+    tillDiscardCount: "Descartar toda a contagem, inclusive a dos colegas?",
     tillRefresh: "Atualizar",
     tillDay: "Fechamento",
-    tillDate: "Dia",
+    tillDate: "Data",
     tillSales: "Vendas",
     tillReturns: "Devoluções",
-    tillMarked: "Unidades vendidas além do estoque",
-    tillPaper: "Papel",
+    tillMarked: "Unidades vendidas além do estoque disponível",
+    tillPaper: "Largura do papel",
     tillPrint: "Imprimir",
     tillPrintCodes: "Imprimir códigos de pagamento",
 
@@ -7544,9 +7983,9 @@ export const tillWords = {
     tillOfflineSplit: "{count} para vender off-line + {rest} para pedidos on-line",
     tillRestOffline: "O restante do estoque ({count} de {stock}) pode ter sido pedido on-line desde que a conexão caiu.",
     tillRestUnconfirmed: "A central não liberou o restante do estoque ({count} de {stock}). Tente de novo em instantes.",
-    tillExceedsOpen: "{title}: {count} em aberto, quantidade informada {asked}",
+    tillExceedsOpen: "{title}: quantidade {asked}, mas há {count} em aberto",
     tillArchivedSale: "{title} não é mais vendido: a central arquivou o produto.",
-    tillArchivedReceipt: "{title} não pode ser recebido: a central arquivou o produto. Tire-o da lista ou peça à central que o reative.",
+    tillArchivedReceipt: "{title} não pode ser recebido: a central arquivou o produto. Remova-o da lista ou peça à central que o reative.",
     tillClosedSale: "A central fechou esta loja para vendas.",
     tillClosedReceipt: "Esta loja não pode receber mercadorias até que a central a reative.",
 
@@ -7556,19 +7995,19 @@ export const tillWords = {
     tillCondition: "Ler como",
     tillGoodQuantity: "Unidades em bom estado de {title}",
     tillDamagedQuantity: "Unidades com avaria de {title}",
-    tillLessDamaged: "Uma unidade com avaria a menos de {title}",
-    tillMoreDamaged: "Uma unidade com avaria a mais de {title}",
+    tillLessDamaged: "Diminuir quantidade com avaria de {title}",
+    tillMoreDamaged: "Aumentar quantidade com avaria de {title}",
     tillWhatToCount: "Conte todas as unidades da loja",
-    tillCountGuide: "Em bom estado: tudo o que pode ser vendido, inclusive o reservado para pedidos. Com avaria: tudo o que não pode, mesmo se já marcado. Avarias que ninguém contar saem do estoque.",
+    tillCountGuide: "Em bom estado: unidades próprias para venda, inclusive as reservadas. Com avaria: as demais, mesmo se já registradas. As avariadas que não forem contadas recebem baixa.",
 
-    tillScanShipment: "Conferir o que sai",
-    tillScanArrival: "Conferir o que chegou",
-    tillShipTitle: "Envio para {title}",
-    tillArriveTitle: "Entrega de {title}",
+    tillScanShipment: "Conferir e enviar",
+    tillScanArrival: "Conferir e receber",
+    tillShipTitle: "Transferência para {title}",
+    tillArriveTitle: "Transferência de {title}",
     tillShipGuide: "Leia cada unidade que embalar ou digite as quantidades. O restante pode ser enviado depois.",
     tillArriveGuide: "Leia cada unidade que chegou ou digite as quantidades. Inclua as avariadas e as excedentes.",
     tillShip: "Enviar",
-    tillBookArrival: "Registrar chegada",
+    tillBookArrival: "Confirmar chegada",
     tillToShip: "{count} a enviar",
     tillExpected: "{count} a receber",
     tillMissing: "{count} em falta",
@@ -7576,27 +8015,28 @@ export const tillWords = {
     tillEarly: "{count} ainda sem registro de envio",
     tillNotOnTransfer: "Não consta desta transferência",
     tillShipLimit: "{title}: esta transferência tem só {count} a enviar.",
-    tillNotToShip: "{title} não deve ser enviado nesta transferência.",
-    tillAskShip: "Enviar isto para {title}?",
+    tillNotToShip: "{title} não consta desta transferência. Não o envie.",
+    tillAskShip: "Enviar estes produtos para {title}?",
     tillAskShipShort: "Enviar para {title} mais do que há disponível?",
-    tillShipBeyond: "Isso passa em {count} do disponível.",
-    tillShipInHand: "Está tudo aqui: enviar",
+    tillShipBeyond: "A quantidade excede o disponível em {count}.",
+    tillShipInHand: "Está tudo aqui: enviar assim mesmo",
     tillShipLater: "Unidades para enviar depois: {count}.",
-    tillShortShipment: "Não há tantos para enviar",
-    tillShortToShip: "{title}: {count} à disposição, {asked} a enviar",
-    tillAskArrive: "Foi isto que chegou de {title}?",
+    tillShortShipment: "Estoque insuficiente para o envio",
+    tillShortToShip: "{title}: {count} em estoque, {asked} a enviar",
+    tillAskArrive: "Estes produtos chegaram de {title}?",
     tillArrivalLine: "{quantity} em bom estado, {damaged} com avaria, {expected} a receber",
     tillSurplusBooked: "{count} a mais, com entrada no estoque desta loja.",
-    tillHowManyLost: "{count} em falta. Quantas unidades se perderam de vez?",
-    tillStillToCome: "As unidades em falta que não se perderam continuam a caminho.",
-    tillNothingEntered: "Nada foi registrado: nenhuma unidade chegou nem se perdeu.",
+    tillHowManyLost: "{count} em falta. Quantas unidades foram extraviadas e não vão chegar?",
+    tillStillToCome: "As unidades em falta que não foram extraviadas continuam em trânsito.",
+    tillNothingEntered: "Nada foi registrado. Informe as unidades que chegaram ou quantas foram extraviadas.",
     tillTransferChanged: "Esta transferência mudou, talvez em outro caixa. Confira as quantidades para não registrar nada duas vezes.",
-    tillTransferGone: "Esta transferência foi concluída ou cancelada.",
-    tillPartlyBooked: "As outras unidades foram registradas. As quantidades acima mostram só o que falta registrar.",
+    tillTransferGone: "Esta transferência já foi concluída ou cancelada.",
+    tillPartlyBooked: "As outras unidades foram registradas. A lista mostra só o que falta registrar.",
   },
 };
 
-for (const language of Object.keys(tillWords)) Object.assign(words[language], tillWords[language]);
+Object.assign(words.en, tillWords.en);
+Object.assign(words["pt-BR"], tillWords["pt-BR"]);
 
 """##
         ),
@@ -7654,33 +8094,34 @@ export const words = {
     search: "Search",
     language: "Language",
     cart: "Cart",
-    freshness: "How fresh the stock is",
+    freshness: "Last stock update",
     operations: "Operations",
-    footer: "What is in your cart is held for you.",
+    footer: "Items in your cart are reserved for you.",
     signIn: "Sign in",
-    signInHint: "This node wants to know who asks. Your admin gives you a token.",
-    token: "Token",
-    tokenUnknown: "Nobody is known by this token.",
-    signInFailed: "The node didn’t answer. Try again.",
+    signInHint: "Enter your access token to continue. If you don’t have one, ask your administrator.",
+    token: "Access token",
+    tokenUnknown: "This token isn’t valid. Check it, or ask your administrator for a new one.",
+    signInFailed: "We couldn’t sign you in. Check your connection and try again.",
     notNow: "Not now",
     signOut: "Sign out",
     storefront: "Storefront",
+    unknownValue: "unknown",
 
     asking: "Checking stock …",
-    asOf: "Stock as of {age} ago",
-    cutOff: "We can’t confirm stock right now. Last known {age} ago.",
-    cutOffUnknown: "We can’t confirm stock right now, and don’t know how old this is.",
-    recovered: "Stock is confirmed again.",
+    asOf: "Stock updated {age} ago",
+    cutOff: "We can’t confirm stock right now. Last updated {age} ago.",
+    cutOffUnknown: "We can’t confirm stock right now. The quantities shown may be out of date.",
+    recovered: "Stock is up to date again.",
 
-    catalogue: "On the shelf, right now",
-    catalogueFor: "“{query}”",
+    catalogue: "Our products",
+    catalogueFor: "Results for “{query}”",
     results: { one: "{count} product", other: "{count} products" },
-    resultsMore: "The first {count} products",
+    resultsMore: "Showing the first {count} products",
     more: "Show more",
-    clearSearch: "Clear the search",
-    nothingFound: "Nothing on the shelves is called that",
-    nothingFoundHint: "Try fewer words, an article number or a barcode.",
-    nothingFits: "No product fits these filters",
+    clearSearch: "Clear search",
+    nothingFound: "No products found",
+    nothingFoundHint: "Try fewer words, a product code or a barcode.",
+    nothingFits: "No products match these filters",
     categories: "Categories",
     allCategories: "All",
     filterAndSort: "Filter and sort",
@@ -7691,45 +8132,45 @@ export const words = {
     sortTitle: "Name",
     sortCheapest: "Lowest price",
     sortDearest: "Highest price",
-    noItems: "The shelves are empty",
-    noItemsHint: "There are no products yet. If this is your shop, import them, and they appear here:",
-    failed: "The catalogue didn’t come",
-    failedHint: "We can’t reach the shop right now. We keep trying.",
+    noItems: "No products yet",
+    noItemsHint: "Please come back soon. If you run this store, import your products with these commands:",
+    failed: "We couldn’t load the products",
+    failedHint: "Check your connection. This page keeps trying automatically.",
     tryAgain: "Try again",
     loading: "Loading …",
 
     inStock: { one: "{count} in stock", other: "{count} in stock" },
     inStockMany: "{count} or more in stock",
-    lowStock: { one: "Last one", other: "Last {count}" },
+    lowStock: { one: "Only {count} left", other: "Only {count} left" },
     outOfStock: "Out of stock",
-    outOfStockHere: "Out of stock here",
-    onItsWayTo: "More is on its way to {place}.",
-    expected: "Expected back on {day}.",
-    notExpected: "We don’t know yet when there will be more.",
+    outOfStockHere: "Out of stock at this store",
+    onItsWayTo: "More stock is on its way to {place}.",
+    expected: "Expected back in stock on {day}.",
+    notExpected: "We don’t know yet when it will be back in stock.",
     takeFrom: "In stock at {place}",
-    backorder: "To order",
+    backorder: "Available on backorder",
     notSold: "No longer sold",
-    stockUnknown: "Stock unknown",
+    stockUnknown: "Availability unknown",
     noPrice: "Price on request",
 
     back: "All products",
-    notFoundTitle: "There is no such product",
-    notFoundHint: "It may have been renamed, or it never was.",
+    notFoundTitle: "Product not found",
+    notFoundHint: "The link may be wrong or out of date. Try searching for the product.",
     details: "Details",
-    skuLabel: "Article number",
-    where: "Shop",
-    anywhere: "Any shop",
-    anywhereHint: "We choose the shop",
+    skuLabel: "Product code",
+    where: "Store",
+    anywhere: "Any store",
+    anywhereHint: "We choose the store for you",
     store: "Store",
     warehouse: "Warehouse",
-    quantity: "How many",
-    less: "One less",
-    moreOne: "One more",
-    hold: "Hold for 10 minutes",
-    holding: "Holding it for you …",
-    holdNote: "Held for you alone while you decide. Nothing is charged.",
-    held: { one: "{count} is held for you.", other: "{count} are held for you." },
-    toCart: "To the cart",
+    quantity: "Quantity",
+    less: "Decrease quantity",
+    moreOne: "Increase quantity",
+    hold: "Add to cart",
+    holding: "Adding …",
+    holdNote: "Items in your cart are reserved for 10 minutes. You pay nothing yet.",
+    held: { one: "{count} item is reserved for you.", other: "{count} items are reserved for you." },
+    toCart: "View cart",
     changedTo: "{title}: {stock}",
     atTime: "at {time}",
     onDayAtTime: "on {day} at {time}",
@@ -7740,98 +8181,99 @@ export const words = {
     notReportingMany: "{units} in store {when}; {count} or more can be reserved right now",
     offlineEmpty: "None in store {when}",
     cannotReserve: "Can’t be reserved right now",
-    offlineHint: "The store is offline, so we can’t check its shelf. This page updates when the store is back.",
+    offlineHint: "The store is offline, so we can’t check its stock. This page updates when the store is back online.",
     storeOffline: "{place} is offline.",
     storeOfflineSince: "{place} is offline. Its last update was {when}.",
     storeOfflineOrder: "Your items stay reserved, but the store may not see your order until it is back online. For a pick-up, check with the store before you go.",
     placeOrderAnyway: "Place order anyway",
 
     cartTitle: "Your cart",
-    cartEmpty: "Nothing is held for you",
-    cartEmptyHint: "Hold something, and it is yours for ten minutes, whatever others do.",
-    browse: "Look around",
+    cartEmpty: "Your cart is empty",
+    cartEmptyHint: "Add a product, and we reserve it for you for 10 minutes.",
+    browse: "Browse products",
     cartLoading: "Loading your cart …",
-    cartUnknown: "We can’t reach the shop",
-    cartUnknownHint: "What is held for you stays held until its time is up. We keep asking.",
-    timeLeft: "Held for you for another",
+    cartUnknown: "We couldn’t load your cart",
+    cartUnknownHint: "Your items stay reserved until their time runs out. Check your connection; this page keeps trying.",
+    timeLeft: "Reserved for you for another",
     timeLeftLabel: "Time left",
-    timeLow: "One minute left",
-    extend: "Keep 10 minutes longer",
-    extended: "Held for another {time}.",
+    timeLow: "Your reservation ends in one minute",
+    extend: "Renew for 10 minutes",
+    extended: "Reserved for another {time}.",
     checkOut: "Check out",
-    release: "Give everything back",
-    released: "Everything was given back.",
+    release: "Empty cart",
+    released: "Your cart is now empty.",
     remove: "Remove",
     removeItem: "Remove {title}",
     fromPlace: "from {place}",
     total: "Total",
     each: "{price} each",
-    expiredTitle: "Your hold has ended",
-    expiredHint: "The time was up, and the shops have these back. If they are still there, you can hold them again.",
-    expiredAnnounce: "Your hold has ended.",
-    again: "Try to hold them again",
+    expiredTitle: "Your reservation has expired",
+    expiredHint: "These items are no longer reserved for you. You can reserve them again if they are still in stock.",
+    expiredAnnounce: "Your reservation has expired.",
+    again: "Reserve again",
     confirmedTitle: "Order confirmed",
     order: "Order",
     yourDetails: "Your details",
     yourName: "Name",
     yourContact: "E-mail or phone",
     contactWrong: "Enter an e-mail address or a phone number.",
-    handover: "How you get it",
-    pickUp: "Pick up at a shop",
+    handover: "Pick-up or delivery",
+    pickUp: "Pick up in store",
     deliver: "Delivery",
-    pickUpAt: "Where to pick it up",
+    pickUpAt: "Pick-up store",
     deliverTo: "Address, with town and postcode",
-    checkoutNote: "The shop keeps these details with your order. Nothing is charged at this step.",
+    checkoutNote: "We keep these details with your order. You pay nothing at this step.",
     placeOrder: "Place order",
-    toBePickedUp: "It is kept for you at {place}. Give this number at the till.",
-    toBeSent: "It will be sent to you from {place}.",
+    toBePickedUp: "Pick up your order at {place}. Give the order number at the till.",
+    toBeSent: "Your order will be sent from {place}.",
     partlyTitle: "Order partly completed",
     sentTitle: "Order sent",
     pickedUpTitle: "Order picked up",
     thanks: "Thank you for shopping with us.",
     cancelledTitle: "Order cancelled",
-    cancelledHint: "If you didn’t expect this, ask the shop, with this number.",
-    cancelledLines: "Cancelled",
-    keepPage: "Keep the link to this page: it shows how your order stands.",
+    cancelledHint: "If you didn’t expect this, contact us and give the order number.",
+    cancelledLines: "Cancelled items",
+    keepPage: "Save the link to this page to track your order.",
     pay: "Go to payment",
-    keepShopping: "Keep shopping",
+    keepShopping: "Continue shopping",
     totalToday: "Total at today’s prices",
     noOrder: "We can’t find this order",
     yourOrders: "Your orders",
     sendTo: "Deliver to {address}",
-    comesBy: "Picks it up here",
+    comesBy: "Pick-up in store",
     newOrders: { one: "New order {order}", other: "{count} new orders" },
     startOver: "Start a new cart",
 
-    problemTitle: "That didn’t work",
+    problemTitle: "Something went wrong",
     INSUFFICIENT_STOCK: "Out of stock.",
-    someoneFaster: "Someone was faster.",
-    notThatMany: "There aren’t that many.",
-    insufficientNone: "{title}: none are left.",
-    insufficientSome: { one: "{title}: only {count} is left, you asked for {asked}.", other: "{title}: only {count} are left, you asked for {asked}." },
+    someoneFaster: "Sorry, another customer got there first.",
+    notThatMany: "Not enough in stock.",
+    insufficientNone: "{title}: none left.",
+    insufficientSome: { one: "{title}: you asked for {asked}, but only {count} is left.", other: "{title}: you asked for {asked}, but only {count} are left." },
     storeUnreachable: "We can’t reach the store right now.",
-    unreachableUnits: { one: "{title}: {count} is in a store that can’t be reached.", other: "{title}: {count} are in a store that can’t be reached." },
+    unreachableUnits: { one: "{title}: {count} is in a store that is offline.", other: "{title}: {count} are in a store that is offline." },
     unreachableRest: { one: "Only {count} can be reserved; you asked for {asked}.", other: "Only {count} can be reserved; you asked for {asked}." },
-    takeReachable: "Hold {count} instead",
-    takeLeft: { one: "Hold the {count} that is left", other: "Hold the {count} that are left" },
-    ITEM_NOT_FOUND: "This product isn’t sold any more.",
-    ITEM_ARCHIVED: "This product isn’t sold any more.",
-    LOCATION_NOT_FOUND: "There is no such shop.",
-    LOCATION_CLOSED: "This shop has closed.",
-    RESERVATION_EXPIRED: "The hold had ended, and someone else has the stock.",
-    RESERVATION_CLOSED: "This cart was checked out or given back already.",
-    RESERVATION_NOT_FOUND: "This hold isn’t known any more.",
-    MAX_TTL_REACHED: "It can’t be held any longer. Check out, or give it back.",
-    HOLD_QUOTA_EXCEEDED: "There are too many holds in this cart. Let one go first.",
-    TOO_MANY_HOLDS: "Too much is in carts at this moment. Check out or give back what you hold, take fewer, or try again in some minutes.",
-    NO_LEADER: "We can’t take that right now. Nothing has changed; try again in a moment.",
-    OVERLOADED: "Too many are asking at this moment. Nothing was held; try again.",
-    OUTCOME_UNKNOWN: "We didn’t hear back in time, so we don’t know whether it was done. Trying again is safe.",
-    UNREACHABLE: "We couldn’t reach the shop, so we don’t know whether it was done. Trying again is safe.",
-    UNAUTHENTICATED: "Sign in first; then it can be done.",
-    ROLE: "Your token is for other things. Sign out, and in with one that may do this.",
-    notYet: "We can’t take orders at this moment. Your cart stays held; try again in a few minutes.",
-    OTHER: "That didn’t work: {detail}",
+    takeReachable: "Add {count} instead",
+    takeLeft: { one: "Add the last one", other: "Add the last {count}" },
+    ITEM_NOT_FOUND: "This product is no longer sold. Please choose another.",
+    ITEM_ARCHIVED: "This product is no longer sold. Please choose another.",
+    LOCATION_NOT_FOUND: "We can’t find this store. Please choose another.",
+    LOCATION_CLOSED: "This store isn’t taking orders. Please choose another.",
+    RESERVATION_EXPIRED: "Your reservation has expired. Reserve the items again if they are still in stock.",
+    RESERVATION_CLOSED: "This cart has already been ordered or emptied. Please start a new one.",
+    RESERVATION_NOT_FOUND: "We can’t find your reservation. Please add the items to your cart again.",
+    MAX_TTL_REACHED: "This reservation can’t be renewed again. Check out before it expires.",
+    HOLD_QUOTA_EXCEEDED: "You have too many reservations. Check out or empty your cart first.",
+    TOO_MANY_HOLDS: "We can’t reserve that many items right now. Choose fewer, check out or empty your cart, or try again in a few minutes.",
+    NO_LEADER: "We can’t update your cart right now. Nothing has changed. Please try again in a moment.",
+    OVERLOADED: "We are very busy right now. Nothing has changed. Please try again in a moment.",
+    OUTCOME_UNKNOWN: "This is taking too long, and we can’t confirm that it worked. You can safely try again.",
+    UNREACHABLE: "The connection failed, and we can’t confirm that it worked. You can safely try again.",
+    INVALID_ARGUMENT: "We can’t accept some of these details. Check them and try again.",
+    UNAUTHENTICATED: "Please sign in to continue.",
+    ROLE: "You don’t have permission for this. Sign out and use another token, or ask your administrator.",
+    notYet: "We can’t take orders right now. Your items stay reserved. Please try again in a few minutes.",
+    OTHER: "Something went wrong. Try again in a moment, and contact us if it keeps happening.",
   },
 
   "pt-BR": {
@@ -7839,35 +8281,36 @@ export const words = {
     search: "Buscar",
     language: "Idioma",
     cart: "Carrinho",
-    freshness: "Quão recente é o estoque",
+    freshness: "Última atualização do estoque",
     operations: "Operações",
-    footer: "O que está no seu carrinho fica reservado para você.",
+    footer: "Os itens do seu carrinho ficam reservados para você.",
     signIn: "Entrar",
-    signInHint: "Este nó quer saber quem pergunta. Quem administra lhe dá um token.",
-    token: "Token",
-    tokenUnknown: "Ninguém é conhecido por este token.",
-    signInFailed: "O nó não respondeu. Tente de novo.",
+    signInHint: "Informe seu token de acesso para continuar. Se você não tem um, peça ao administrador.",
+    token: "Token de acesso",
+    tokenUnknown: "Este token não é válido. Confira-o ou peça um novo ao administrador.",
+    signInFailed: "Não foi possível entrar. Verifique a conexão e tente de novo.",
     notNow: "Agora não",
     signOut: "Sair",
-    storefront: "Loja",
+    storefront: "Loja virtual",
+    unknownValue: "desconhecido",
 
     asking: "Consultando o estoque …",
-    asOf: "Estoque de {age} atrás",
-    cutOff: "Não conseguimos confirmar o estoque agora. Último dado: {age} atrás.",
-    cutOffUnknown: "Não conseguimos confirmar o estoque agora, nem sabemos a idade destes dados.",
-    recovered: "O estoque está confirmado de novo.",
+    asOf: "Estoque atualizado há {age}",
+    cutOff: "Não conseguimos confirmar o estoque agora. Última atualização há {age}.",
+    cutOffUnknown: "Não conseguimos confirmar o estoque agora. As quantidades podem estar desatualizadas.",
+    recovered: "O estoque voltou a ser atualizado.",
 
-    catalogue: "Na prateleira, agora",
-    catalogueFor: "“{query}”",
+    catalogue: "Nossos produtos",
+    catalogueFor: "Resultados para “{query}”",
     results: { one: "{count} produto", other: "{count} produtos" },
-    resultsMore: "Os primeiros {count} produtos",
+    resultsMore: "Mostrando os primeiros {count} produtos",
     more: "Mostrar mais",
-    clearSearch: "Limpar a busca",
-    nothingFound: "Nada nas prateleiras tem esse nome",
+    clearSearch: "Limpar busca",
+    nothingFound: "Nenhum produto encontrado",
     nothingFoundHint: "Tente menos palavras, o código do produto ou o código de barras.",
-    nothingFits: "Nenhum produto atende a esses filtros",
+    nothingFits: "Nenhum produto corresponde a esses filtros",
     categories: "Categorias",
-    allCategories: "Tudo",
+    allCategories: "Todas",
     filterAndSort: "Filtrar e ordenar",
     filterAny: "Todos",
     sortBy: "Ordenar por",
@@ -7876,16 +8319,16 @@ export const words = {
     sortTitle: "Nome",
     sortCheapest: "Menor preço",
     sortDearest: "Maior preço",
-    noItems: "As prateleiras estão vazias",
-    noItemsHint: "Ainda não há produtos. Se a loja é sua, importe-os, e eles aparecem aqui:",
-    failed: "O catálogo não veio",
-    failedHint: "Não conseguimos falar com a loja agora. Continuamos tentando.",
+    noItems: "Ainda não há produtos",
+    noItemsHint: "Volte em breve. Se você administra esta loja, importe os produtos com estes comandos:",
+    failed: "Não foi possível carregar os produtos",
+    failedHint: "Verifique a conexão. Esta página continua tentando automaticamente.",
     tryAgain: "Tentar de novo",
     loading: "Carregando …",
 
     inStock: { one: "{count} em estoque", other: "{count} em estoque" },
     inStockMany: "{count} ou mais em estoque",
-    lowStock: { one: "Última unidade", other: "Últimas {count}" },
+    lowStock: { one: "Última unidade", other: "Últimas {count} unidades" },
     outOfStock: "Esgotado",
     outOfStockHere: "Esgotado nesta loja",
     onItsWayTo: "Reposição a caminho de {place}.",
@@ -7894,27 +8337,27 @@ export const words = {
     takeFrom: "Disponível em {place}",
     backorder: "Sob encomenda",
     notSold: "Fora de linha",
-    stockUnknown: "Estoque desconhecido",
+    stockUnknown: "Disponibilidade não informada",
     noPrice: "Preço sob consulta",
 
     back: "Todos os produtos",
-    notFoundTitle: "Esse produto não existe",
-    notFoundHint: "Pode ter mudado de nome, ou nunca existiu.",
+    notFoundTitle: "Produto não encontrado",
+    notFoundHint: "O link pode estar errado ou desatualizado. Tente buscar o produto.",
     details: "Detalhes",
     skuLabel: "Código do produto",
     where: "Loja",
     anywhere: "Qualquer loja",
-    anywhereHint: "Nós escolhemos a loja",
+    anywhereHint: "Escolhemos a loja para você",
     store: "Loja",
     warehouse: "Depósito",
     quantity: "Quantidade",
-    less: "Um a menos",
-    moreOne: "Um a mais",
-    hold: "Reservar por 10 minutos",
-    holding: "Reservando …",
-    holdNote: "Reservado só para você enquanto decide. Nada é cobrado.",
-    held: { one: "{count} está reservado para você.", other: "{count} estão reservados para você." },
-    toCart: "Ir ao carrinho",
+    less: "Diminuir quantidade",
+    moreOne: "Aumentar quantidade",
+    hold: "Adicionar ao carrinho",
+    holding: "Adicionando …",
+    holdNote: "Os itens do carrinho ficam reservados por 10 minutos. Você ainda não paga nada.",
+    held: { one: "{count} item reservado para você.", other: "{count} itens reservados para você." },
+    toCart: "Ver carrinho",
     changedTo: "{title}: {stock}",
     atTime: "às {time}",
     onDayAtTime: "em {day} às {time}",
@@ -7925,98 +8368,99 @@ export const words = {
     notReportingMany: "{units} na loja {when}; {count} ou mais podem ser reservados agora",
     offlineEmpty: "Nenhum na loja {when}",
     cannotReserve: "Não é possível reservar agora",
-    offlineHint: "A loja está sem conexão, e não podemos conferir a prateleira. Esta página se atualiza quando a loja voltar.",
+    offlineHint: "A loja está sem conexão, e não conseguimos conferir o estoque. Esta página será atualizada quando a conexão voltar.",
     storeOffline: "{place} está sem conexão.",
     storeOfflineSince: "{place} está sem conexão. A última atualização foi {when}.",
     storeOfflineOrder: "Seus itens continuam reservados, mas a loja talvez só veja o pedido quando a conexão voltar. Para retirar, confirme com a loja antes de ir.",
     placeOrderAnyway: "Fazer pedido mesmo assim",
 
     cartTitle: "Seu carrinho",
-    cartEmpty: "Nada está reservado para você",
-    cartEmptyHint: "Reserve algo, e é seu por dez minutos, façam os outros o que fizerem.",
-    browse: "Ver os produtos",
+    cartEmpty: "Seu carrinho está vazio",
+    cartEmptyHint: "Adicione um produto, e ele fica reservado para você por 10 minutos.",
+    browse: "Ver produtos",
     cartLoading: "Carregando seu carrinho …",
-    cartUnknown: "Não conseguimos falar com a loja",
-    cartUnknownHint: "O que está reservado para você continua reservado até o prazo acabar. Seguimos perguntando.",
+    cartUnknown: "Não foi possível carregar seu carrinho",
+    cartUnknownHint: "Seus itens continuam reservados até o fim do prazo. Verifique a conexão; esta página continua tentando.",
     timeLeft: "Reservado para você por mais",
     timeLeftLabel: "Tempo restante",
-    timeLow: "Falta um minuto",
-    extend: "Manter mais 10 minutos",
+    timeLow: "Sua reserva termina em um minuto",
+    extend: "Renovar por 10 minutos",
     extended: "Reservado por mais {time}.",
-    checkOut: "Finalizar",
-    release: "Devolver tudo",
-    released: "Tudo foi devolvido.",
+    checkOut: "Finalizar compra",
+    release: "Esvaziar carrinho",
+    released: "Seu carrinho foi esvaziado.",
     remove: "Remover",
     removeItem: "Remover {title}",
     fromPlace: "de {place}",
     total: "Total",
     each: "{price} cada",
-    expiredTitle: "Sua reserva acabou",
-    expiredHint: "O prazo passou, e as lojas têm tudo de volta. Se ainda estiver lá, você pode reservar de novo.",
-    expiredAnnounce: "Sua reserva acabou.",
-    again: "Tentar reservar de novo",
+    expiredTitle: "Sua reserva expirou",
+    expiredHint: "Estes itens não estão mais reservados para você. Se ainda houver estoque, você pode reservá-los de novo.",
+    expiredAnnounce: "Sua reserva expirou.",
+    again: "Reservar de novo",
     confirmedTitle: "Pedido confirmado",
     order: "Pedido",
     yourDetails: "Seus dados",
     yourName: "Nome",
     yourContact: "E-mail ou telefone",
     contactWrong: "Informe um e-mail ou um número de telefone.",
-    handover: "Como você recebe",
+    handover: "Retirada ou entrega",
     pickUp: "Retirar na loja",
     deliver: "Entrega",
-    pickUpAt: "Local de retirada",
+    pickUpAt: "Loja de retirada",
     deliverTo: "Endereço, com cidade e CEP",
-    checkoutNote: "A loja guarda estes dados com o seu pedido. Nada é cobrado nesta etapa.",
+    checkoutNote: "Guardamos estes dados com o seu pedido. Nada é cobrado nesta etapa.",
     placeOrder: "Fazer pedido",
-    toBePickedUp: "Está reservado para você em {place}. Informe este número no caixa.",
-    toBeSent: "Será enviado para você de {place}.",
+    toBePickedUp: "Retire seu pedido em {place}. Informe o número do pedido no caixa.",
+    toBeSent: "Seu pedido será enviado de {place}.",
     partlyTitle: "Pedido parcialmente atendido",
     sentTitle: "Pedido enviado",
     pickedUpTitle: "Pedido retirado",
     thanks: "Agradecemos a sua compra.",
     cancelledTitle: "Pedido cancelado",
-    cancelledHint: "Se você não esperava por isso, fale com a loja e informe este número.",
-    cancelledLines: "Cancelados",
+    cancelledHint: "Se você não esperava por isso, fale conosco e informe o número do pedido.",
+    cancelledLines: "Itens cancelados",
     keepPage: "Guarde o link desta página para acompanhar o pedido.",
     pay: "Ir para o pagamento",
     keepShopping: "Continuar comprando",
-    totalToday: "Total aos preços de hoje",
+    totalToday: "Total com os preços de hoje",
     noOrder: "Não encontramos este pedido",
     yourOrders: "Seus pedidos",
     sendTo: "Entregar em {address}",
-    comesBy: "Retira na loja",
+    comesBy: "Retirada na loja",
     newOrders: { one: "Novo pedido {order}", other: "{count} novos pedidos" },
-    startOver: "Começar outro carrinho",
+    startOver: "Começar um novo carrinho",
 
-    problemTitle: "Não deu certo",
+    problemTitle: "Algo deu errado",
     INSUFFICIENT_STOCK: "Esgotado.",
-    someoneFaster: "Alguém foi mais rápido.",
-    notThatMany: "Não há tantos.",
-    insufficientNone: "{title}: não há mais nenhum.",
-    insufficientSome: { one: "{title}: só resta {count}, você pediu {asked}.", other: "{title}: só restam {count}, você pediu {asked}." },
-    storeUnreachable: "Não conseguimos falar com a loja agora.",
+    someoneFaster: "Outro cliente reservou antes de você.",
+    notThatMany: "Estoque insuficiente.",
+    insufficientNone: "{title}: nenhuma unidade disponível.",
+    insufficientSome: { one: "{title}: você pediu {asked}, mas só resta {count}.", other: "{title}: você pediu {asked}, mas só restam {count}." },
+    storeUnreachable: "A loja está sem conexão no momento.",
     unreachableUnits: { one: "{title}: {count} está em uma loja sem conexão.", other: "{title}: {count} estão em uma loja sem conexão." },
     unreachableRest: { one: "Só {count} pode ser reservado; você pediu {asked}.", other: "Só {count} podem ser reservados; você pediu {asked}." },
-    takeReachable: "Reservar só {count}",
-    takeLeft: { one: "Reservar o {count} que resta", other: "Reservar os {count} que restam" },
-    ITEM_NOT_FOUND: "Este produto não é mais vendido.",
-    ITEM_ARCHIVED: "Este produto não é mais vendido.",
-    LOCATION_NOT_FOUND: "Essa loja não existe.",
-    LOCATION_CLOSED: "Esta loja fechou.",
-    RESERVATION_EXPIRED: "A reserva tinha acabado, e outra pessoa ficou com o estoque.",
-    RESERVATION_CLOSED: "Este carrinho já foi finalizado ou devolvido.",
-    RESERVATION_NOT_FOUND: "Esta reserva não é mais conhecida.",
-    MAX_TTL_REACHED: "Não dá para reservar por mais tempo. Finalize, ou devolva.",
-    HOLD_QUOTA_EXCEEDED: "Há reservas demais neste carrinho. Libere uma antes.",
-    TOO_MANY_HOLDS: "Há coisas demais nos carrinhos neste momento. Finalize ou devolva o que você reservou, peça menos, ou tente de novo daqui a alguns minutos.",
-    NO_LEADER: "Não conseguimos fazer isso agora. Nada mudou; tente daqui a pouco.",
-    OVERLOADED: "Há gente demais perguntando agora. Nada foi reservado; tente de novo.",
-    OUTCOME_UNKNOWN: "A resposta não chegou a tempo, e não sabemos se foi feito. Tentar de novo é seguro.",
-    UNREACHABLE: "A loja não respondeu, e não sabemos se foi feito. Tentar de novo é seguro.",
-    UNAUTHENTICATED: "Entre primeiro; depois dá para fazer.",
-    ROLE: "Seu token serve para outras coisas. Saia e entre com um que permita isto.",
-    notYet: "Não podemos receber pedidos neste momento. Seu carrinho continua reservado; tente em alguns minutos.",
-    OTHER: "Não deu certo: {detail}",
+    takeReachable: "Adicionar só {count}",
+    takeLeft: { one: "Adicionar a última unidade", other: "Adicionar as últimas {count}" },
+    ITEM_NOT_FOUND: "Este produto não é mais vendido. Escolha outro.",
+    ITEM_ARCHIVED: "Este produto não é mais vendido. Escolha outro.",
+    LOCATION_NOT_FOUND: "Não encontramos esta loja. Escolha outra.",
+    LOCATION_CLOSED: "Esta loja não está aceitando pedidos. Escolha outra.",
+    RESERVATION_EXPIRED: "Sua reserva expirou. Reserve os itens de novo, se ainda houver estoque.",
+    RESERVATION_CLOSED: "Este carrinho já foi finalizado ou esvaziado. Comece um novo.",
+    RESERVATION_NOT_FOUND: "Não encontramos sua reserva. Adicione os itens ao carrinho de novo.",
+    MAX_TTL_REACHED: "Esta reserva não pode mais ser renovada. Finalize a compra antes que ela expire.",
+    HOLD_QUOTA_EXCEEDED: "Você tem reservas demais. Finalize a compra ou esvazie o carrinho primeiro.",
+    TOO_MANY_HOLDS: "Não podemos reservar tantos itens agora. Escolha menos, finalize ou esvazie o carrinho, ou tente de novo em alguns minutos.",
+    NO_LEADER: "Não conseguimos atualizar seu carrinho agora. Nada mudou. Tente de novo em instantes.",
+    OVERLOADED: "Estamos com muitos acessos agora. Nada mudou. Tente de novo em instantes.",
+    OUTCOME_UNKNOWN: "A resposta demorou, e não conseguimos confirmar se deu certo. Você pode tentar de novo com segurança.",
+    UNREACHABLE: "A conexão falhou, e não conseguimos confirmar se deu certo. Você pode tentar de novo com segurança.",
+    INVALID_ARGUMENT: "Não foi possível aceitar alguns destes dados. Confira-os e tente de novo.",
+    UNAUTHENTICATED: "Entre para continuar.",
+    ROLE: "Você não tem permissão para isso. Saia e use outro token, ou fale com o administrador.",
+    notYet: "Não podemos receber pedidos agora. Seus itens continuam reservados. Tente de novo em alguns minutos.",
+    OTHER: "Algo deu errado. Tente de novo em instantes e, se o problema continuar, fale conosco.",
   },
 };
 

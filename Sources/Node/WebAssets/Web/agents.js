@@ -54,7 +54,7 @@ function conflictRow(conflict) {
   const when = new Date(conflict.time);
   const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
   return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
-    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind))),
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind, "otherKind"))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
     right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),

@@ -4,7 +4,7 @@ import { ask, get, segment } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { show } from "./importstate.js";
 import { offerSignOut } from "./signin.js";
-import { onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { named, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
 
 const $ = (id) => document.getElementById(id);
 const drop = $("drop");
@@ -47,7 +47,7 @@ function refuse({ status }) {
 
 function complain(failure) {
   if (refuse(failure)) return;
-  const notice = h("p", { class: "notice", role: "alert" }, t("importFailed", { detail: failure.message }));
+  const notice = h("p", { class: "notice", role: "alert" }, named(`importFailed_${failure.reason}`, "importFailed"));
   $("current").hidden = false;
   $("state").append(notice);
 }
@@ -111,9 +111,13 @@ async function earlier() {
   }
 }
 
+function title() { document.title = `${t("importTitle")} · Estoque`; }
+
 startLanguage();
+title();
 offerSignOut();
 onLanguage(() => {
+  title();
   shown = "";
   if (current) draw(current);
   earlier();

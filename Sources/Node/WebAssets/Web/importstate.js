@@ -1,8 +1,12 @@
 // How it stands with one file, as people read it; and what can be said about a file.
 import { h } from "./dom.js";
-import { number, t } from "./text.js";
+import { changeName, changeText, notes } from "./importnotes.js";
+import { reasonLabel } from "./reasons.js";
+import { hasText, number, t } from "./text.js";
 
 const SHOWN = 100;
+
+const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
 
 function counts(report) {
   const { lines } = report;
@@ -12,7 +16,8 @@ function counts(report) {
   ].filter(([, count, always]) => always || count > 0)
     .map(([name, count]) => h("tr", { "data-count": name }, h("th", { scope: "row" }, t(name)), h("td", { class: "number" }, number(count))));
   const reasons = Object.entries(lines.refusedByReason)
-    .map(([reason, count]) => h("tr", { class: "reason" }, h("th", { scope: "row" }, reason), h("td", { class: "number" }, number(count))));
+    .map(([reason, count]) => h("tr", { class: "reason", "data-reason": reason },
+      h("th", { scope: "row" }, rejection(reason)), h("td", { class: "number" }, number(count))));
   const silent = lines.unanswered > 0
     ? h("tr", {}, h("th", { scope: "row" }, t("importUnanswered")), h("td", { class: "number" }, number(lines.unanswered))) : null;
   return h("table", { class: "counts" }, h("tbody", {}, rows, reasons, silent));
@@ -31,7 +36,7 @@ function table(title, heads, rows) {
 function effects(report) {
   if (!report.effects) return [];
   const changes = report.effects.changes.map((change) => h("tr", {},
-    h("th", { scope: "row" }, change.name), h("td", {}, change.new ? t("importNew") : change.details.join("; "))));
+    h("th", { scope: "row" }, changeName(change)), h("td", {}, change.new ? t("importNew") : change.details.map(changeText).join("; "))));
   const movements = report.effects.movements.map((move) => h("tr", {},
     h("th", { scope: "row" }, move.sku), h("td", {}, move.location),
     h("td", { class: "amount number" }, number(move.before)), h("td", { class: "amount number" }, number(move.after))));
@@ -83,8 +88,7 @@ export function show(state, { check, run }) {
   const parts = [h("p", { class: "muted", "data-phase": phase }, t(`importPhase_${phase}`))];
   if (phase === "checking" || phase === "importing") return [...parts, ...bar(state)];
   // Two things may be one; the program says what it understood, and what it can't know.
-  for (const said of [report?.understood, report?.cameBefore]) if (said) parts.push(h("p", { class: "understood" }, said));
-  if (state.message && (phase === "asks" || phase === "stopped")) parts.push(h("p", { class: "notice", role: "alert" }, state.message));
+  parts.push(...notes(state));
   if (report?.lines) {
     parts.push(counts(report));
     if (report.lines.refused > 0) parts.push(h("a", { href: `/v1/imports/${state.id}/refused.csv`, download: "refused.csv" }, t("importRefusedRows")));

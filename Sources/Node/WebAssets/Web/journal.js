@@ -2,7 +2,8 @@
 import { get } from "./api.js";
 import { h, say } from "./dom.js";
 import { table } from "./nodes.js";
-import { named, number, onLanguage, t, timeOfDay } from "./text.js";
+import { presentable, reasonLabel } from "./reasons.js";
+import { hasText, named, number, onLanguage, t, timeOfDay } from "./text.js";
 
 const ROWS = 30;
 /** So many rows are looked through at a time for those that a filter lets pass. */
@@ -14,14 +15,18 @@ let asked = 0;
 let shown = "";
 let last = 0;
 
-function refusal({ reason, detail, lines }) {
+function refusal({ reason, detail, lines, sku, location }, documentId) {
   const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
     `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
-  return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
+  const subject = presentable(detail) ?? ([sku, location].filter(Boolean).join(" @ ") || documentId);
+  return [h("strong", { class: "move", "data-reason": reason }, reasonLabel(reason)), " ", short ?? subject];
 }
 
+/** Translates the reasons that the ledger writes itself. Any other reason is the user's own text. */
+const cause = (reason) => (hasText(`cause_${reason}`) ? t(`cause_${reason}`) : reason);
+
 function effect(entry) {
-  if (entry.refusal) return refusal(entry.refusal);
+  if (entry.refusal) return refusal(entry.refusal, entry.document);
   const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
@@ -29,10 +34,10 @@ function effect(entry) {
     return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
   });
   if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));
-  return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? entry.reason ?? "–");
+  return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? cause(entry.reason) ?? "–");
 }
 
-const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind);
+const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind, "otherKind");
 
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },
@@ -48,7 +53,8 @@ const isFiltered = () => filters.refused.checked || wanted().length > 0;
 
 function passes(entry) {
   const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
-  const text = [kindName(entry), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+  const label = entry.refusal && reasonLabel(entry.refusal.reason);
+  const text = [kindName(entry), label, entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
     .join(" ").toLowerCase();
   return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
 }
@@ -91,7 +97,7 @@ export async function refreshJournal() {
 pause.addEventListener("click", () => setPaused(!isPaused));
 older.addEventListener("click", () => {
   setPaused(true);
-  load(page.nextPageToken).catch((failure) => say(reach, failure.message));
+  load(page.nextPageToken).catch(() => say(reach, t("journalFailed")));
 });
 filters.addEventListener("input", draw);
 filters.addEventListener("submit", (event) => event.preventDefault());

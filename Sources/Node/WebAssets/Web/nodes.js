@@ -1,6 +1,7 @@
 // The nodes and members of the cluster as tables.
 import { h } from "./dom.js";
-import { age, named, number, t } from "./text.js";
+import { presentable } from "./reasons.js";
+import { age, hasText, named, number, t } from "./text.js";
 
 const dash = () => h("span", { class: "muted" }, "–");
 const cell = (content, className) => h("td", { class: className }, content ?? dash());
@@ -48,6 +49,9 @@ export function verdict(state) {
   return ["warn", t(spare === 0 ? "verdictLast" : "verdictSome", values), lasted];
 }
 
+/** A connection that has failed is described by the node, in English. */
+const connection = (state) => (hasText(state) ? t(state) : presentable(state) ?? t("notConnected"));
+
 /** The table of nodes. */
 export function nodesTable(state) {
   const rows = nodeRows(state).map((row) => h("tr", { "data-node": row.id, "data-role": row.role },
@@ -58,7 +62,7 @@ export function nodesTable(state) {
     cell(row.lag === null ? null : t("lagEntries", { count: row.lag }), "number right"),
     cell(row.age === undefined ? h("span", { class: "muted", title: t("ageNotTold") }, "–", h("span", { class: "hidden" }, t("ageNotTold")))
       : row.age === null ? t("ageUnknown") : `${number(row.age)} ms`, "number right"),
-    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: duration(row.silent) })) : named(row.state))));
+    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: duration(row.silent) })) : connection(row.state))));
   return table("nodes", ["node", "role", "term", "position", "lag", "ageColumn", "state"], rows, [2, 3, 4, 5]);
 }
 

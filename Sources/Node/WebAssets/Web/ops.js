@@ -5,6 +5,7 @@ import { get, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
 import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
+import { presentable, reasonLabel } from "./reasons.js";
 import { offerSignOut } from "./signin.js";
 import { age, number, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
 import { bytes, drawVitals, takeVitals } from "./vitals.js";
@@ -24,7 +25,8 @@ function problems() {
   if (!state) return [];
   const found = [];
   if (!state.leader) found.push(["bad", `${t("noLeaderTitle")}. ${t("noLeaderHint")}`]);
-  if (state.node.writeRefusal) found.push(["bad", t("writeRefused", { why: state.node.writeRefusal })]);
+  const why = presentable(state.node.writeRefusal);
+  if (state.node.writeRefusal) found.push(["bad", `${t("writeRefused")}${why ? ` ${t("writeRefusedCause", { why })}` : ""}`]);
   if (state.joint) found.push(["warn", t("isJoint")]);
   if (state.clocksDisputed) found.push(["warn", t("clocksDisputed")]);
   for (const { id, clockAheadMs } of state.members) {
@@ -84,7 +86,7 @@ function drawReservations() {
   element("reservations").replaceChildren(
     h("dl", { class: "tally" }, tally.map(([key, value]) => h("div", {}, h("dt", {}, t(key)), h("dd", { class: "number", id: key }, number(value))))),
     h("h3", {}, t("refusedBy")),
-    refused.length ? h("ul", { class: "reasons" }, refused.slice(0, 12).map(([reason, value]) => h("li", {}, h("code", {}, reason.toUpperCase()), h("span", { class: "number" }, number(value)))))
+    refused.length ? h("ul", { class: "reasons" }, refused.slice(0, 12).map(([reason, value]) => h("li", {}, h("span", {}, reasonLabel(reason.toUpperCase())), h("span", { class: "number" }, number(value)))))
       : h("p", { class: "muted small" }, t("noneRefused")));
 }
 

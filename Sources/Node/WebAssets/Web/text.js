@@ -39,8 +39,10 @@ export function t(key, values = {}) {
   });
 }
 
-/** Whether there are words for a key: other names are shown as they are. */
-export const named = (key) => (Object.hasOwn(words[language], key) ? t(key) : key);
+export const hasText = (key) => Object.hasOwn(words[language], key);
+
+/** Returns the text for a key that comes from a server, or the text of `fallback` if the page doesn't know the key. */
+export const named = (key, fallback = "unknownValue") => t(hasText(key) ? key : fallback);
 
 export const number = (value, options = {}) => format(Intl.NumberFormat, options).format(value);
 

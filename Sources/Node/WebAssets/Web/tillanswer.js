@@ -17,6 +17,19 @@ const isUnknown = (failure) => failure.isUncertain
 export const staysUnknown = (failure, wasUnknown) => isUnknown(failure)
   || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)));
 
+/** The reasons that have the same text as a status or a hint of the till. */
+const SHARED_TEXTS = new Map(Object.entries({
+  UNREACHABLE: "tillGone", UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson",
+  NOT_READY: "tillNotReady", OUTBOX_FULL: "tillFull", DISK_FULL: "tillDiskFull", SALE_NOT_FOUND: "tillNoReceipt",
+  TRANSFER_NOT_FOUND: "tillTransferGone", TRANSFER_CLOSED: "tillTransferGone",
+}));
+
+/** Returns what went wrong and what to do, in the reader's language. The agent's own message is English, and is never shown. */
+export function failureText({ reason, problem }) {
+  if (problem?.state && reason === "STORE_FROZEN") return t("tillFrozen", { reason: named(problem.state, "STORE_FROZEN") });
+  return named(SHARED_TEXTS.get(reason) ?? `tillWhy_${reason}`, "tillWhyOther");
+}
+
 /** The one thing that an answer offers to do. */
 export const offer = (name, act) => h("button", {
   type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
@@ -31,7 +44,7 @@ export function refuse(key, values, more) {
 
 export function complain(failure) {
   if (!(failure instanceof Failure)) console.error(failure);
-  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failure.message));
+  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failureText(failure)));
 }
 
 /** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
@@ -57,13 +70,12 @@ function shortLine(failure, line) {
 }
 
 /** Returns the sentence for a refusal that has no lines. */
-function explanation({ reason, problem, message }) {
+function explanation({ reason, problem }) {
   const isSale = slip.mode === "sell";
   switch (reason) {
     case "ITEM_ARCHIVED": return t(isSale ? "tillArchivedSale" : "tillArchivedReceipt", { title: titleOf(problem.sku) });
     case "LOCATION_CLOSED": return t(isSale ? "tillClosedSale" : "tillClosedReceipt");
-    case "TRANSFER_NOT_FOUND": return t("tillTransferGone");
-    default: return problem.state ? t("tillFrozen", { reason: named(problem.state) }) : message;
+    default: return failureText({ reason, problem });
   }
 }
 

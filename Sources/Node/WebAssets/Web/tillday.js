@@ -2,6 +2,7 @@
 import { get } from "./api.js";
 import { h } from "./dom.js";
 import { money, number, t } from "./text.js";
+import { failureText } from "./tillanswer.js";
 import { field } from "./tillask.js";
 import { barcode, PAYING } from "./tillbars.js";
 import { labelled, sum, today } from "./tillmoney.js";
@@ -34,7 +35,7 @@ export function dayView() {
   const date = h("input", { type: "date", value: today(), onchange: ask });
   async function ask() {
     const day = date.value;
-    const parts = await get(`/v1/days/${day || today()}`, PATIENCE).then(({ data }) => rows(data), (failure) => (failure.status ? failure.message : t("tillGone")));
+    const parts = await get(`/v1/days/${day || today()}`, PATIENCE).then(({ data }) => rows(data), failureText);
     if (day === date.value) sums.replaceChildren(h("div", {}, parts));
   }
   async function printDay() {

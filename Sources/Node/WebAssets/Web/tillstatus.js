@@ -15,7 +15,7 @@ const SILENCE = 15_000;
 export const agent = { status: null, isGone: false, refusal: null };
 export const shopName = () => agent.status?.name || agent.status?.location;
 /** What is said of refusals that a person can do something about. */
-const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson" };
+const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson", STORE_SCOPE: "tillWrongPerson" };
 /** The agent's clock less the reader's, so that ages are the agent's. */
 let skew = 0;
 const listeners = new Set();
@@ -34,7 +34,7 @@ function words(status) {
     case "NOT_READY": return ["stopped", t("tillNotReady")];
     case "OUTBOX_FULL": return ["stopped", t("tillFull")];
     case "DISK_FULL": return ["stopped", t("tillDiskFull")];
-    default: return ["stopped", t("tillFrozen", { reason: named(status.reason ?? "STORE_FROZEN") })];
+    default: return ["stopped", t("tillFrozen", { reason: named(status.reason, "STORE_FROZEN") })];
   }
 }
 
