@@ -31,7 +31,7 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
     static let required = "is required"
     static let quantity = "must be 1 to 1000000000"
     static let difference = "must not be 0, and at most 1000000000 up or down"
-    static let text = "must have at most 512 bytes, none of control"
+    static let text = "must have at most 512 bytes, without control characters"
     static let currency =
         "must be three capital letters (ISO 4217), or empty when there is no price"
     static let long = String(repeating: "x", count: 65)
@@ -69,17 +69,18 @@ struct Spoilt: Sendable, CustomTestStringConvertible {
         .init("attributes", "must be at most 64", at: 0) { command in
             for number in 0..<65 { command.upsertItem.attributes["a\(number)"] = "" }
         },
-        .init("attributes[\"\"]", "must have 1 to 64 bytes, none of control", at: 0) {
+        .init("attributes[\"\"]", "must have 1 to 64 bytes, without control characters", at: 0) {
             $0.upsertItem.attributes[""] = "x"
         },
         .init(
             "attributes[\"\(long.dropLast())\"]",
-            "must have 1 to 64 bytes, none of control",
+            "must have 1 to 64 bytes, without control characters",
             at: 0
         ) {
             $0.upsertItem.attributes[long] = "x"
         },
-        .init("attributes[\"size\"]", "must have at most 1024 bytes, none of them 0", at: 0) {
+        .init("attributes[\"size\"]", "must have at most 1024 bytes, without NUL characters", at: 0)
+        {
             $0.upsertItem.attributes["size"] = String(repeating: "x", count: 1_025)
         },
         .init("location_id", identifier, at: 2) { $0.upsertLocation.locationID = "a\n" },

@@ -105,7 +105,7 @@ struct DigestComparisonTests {
         let comparison = try await nodes.compare()
         #expect(comparison.digests == ["a", nil, "a"])
         #expect(comparison.problems.count == 1)
-        #expect(comparison.problems.first?.hasSuffix("at 1: NOT_KEPT: no digest") == true)
+        #expect(comparison.problems.first?.hasSuffix("at position 1: NOT_KEPT: no digest") == true)
         #expect(nodes.namers.withLock { $0 } == [0, 1, 1])
     }
 

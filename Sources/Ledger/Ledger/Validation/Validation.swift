@@ -1,6 +1,7 @@
 /// Collects the invalid fields of a request, and builds message strings only for checks that fail.
 ///
-/// The descriptions can be stored in the journal as `Refusal.malformed`, so all nodes must produce the same text.
+/// Nodes reject invalid requests before the log, and the rules repeat the checks as a safeguard. A check that only the
+/// rules can make is journaled as `Refusal.malformed`, so its text must be the same in every release.
 struct Validation: CommandVisitor {
     let limit: Int
     private(set) var violations: [FieldViolation] = []
@@ -58,18 +59,18 @@ struct Validation: CommandVisitor {
                 (1...LedgerLimits.attributeNameBytesMax).contains(nameBytes.count)
                     && !nameBytes.contains(where: isControl),
                 "attributes[\(index)].name",
-                "must have 1 to \(LedgerLimits.attributeNameBytesMax) bytes, none of control"
+                "must have 1 to \(LedgerLimits.attributeNameBytesMax) bytes, without control characters"
             )
             let valueBytes = attribute.value.utf8
             require(
                 valueBytes.count <= LedgerLimits.attributeValueBytesMax && !valueBytes.contains(0),
                 "attributes[\(index)].value",
-                "must have at most \(LedgerLimits.attributeValueBytesMax) bytes, none of them 0"
+                "must have at most \(LedgerLimits.attributeValueBytesMax) bytes, without NUL characters"
             )
             require(
                 !attributes[..<index].contains { $0.name.sameBytes(as: attribute.name) },
                 "attributes[\(index)].name",
-                "must not come twice"
+                "must not be repeated"
             )
         }
     }
@@ -79,7 +80,7 @@ struct Validation: CommandVisitor {
         require(
             bytes.count <= LedgerLimits.titleBytesMax && !bytes.contains(where: isControl),
             field,
-            "must have at most \(LedgerLimits.titleBytesMax) bytes, none of control"
+            "must have at most \(LedgerLimits.titleBytesMax) bytes, without control characters"
         )
     }
 

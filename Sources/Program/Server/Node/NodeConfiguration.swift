@@ -193,7 +193,7 @@ package struct NodeConfiguration {
         proxies       \(trustedProxies)
         storefront    \(storefront.name)
         archive       \(archive?.description ?? "none")
-        volumes       in \(node.volumeArchive.directory), \(node.volumeArchive.days.map { "dropped after \($0) days" } ?? "for good")
+        volumes       in \(node.volumeArchive.directory), \(node.volumeArchive.days.map { "dropped after \($0) days" } ?? "never dropped")
         certificates  \(certificateSummary)
         """
     }

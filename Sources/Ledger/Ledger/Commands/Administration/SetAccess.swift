@@ -38,12 +38,12 @@ extension SetAccess: LedgerCommand {
         validation.require(
             Set(locations).count == locations.count,
             "location_ids",
-            "must not come twice"
+            "must not be repeated"
         )
         validation.require(
             locations.isEmpty == (role != .store),
             "location_ids",
-            "must be given for a store, and only for one"
+            "are required for the role store, and not allowed for other roles"
         )
         validation.require(
             token == nil || role != nil,

@@ -136,7 +136,7 @@ extension Validation {
             require(
                 seen.insert(ItemCode(code)).inserted,
                 "\(field)[\(index)]",
-                "must not come twice"
+                "must not be repeated"
             )
         }
     }

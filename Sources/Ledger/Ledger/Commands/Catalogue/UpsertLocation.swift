@@ -67,7 +67,7 @@ extension UpsertLocation: LedgerCommand {
         validation.require(
             values.quantityBound >= 0,
             "quantity_bound",
-            "must be 0, for none, or more"
+            "must not be negative (0 means no limit)"
         )
     }
 }

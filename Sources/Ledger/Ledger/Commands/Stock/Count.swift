@@ -75,7 +75,7 @@ extension Count: FactCommand {
             )
             // Two counts of the same level would each subtract the whole book quantity, so duplicates are invalid.
             let isNew = names.insert(LineName(sku: line.sku, location: line.location)).inserted
-            validation.require(isNew, "lines[\(index)]", "must not come twice")
+            validation.require(isNew, "lines[\(index)]", "must not be repeated")
         }
     }
 

@@ -35,7 +35,7 @@ extension RevokeAllotment: LedgerCommand {
     func validate(_ validation: inout Validation) {
         let fits = skus.count <= LedgerLimits.linesMax
         validation.require(fits, "skus", "must be at most \(LedgerLimits.linesMax)")
-        validation.require(Set(skus).count == skus.count, "skus", "must not come twice")
+        validation.require(Set(skus).count == skus.count, "skus", "must not be repeated")
     }
 
     func write(to bytes: inout [UInt8]) {

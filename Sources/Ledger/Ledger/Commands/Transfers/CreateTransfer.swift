@@ -37,7 +37,7 @@ extension CreateTransfer: LedgerCommand {
     var journalNote: JournalNote { JournalNote(document: document) }
 
     func validate(_ validation: inout Validation) {
-        validation.require(from != to, "to", "must be another location than from")
+        validation.require(from != to, "to", "must differ from the source location")
         validation.require(!lines.isEmpty, "lines", "must not be empty")
         validation.check(items: lines, "lines")
     }

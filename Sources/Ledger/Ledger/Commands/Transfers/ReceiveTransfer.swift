@@ -65,7 +65,7 @@ extension ReceiveTransfer: FactCommand {
             validation.require(
                 parts.contains { $0.1 != 0 },
                 "lines[\(index)]",
-                "must say what became of a unit at least"
+                "must report at least one unit as ok, rejected or lost"
             )
         }
     }
