@@ -17,6 +17,11 @@ import Testing
         check(SimulationOptions(seed: 50_707, nodes: 3, operations: 300, steps: 10_000))
     }
 
+    /// The last fault kills one of the two nodes that are left, and it restarts twelve seconds later.
+    @Test func `a hold isn't overdue while the cluster waits for a node that its quorum needs`() {
+        check(SimulationOptions(seed: 61_001_116, operations: 300, steps: 2_000_000))
+    }
+
     @Test(arguments: [3, 5])
     func `simulated clusters of three and five nodes violate no invariant`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))

@@ -109,7 +109,7 @@ extension World {
         }
         let isWaiting = try checks.holds.isWaiting(
             for: leader.machine.state,
-            healedAt: healedAt,
+            healedAt: max(healedAt, lastStartAt),
             at: now
         )
         guard !isWaiting else {

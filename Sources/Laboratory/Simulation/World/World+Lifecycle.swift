@@ -85,6 +85,7 @@ extension World {
         openIncoming(node)
         countStart(of: node)
         statistics.starts += 1
+        lastStartAt = now
         trace.add(now, node.slot, .started(applied: point.position, last: log.lastIndex))
         schedule(.tick(node.life), after: node.chance.span(in: 0...plan.clock.tick))
         schedule(.checkpoint(node.life), after: node.chance.span(about: plan.state.checkpointEvery))

@@ -35,6 +35,8 @@ final class World {
     var step = 0
     var stage = Stage.breaking
     var healedAt = WorldTime.zero
+    /// When a node last started, which can be long after the fault that stopped it has ended.
+    var lastStartAt = WorldTime.zero
 
     var nodes: [SimulatedNode] = []
     var slots: [NodeID: Int] = [:]
