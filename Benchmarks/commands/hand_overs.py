@@ -51,7 +51,7 @@ def transfer(cluster, leader, others):
 
 def stop(cluster, leader, others, kill=False):
     results = hold_beside(cluster, others, lambda: cluster.stop(leader, kill))
-    cluster.start(leader)
+    cluster.start(leader, joining=f"{leader}=" not in cluster.founding)
     cluster.wait(lambda: cluster.status([leader]).get("leader"), f"{leader} is back")
     return results
 
