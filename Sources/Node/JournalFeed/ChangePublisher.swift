@@ -11,9 +11,11 @@ import Synchronization
 ///  event loop ──rows──▶ inbox ──pass──▶ ChangeBuffer ──▶ answers
 ///  subscribers ─queries─╯               (one reader thread)
 /// ```
-/// Producers only append to the inbox, so its lock is held briefly. A *pass* on a reader thread processes the whole
-/// inbox at once. A subscriber sends queries with a cursor, and has no state here between two queries.
-/// The first change after a quiet tick is delivered at once, and later ones with the next tick, because a pass for each
+/// Producers only append to the inbox, so its lock is held briefly. A *pass* on a reader thread processes the
+/// whole inbox at once. A subscriber sends queries with a cursor, and has no state here between two queries.
+///
+/// The event loop calls `tick(now:)` periodically. A change is delivered at once if no delivery has started
+/// since the last call. Otherwise it waits for the next call or an earlier pass, because a pass for each
 /// write would add a tenth to the cost of the write.
 package final class ChangePublisher: Sendable {
     private struct Inbox: Sendable {
