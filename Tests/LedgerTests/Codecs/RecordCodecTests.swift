@@ -45,6 +45,17 @@ import Testing
         #expect(bytes(row).count < bytes(without).count + alone)
     }
 
+    @Test func `the row of a batch whose only outcome has no data decodes`() throws {
+        var scene = Scene.stocked()
+        let price = Money(amount: 80, currency: "EUR")
+        var stale = SetOffer(sku: .apple, location: .north, price: price, fields: .price)
+        stale.basePrice = .nothing
+        scene.run(.offer(90))
+        #expect(scene.send(.batch(.setOffer(stale))).outcome == .batch([.done]))
+        let row = try #require(scene.state.journal.last)
+        #expect(try JournalRow.decode(bytes(row).span.bytes) == row)
+    }
+
     @Test func `a record in a newer format is reported as an unknown version`() {
         var encoded = bytes(StockLevel())
         #expect(encoded == [1, 0])

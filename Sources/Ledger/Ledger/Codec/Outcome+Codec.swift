@@ -136,7 +136,7 @@ extension ByteCursor {
         _ bytes: RawSpan,
         _ time: LogTime
     ) throws(LedgerCodecError) -> [Outcome] {
-        let count = try count(ofAtLeast: 2, bytes)
+        let count = try count(ofAtLeast: 1, bytes)
         var outcomes: [Outcome] = []
         outcomes.reserveCapacity(min(count, LedgerLimits.batchCommandsMax))
         let alone = OutcomeContext(time: time, movements: [])
