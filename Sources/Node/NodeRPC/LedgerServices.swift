@@ -71,7 +71,7 @@ package struct LedgerServiceLimits: Sendable {
     package var batchAnswerBytesMax = 60 << 20
     /// The timeout for a call that has no deadline of its own.
     package var timeout = TimeAmount.seconds(30)
-    /// The delay that clients are told to wait before a retry.
+    /// The retry delay that errors suggest to clients.
     package var retryDelay = Milliseconds(50)
 
     package init() {}

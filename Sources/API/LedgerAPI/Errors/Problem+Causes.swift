@@ -89,7 +89,7 @@ extension Problem {
         Problem(
             reason: .stale,
             message: age.map { "this node's state is up to \($0.rawValue) ms old" }
-                ?? "this node can't tell how old its state is",
+                ?? "this node has no staleness bound",
             metadata: age.map { [MetadataName.stalenessMilliseconds: String($0.rawValue)] } ?? [:],
             retryDelay: retryDelay
         )

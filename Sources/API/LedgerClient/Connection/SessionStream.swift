@@ -144,7 +144,7 @@ final class SessionStream {
 
     private func receive(_ message: ByteBuffer) {
         guard let results = SessionCodec.results(from: message.readableBytesSpan) else {
-            // There is no telling which commands an unreadable message answers, so fail them all.
+            // An unreadable message could be the answer to any of the commands, so fail them all.
             call?.cancel()
             return
         }

@@ -196,7 +196,7 @@ extension World {
         }
     }
 
-    /// Whether so many voters are lost that nothing can commit again, which no software could prevent.
+    /// Whether the quorum is lost for good, so that nothing can commit again, which no software could prevent.
     var hasLostQuorum: Bool {
         let configuration = checks.committed.configuration
         return [configuration.voters, configuration.outgoing].contains { voters in

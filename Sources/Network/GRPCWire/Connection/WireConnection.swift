@@ -79,7 +79,7 @@ final class WireConnection: ChannelInboundHandler {
     private var isTurnScheduled = false
     private var isDirty = false
     private var isOverflowing = false
-    /// The streams that must be told in the next turn that they are writable again.
+    /// The streams to notify in the next turn that they are writable again.
     private var writableAgain: [WireStream] = []
     /// The streams whose call has ended while the client is still sending, which the next turn resets.
     private var endedEarly: [HTTP2StreamID] = []

@@ -5,7 +5,7 @@ import Raft
 import Replica
 import SQLiteSupport
 
-/// Detects blocked disks and a damaged database, so that a leader can hand over and callers can be told the cause.
+/// Detects blocked disks and a damaged database, so that a leader can hand over and errors can name the cause.
 final class DiskHealth {
     private unowned let node: NodeLoop
     /// Whether the log's disk is full, in which case writes in flight wait while reads continue.

@@ -6,7 +6,7 @@ package enum Quorum {
     package enum Election: Hashable, Sendable {
         /// A majority of each voter set granted its vote.
         case won
-        /// So many voters of one set refused that a majority is impossible.
+        /// A majority is impossible, because too many voters of one set refused.
         case lost
         /// The election is undecided until more votes arrive.
         case pending

@@ -5,7 +5,7 @@ import Threads
 
 /// The thread that owns an agent's core, and the only one that writes its database.
 ///
-/// All inputs that arrive during one commit share the next, so many till requests cost one sync.
+/// All inputs that arrive during one commit share the next, so one sync serves many till requests.
 final class AgentLoop<Codec: FactCodec>: Sendable {
     typealias Core = AgentCore<SQLiteAgentRows, Codec>
 

@@ -87,7 +87,7 @@ package final class PageScrubber: Sendable {
             return true
         }
 
-        /// Sleeps, and returns false if the scrubber should stop, because it was told to or damage was found.
+        /// Sleeps, and returns false if the scrubber should stop, because of a stop request or of damage.
         func sleep(_ time: Duration) -> Bool {
             checksums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil }
                 == nil

@@ -44,7 +44,7 @@ package struct RunStatistics: Hashable, Sendable {
     package var messagesSent = 0
     package var messagesLost = 0
     package var messagesRepeated = 0
-    /// The number of replies that told a follower to look the answer up in its own state.
+    /// The number of answers that a follower looked up in its own state, because the leader's reply omitted them.
     package var answersLookedUp = 0
     package var bulkWrites = 0
 
