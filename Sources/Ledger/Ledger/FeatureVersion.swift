@@ -20,6 +20,8 @@ public enum FeatureVersion: UInt8, Comparable, CaseIterable, Sendable {
     /// Expires overdue holds in small batches.
     case pacedExpiry = 8
     /// Tracks which stores are connected, and recalls their allotments on demand.
+    ///
+    /// It also records the prices, payments and refunds of orders, and stores recipients where they can be erased.
     case storeLinks = 9
 
     /// The newest feature version that this release supports.
@@ -41,6 +43,15 @@ extension Command {
         }
     }
 
+    /// Whether the command is a confirmation or a return, of which ``FeatureVersion/storeLinks`` records more.
+    package var prefersStoreLinks: Bool {
+        switch self {
+        case .confirm, .returnGoods: true
+        case .batch(let batch): batch.commands.contains(where: \.prefersStoreLinks)
+        default: false
+        }
+    }
+
     /// Whether the command takes a hold, in which case ``FeatureVersion/pacedExpiry`` may affect its result.
     package var reserves: Bool {
         switch self {
@@ -52,7 +63,10 @@ extension Command {
 }
 
 extension Fact {
-    var featureVersion: FeatureVersion { payment == nil ? command.featureVersion : .shops }
+    package var featureVersion: FeatureVersion {
+        guard payment != nil else { return command.featureVersion }
+        return max(command.kind == .fulfill ? .storeLinks : .shops, command.featureVersion)
+    }
 }
 
 extension SKU {

@@ -55,7 +55,13 @@ extension JournalRow {
         let lines = zip(views, movements).map { view, movement in
             SaleLine(sku: view.sku, location: view.location, sold: -movement.onHand)
         }
-        return Sale(id: id, lines: lines, version: 1)
+        var sale = Sale(id: id, lines: lines, version: 1)
+        if case .fact(let trace, actor: _, outcome: _) = cause,
+            !trace.prices.isEmpty || trace.payment != nil
+        {
+            sale.receipt = SaleReceipt(prices: trace.prices, payment: trace.payment)
+        }
+        return sale
     }
 
     /// The sale that this row returned goods to or reopened, in its state after the row.

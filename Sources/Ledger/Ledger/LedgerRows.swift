@@ -45,6 +45,17 @@ public protocol LedgerRows {
     /// Returns the number of HELD or CONFIRMED reservations that the owner has.
     mutating func openHolds(of owner: Owner) throws(Failure) -> Int
 
+    /// Stores a new order's recipient outside all digests, replacing anything that is stored under the order's id.
+    ///
+    /// The rules never read recipients, so their results don't depend on which ones a node has erased.
+    mutating func setRecipient(_ recipient: Recipient, of order: ReservationID)
+    /// Stores the recipient of an order from an older feature version, unless it is already stored or erased.
+    mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID)
+    /// Records when an order with a recipient closed, from which time the recipient's retention period counts.
+    mutating func closeRecipient(of order: ReservationID, at time: LogTime)
+    /// Erases an order's recipient, and remembers the erasure even if no recipient is stored yet.
+    mutating func eraseRecipient(of order: ReservationID)
+
     /// Returns a sale, which is read from the journal row that created it unless goods have been returned since.
     mutating func sale(_ id: SaleID) throws(Failure) -> Sale?
     /// Announces that the next journal row creates the sale with this id.
@@ -107,4 +118,12 @@ extension LedgerRows {
     public mutating func holdsStock(location: LocationKey) throws(Failure) -> Bool {
         try holdsStock(location: location, besides: [])
     }
+}
+
+/// By default, a state retains no recipients, which is safe because the rules never read them.
+extension LedgerRows {
+    public mutating func setRecipient(_ recipient: Recipient, of order: ReservationID) {}
+    public mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID) {}
+    public mutating func closeRecipient(of order: ReservationID, at time: LogTime) {}
+    public mutating func eraseRecipient(of order: ReservationID) {}
 }

@@ -66,9 +66,15 @@ public protocol LedgerState: LedgerRows {
     /// Dropping them has no visible effect, so the state may do it at any time. The rules call this for every entry,
     /// and `horizon` never decreases.
     mutating func forgetAnswers(through horizon: LogTime)
+
+    /// Announces that the rules of ``FeatureVersion/storeLinks`` apply, before the first row of each such entry.
+    mutating func adoptStoreLinks()
 }
 
 extension LedgerState {
     /// By default, a state never drops an answer.
     public mutating func forgetAnswers(through horizon: LogTime) {}
+
+    /// By default, a state stores its rows in the same way at every feature version.
+    public mutating func adoptStoreLinks() {}
 }

@@ -52,6 +52,8 @@ public enum Outcome: Equatable, Sendable {
     indirect case facts(FactsReceipt)
     /// The store's allotments after the command, with its current epoch.
     indirect case allotments(epoch: UInt32, [AllotmentView])
+    /// The orders whose recipients were erased.
+    case erased([ReservationID])
     /// The command succeeded and returns no data.
     case done
     /// The outcome of each command of an accepted batch, none of which is a refusal.

@@ -62,6 +62,14 @@ public enum Refusal: Equatable, Sendable {
     case reservationNotConfirmed(ReservationID)
     /// The order is already marked as paid, with this payment.
     case alreadyPaid(ReservationID, Reference)
+    /// The prices that the customer saw are outdated; the list has the current price of each line that differs.
+    case priceChanged(ReservationID, [LinePrice])
+    /// The order can't be cancelled as unpaid, because it is paid, partly handed over or not yet due.
+    case notOverdue(ReservationID)
+    /// The refund exceeds the amount that was paid and not yet refunded.
+    case exceedsPayment(remaining: Money)
+    /// A return with this id has already been booked.
+    case returnExists(Reference)
 }
 
 extension Refusal {
@@ -112,6 +120,10 @@ extension Refusal {
         case quantityUnusual
         case reservationNotConfirmed
         case alreadyPaid
+        case priceChanged
+        case notOverdue
+        case exceedsPayment
+        case returnExists
     }
 
     /// The kind of the refusal, without its details.
@@ -160,6 +172,10 @@ extension Refusal {
         case .quantityUnusual: .quantityUnusual
         case .reservationNotConfirmed: .reservationNotConfirmed
         case .alreadyPaid: .alreadyPaid
+        case .priceChanged: .priceChanged
+        case .notOverdue: .notOverdue
+        case .exceedsPayment: .exceedsPayment
+        case .returnExists: .returnExists
         }
     }
 }
@@ -190,7 +206,7 @@ extension Refusal {
         case .reservationNotFound(let id), .reservationExists(let id),
             .reservationExpired(let id), .reservationClosed(let id, _),
             .maxTTLReached(let id, latest: _), .reservationNotConfirmed(let id),
-            .alreadyPaid(let id, _):
+            .alreadyPaid(let id, _), .priceChanged(let id, _), .notOverdue(let id):
             id
         case .batchRefused(index: _, let refusal): refusal.reservation
         default: nil

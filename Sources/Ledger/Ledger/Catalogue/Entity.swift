@@ -16,7 +16,7 @@ package protocol Entity: FieldOwner {
 /// The command that creates or changes an entity.
 package protocol EntityEdit: CommandPayload, Sendable {
     associatedtype Values: Entity where Values.Edit == Self
-    associatedtype Fields: OptionSet where Fields.RawValue == UInt8
+    associatedtype Fields: FieldSet
 
     init(values: Values)
     var values: Values { get set }
@@ -25,7 +25,7 @@ package protocol EntityEdit: CommandPayload, Sendable {
 }
 
 extension EntityEdit {
-    package func names(_ field: Field<Values>) -> Bool { fields.rawValue & field.bit != 0 }
+    package func names(_ field: Field<Values>) -> Bool { fields.bits & field.bit != 0 }
 
     package mutating func include(_ field: Field<Values>) { fields.formUnion(field.mask) }
 

@@ -1,6 +1,22 @@
+/// A set of the fields of an item, a location or an offer.
+package protocol FieldSet: OptionSet where RawValue == UInt8 {
+    /// One bit for each field, of which the public `rawValue` has only the first eight.
+    var bits: UInt16 { get }
+    init(bits: UInt16)
+}
+
+/// The defaults for a record with at most eight fields.
+extension FieldSet {
+    package var bits: UInt16 { UInt16(rawValue) }
+    package init(bits: UInt16) { self.init(rawValue: UInt8(bits)) }
+}
+
+extension UpsertItem.Fields: FieldSet {}
+extension SetOffer.Fields: FieldSet {}
+
 /// A record whose fields can be replaced individually: an item, a location or an offer.
 package protocol FieldOwner: Equatable, Sendable {
-    associatedtype Mask: OptionSet where Mask.RawValue == UInt8
+    associatedtype Mask: FieldSet
 
     /// The fields in the order in which they are encoded, so a new field must be added last.
     static var fields: [Field<Self>] { get }
@@ -45,7 +61,7 @@ package final class Field<Owner: FieldOwner>: Sendable {
     package let shape: Shape
     package let about: String
     package let level: FeatureVersion
-    let bit: UInt8
+    let bit: UInt16
 
     init(
         _ name: String,
@@ -66,10 +82,10 @@ package final class Field<Owner: FieldOwner>: Sendable {
         self.shape = shape
         self.about = about
         self.level = level
-        bit = mask.rawValue
+        bit = mask.bits
     }
 
-    package var mask: Owner.Mask { Owner.Mask(rawValue: bit) }
+    package var mask: Owner.Mask { Owner.Mask(bits: bit) }
 
     /// Whether the field was added after the first feature version.
     ///

@@ -40,7 +40,7 @@ struct CaseCode {
 extension Field<Item> {
     /// Returns the scannable barcode in one of this field's values, without the `=UNITS` suffix of a case code.
     package func code(of value: String) -> String {
-        bit == UpsertItem.Fields.cases.rawValue ? CaseCode(value)?.code ?? value : value
+        bit == UpsertItem.Fields.cases.bits ? CaseCode(value)?.code ?? value : value
     }
 
     func codes(of item: Item) -> [String] {

@@ -25,6 +25,14 @@ public struct Location: Equatable, Sendable {
     public var state: State
     /// The largest stock change that one line may make unless the command sets `really`; 0 means no limit.
     public var quantityBound: Int32 = 0
+    /// The postal address on one line; like the three fields below, it is empty if it is not set.
+    public var address = ""
+    /// The latitude and the longitude, in the form that ``Coordinates`` parses.
+    public var coordinates = ""
+    /// The IANA name of the time zone in which the opening hours apply.
+    public var timeZone = ""
+    /// The weekly opening hours, in the form that ``OpeningHours`` parses.
+    public var openingHours = ""
     /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 
@@ -92,6 +100,36 @@ extension Location: Entity {
             "The largest stock change that one line may make unless the command sets `really`. 0 means no limit.",
             since: .shops,
             label: "bound"
+        ),
+        Field(
+            "address",
+            .address,
+            .text(.init(get: { $0.address }, set: { $0.address = $1 })),
+            "The location's postal address, on one line.",
+            since: .storeLinks
+        ),
+        Field(
+            "coordinates",
+            .coordinates,
+            .text(.init(get: { $0.coordinates }, set: { $0.coordinates = $1 })),
+            "The latitude and the longitude in decimal degrees, such as 38.7223,-9.1393.",
+            since: .storeLinks
+        ),
+        Field(
+            "time_zone",
+            .timeZone,
+            .text(.init(get: { $0.timeZone }, set: { $0.timeZone = $1 })),
+            "The IANA name of the time zone, such as Europe/Lisbon.",
+            since: .storeLinks,
+            label: "zone"
+        ),
+        Field(
+            "opening_hours",
+            .openingHours,
+            .text(.init(get: { $0.openingHours }, set: { $0.openingHours = $1 })),
+            "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
+            since: .storeLinks,
+            label: "hours"
         ),
     ]
 

@@ -3,6 +3,11 @@ import Bytes
 /// Encodes sales, transfers and offers.
 extension [UInt8] {
     mutating func append(sale: Sale) {
+        if sale.isExtended {
+            appendExtensionMark()
+            append(receiptIfAny: sale.receipt)
+            append(refunds: sale.refunds)
+        }
         append(identifier: sale.id)
         append(count: sale.lines.count)
         for line in sale.lines {
@@ -40,6 +45,9 @@ extension [UInt8] {
 
 extension ByteCursor {
     mutating func sale(_ bytes: RawSpan) throws(LedgerCodecError) -> Sale {
+        let isExtended = try skipExtensionMark(bytes)
+        let receipt = isExtended ? try receiptIfAny(bytes) : nil
+        let refunds = isExtended ? try refunds(bytes) : []
         let id: SaleID = try identifier(bytes)
         let lines = try list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
             let line = SaleLine(
@@ -53,7 +61,10 @@ extension ByteCursor {
             else { throw .outOfRange }
             return line
         }
-        return Sale(id: id, lines: lines, version: try varint(bytes))
+        var sale = Sale(id: id, lines: lines, version: try varint(bytes))
+        (sale.receipt, sale.refunds) = (receipt, refunds)
+        guard sale.isExtended == isExtended else { throw .notCanonical }
+        return sale
     }
 
     mutating func transfer(_ bytes: RawSpan) throws(LedgerCodecError) -> Transfer {
@@ -102,6 +113,9 @@ extension TransferLine {
 }
 
 extension Sale: LedgerRecord {
+    /// Whether the sale has fields that releases before ``FeatureVersion/storeLinks`` can't read.
+    var isExtended: Bool { receipt != nil || !refunds.isEmpty }
+
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(sale: self)

@@ -9,8 +9,9 @@ import Bytes
 /// edit       identifier, original fields, expected version; with options a mask, or: 0, mask, later fields
 /// later      a bit mask of the later fields that have a value, then those values
 /// ```
+/// A mask is a varint, so the first seven fields take one byte.
 extension Entity {
-    fileprivate var laterBits: UInt8 {
+    fileprivate var laterBits: UInt16 {
         Self.fields.reduce(0) { $1.isLater && $1.isPresent(in: self) ? $0 | $1.bit : $0 }
     }
 
@@ -19,8 +20,8 @@ extension Entity {
         for field in Self.fields where !field.isLater { write(field, to: &bytes) }
     }
 
-    fileprivate func writeLater(_ bits: UInt8, to bytes: inout [UInt8]) {
-        bytes.append(bits)
+    fileprivate func writeLater(_ bits: UInt16, to bytes: inout [UInt8]) {
+        bytes.append(varint: UInt64(bits))
         for field in Self.fields where bits & field.bit != 0 { write(field, to: &bytes) }
     }
 
@@ -41,8 +42,8 @@ extension Entity {
     fileprivate static func bits(
         _ cursor: inout ByteCursor,
         _ bytes: RawSpan
-    ) throws(LedgerCodecError) -> UInt8 {
-        let bits = try cursor.byte(bytes)
+    ) throws(LedgerCodecError) -> UInt16 {
+        let bits: UInt16 = try cursor.narrow(bytes)
         guard fields.reduce(bits, { $0 & ~$1.bit }) == 0 else { throw .outOfRange }
         return bits
     }
@@ -149,10 +150,11 @@ extension EntityEdit where Self: LedgerCommand {
         bytes.append(versionIfAny: expectedVersion)
         let later = values.laterBits
         if later != 0 {
-            bytes += [0, fields.rawValue]
+            bytes.append(0)
+            bytes.append(varint: UInt64(fields.bits))
             values.writeLater(later, to: &bytes)
         } else if !fields.isEmpty {
-            bytes.append(fields.rawValue)
+            bytes.append(varint: UInt64(fields.bits))
         }
     }
 
@@ -160,9 +162,9 @@ extension EntityEdit where Self: LedgerCommand {
         self.init(values: try Values(first: &cursor, bytes))
         expectedVersion = try cursor.versionIfAny(bytes)
         guard options else { return }
-        fields = Fields(rawValue: try Values.bits(&cursor, bytes))
+        fields = Fields(bits: try Values.bits(&cursor, bytes))
         guard fields.isEmpty else { return }
-        fields = Fields(rawValue: try Values.bits(&cursor, bytes))
+        fields = Fields(bits: try Values.bits(&cursor, bytes))
         try values.readLater(&cursor, bytes)
     }
 }

@@ -6,12 +6,14 @@ import Bytes
 /// 0           no identifier (only where it is optional)
 /// 1…64        that many bytes of text follow
 /// 65          a lower-case UUID follows, packed into 16 bytes
+/// 255         no identifier yet: the record starts with fields that feature version 9 added
 /// ```
 /// Most request and reservation ids are UUIDs, and packing them halves the size of a journal row.
 private enum IdentifierForm {
     static let missing: UInt8 = 0
     static let lengthMax: UInt8 = 64
     static let packedUUID: UInt8 = 65
+    static let extensionMark: UInt8 = 255
 }
 
 extension OutputSpan<UInt8> {
@@ -45,6 +47,14 @@ extension OutputSpan<UInt8> {
 }
 
 extension [UInt8] {
+    /// Announces added fields in front of a record's first identifier, for a record that has no free flag.
+    mutating func appendExtensionMark() { append(IdentifierForm.extensionMark) }
+
+    mutating func append(identifiers: [some ClientIdentifier]) {
+        append(count: identifiers.count)
+        for identifier in identifiers { append(identifier: identifier) }
+    }
+
     mutating func append(identifier: some ClientIdentifier) {
         append(addingCapacity: FieldBytes.identifier) { $0.append(identifier: identifier) }
     }
@@ -55,6 +65,14 @@ extension [UInt8] {
 }
 
 extension ByteCursor {
+    /// Advances past the byte that `appendExtensionMark` wrote, and returns false if the next byte is another.
+    mutating func skipExtensionMark(_ bytes: RawSpan) throws(LedgerCodecError) -> Bool {
+        var ahead = self
+        guard try ahead.byte(bytes) == IdentifierForm.extensionMark else { return false }
+        self = ahead
+        return true
+    }
+
     mutating func identifier<Identifier: ClientIdentifier>(
         _ bytes: RawSpan
     ) throws(LedgerCodecError) -> Identifier {

@@ -127,6 +127,12 @@ extension JournalRow: LedgerRecord {
         return replaced == nil ? sole : nil
     }
 
+    /// Whether the encoded row is of a kind that can contain a recipient, which is cheaper to learn than its contents.
+    package static func mayHaveRecipient(_ bytes: RawSpan) -> Bool {
+        guard var cursor = try? ByteCursor(Self.self, bytes) else { return false }
+        return (try? cursor.rowHead(bytes))?.kind.mayHaveRecipient == true
+    }
+
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> JournalRow {
         var cursor = try ByteCursor(Self.self, bytes)
         let (kind, flags, sequence, position, time) = try cursor.rowHead(bytes)

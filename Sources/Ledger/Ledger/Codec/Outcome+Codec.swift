@@ -19,6 +19,7 @@ private enum OutcomeTag {
     static let facts: UInt8 = 12
     static let allotments: UInt8 = 13
     static let done: UInt8 = 14
+    static let erased: UInt8 = 15
 }
 
 /// Values from the enclosing record, which an encoded outcome refers to instead of repeating them.
@@ -74,6 +75,9 @@ extension [UInt8] {
             append(varint: UInt64(epoch))
             append(allotments: views)
         case .done: append(OutcomeTag.done)
+        case .erased(let orders):
+            append(OutcomeTag.erased)
+            append(identifiers: orders)
         case .batch(let outcomes):
             append(OutcomeTag.batch)
             append(count: outcomes.count)
@@ -126,6 +130,7 @@ extension ByteCursor {
         case OutcomeTag.allotments:
             return .allotments(epoch: try narrow(bytes), try allotments(bytes))
         case OutcomeTag.done: return .done
+        case OutcomeTag.erased: return .erased(try identifiers(bytes))
         case OutcomeTag.batch where !inBatch: return .batch(try outcomes(bytes, context.time))
         default:
             throw .unknownKind(tag)

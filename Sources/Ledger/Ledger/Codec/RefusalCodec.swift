@@ -47,6 +47,10 @@ private enum RefusalTag: UInt8 {
     case unreachableStock = 42
     case reservationNotConfirmed = 43
     case alreadyPaid = 44
+    case priceChanged = 45
+    case notOverdue = 46
+    case exceedsPayment = 47
+    case returnExists = 48
 }
 
 extension [UInt8] {
@@ -70,6 +74,14 @@ extension [UInt8] {
         case .alreadyPaid(let id, let payment):
             append(.alreadyPaid, id)
             append(identifier: payment)
+        case .priceChanged(let id, let prices):
+            append(.priceChanged, id)
+            append(linePrices: prices)
+        case .notOverdue(let id): append(.notOverdue, id)
+        case .exceedsPayment(let remaining):
+            append(.exceedsPayment)
+            append(money: remaining)
+        case .returnExists(let id): append(.returnExists, id)
         case .maxTTLReached(let id, let latest):
             append(.maxTTLReached, id)
             append(distanceFrom: time, to: latest)
@@ -196,6 +208,10 @@ extension ByteCursor {
             return .reservationClosed(try identifier(bytes), try enumeration(bytes))
         case .reservationNotConfirmed: return .reservationNotConfirmed(try identifier(bytes))
         case .alreadyPaid: return .alreadyPaid(try identifier(bytes), try identifier(bytes))
+        case .priceChanged: return .priceChanged(try identifier(bytes), try linePrices(bytes))
+        case .notOverdue: return .notOverdue(try identifier(bytes))
+        case .exceedsPayment: return .exceedsPayment(remaining: try money(bytes))
+        case .returnExists: return .returnExists(try identifier(bytes))
         case .maxTTLReached:
             return .maxTTLReached(
                 try identifier(bytes),

@@ -4,8 +4,10 @@ import Bytes
 private let returnsFlag: UInt8 = 0x80
 /// The bit in a reservation's state byte that says that a recipient follows.
 private let recipientFlag: UInt8 = 0x40
-/// The bit in a reservation's state byte that says that a payment follows, after any recipient.
-private let paymentFlag: UInt8 = 0x20
+/// The bit in a reservation's state byte that says that an order's details follow, after any recipient.
+private let detailsFlag: UInt8 = 0x20
+/// The address that is stored for a redacted recipient whose order is delivered.
+private let redactedAddress = "*"
 
 /// Encodes reservations, with times stored as offsets because offsets take fewer bytes than timestamps.
 extension [UInt8] {
@@ -15,14 +17,13 @@ extension [UInt8] {
             $0.append(reservation: reservation, at: time)
         }
         if let recipient = reservation.recipient { append(recipient: recipient) }
-        if let payment = reservation.payment {
-            append(identifier: payment.reference)
-            append(distanceFrom: time, to: payment.time)
-        }
+        if reservation.box != nil { append(details: reservation.details, at: time) }
     }
 
     mutating func append(recipient: Recipient) {
-        for text in [recipient.name, recipient.contact, recipient.address] { append(text: text) }
+        let address =
+            recipient.isRedacted && recipient.isDelivery ? redactedAddress : recipient.address
+        for text in [recipient.name, recipient.contact, address] { append(text: text) }
     }
 
     mutating func append(distanceFrom start: LogTime, to end: LogTime) {
@@ -31,13 +32,13 @@ extension [UInt8] {
 }
 
 extension OutputSpan<UInt8> {
-    /// Encodes the reservation without its recipient and its payment.
+    /// Encodes the reservation without its recipient and its order's details.
     fileprivate mutating func append(reservation: Reservation, at time: LogTime) {
         let lines = reservation.lines
         let hasReturns = lines.contains { $0.returned != 0 }
         let flags =
             (hasReturns ? returnsFlag : 0) | (reservation.recipient == nil ? 0 : recipientFlag)
-            | (reservation.payment == nil ? 0 : paymentFlag)
+            | (reservation.box == nil ? 0 : detailsFlag)
         append(identifier: reservation.id)
         append(owner: reservation.owner)
         append(reservation.state.rawValue | flags)
@@ -63,7 +64,7 @@ extension OutputSpan<UInt8> {
 }
 
 extension FieldBytes {
-    /// The maximum encoded size of a reservation without its lines, recipient and payment.
+    /// The maximum encoded size of a reservation without its lines, recipient and details.
     fileprivate static let reservation = 2 * identifier + owner + 1 + 4 * varint
     fileprivate static let reservationLine = 2 * identifier + 4 * varint
 }
@@ -76,7 +77,7 @@ extension ByteCursor {
         let id: ReservationID = try identifier(bytes)
         let owner = try owner(bytes)
         let flaggedState = try byte(bytes)
-        let flags = returnsFlag | recipientFlag | paymentFlag
+        let flags = returnsFlag | recipientFlag | detailsFlag
         guard let state = Reservation.State(rawValue: flaggedState & ~flags) else {
             throw .unknownKind(flaggedState)
         }
@@ -97,17 +98,20 @@ extension ByteCursor {
             version: try varint(bytes)
         )
         if flaggedState & recipientFlag != 0 { reservation.recipient = try recipient(bytes) }
-        if flaggedState & paymentFlag != 0 {
-            reservation.payment = OrderPayment(
-                reference: try identifier(bytes),
-                time: try self.time(bytes, after: time)
-            )
+        if flaggedState & detailsFlag != 0 {
+            reservation.details = try orderDetails(bytes, at: time)
+            guard reservation.terms?.prices.count ?? lines.count == lines.count else {
+                throw .outOfRange
+            }
         }
         return reservation
     }
 
     mutating func recipient(_ bytes: RawSpan) throws(LedgerCodecError) -> Recipient {
-        Recipient(name: try text(bytes), contact: try text(bytes), address: try text(bytes))
+        let (name, contact, address) = (try text(bytes), try text(bytes), try text(bytes))
+        return (name, contact, address) == ("", "", redactedAddress)
+            ? Recipient(redactedForDelivery: true)
+            : Recipient(name: name, contact: contact, address: address)
     }
 
     mutating func time(

@@ -12,6 +12,8 @@ extension StoreRecord: LedgerRecord {
         case access = 7
         case retention = 8
         case lastCount = 9
+        case orderPolicy = 10
+        case lastErasure = 11
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -47,6 +49,13 @@ extension StoreRecord: LedgerRecord {
             bytes.append(Tag.retention.rawValue)
             bytes.append(varint: UInt64(retention.days))
             bytes.append(varint: retention.horizon.microseconds)
+        case .orderPolicy(let policy):
+            bytes.append(Tag.orderPolicy.rawValue)
+            bytes.append(varint: UInt64(policy.unpaidMinutes))
+            bytes.append(varint: UInt64(policy.recipientDays))
+        case .lastErasure(let position):
+            bytes.append(Tag.lastErasure.rawValue)
+            bytes.append(varint: position.rawValue)
         case .lastCount(let time):
             bytes.append(Tag.lastCount.rawValue)
             bytes.append(varint: time.microseconds)
@@ -78,6 +87,14 @@ extension StoreRecord: LedgerRecord {
         case .fact: return .fact(hash: try cursor.hash(bytes), fate: try cursor.fate(bytes))
         case .conflict: return .conflict(try cursor.conflict(bytes))
         case .access: return .access(try cursor.grants(bytes))
+        case .orderPolicy:
+            return .orderPolicy(
+                OrderPolicy(
+                    unpaidMinutes: try cursor.narrow(bytes),
+                    recipientDays: try cursor.narrow(bytes)
+                )
+            )
+        case .lastErasure: return .lastErasure(Position(try cursor.varint(bytes)))
         case .lastCount: return .lastCount(try cursor.logTime(bytes))
         case .retention:
             return .retention(

@@ -34,6 +34,9 @@ public indirect enum Command: Equatable, Sendable {
     case replayFact(ReplayFact)
     case setAccess(SetAccess)
     case setRetention(SetRetention)
+    case bookPaidOrder(BookPaidOrder)
+    case setOrderPolicy(SetOrderPolicy)
+    case eraseRecipients(EraseRecipients)
     /// A command that only nodes submit, never clients.
     case disconnectStore(DisconnectStore)
     /// Valid only inside a fact; clients can't send it as a command.
@@ -83,6 +86,9 @@ extension JournalRow {
         case reopen = 34
         case disconnectStore = 35
         case markPaid = 36
+        case bookPaidOrder = 37
+        case setOrderPolicy = 38
+        case eraseRecipients = 39
     }
 }
 
@@ -122,6 +128,9 @@ extension Command {
         case .replayFact(let command): visitor.visit(command)
         case .setAccess(let command): visitor.visit(command)
         case .setRetention(let command): visitor.visit(command)
+        case .bookPaidOrder(let command): visitor.visit(command)
+        case .setOrderPolicy(let command): visitor.visit(command)
+        case .eraseRecipients(let command): visitor.visit(command)
         case .disconnectStore(let command): visitor.visit(command)
         case .returnAllotment(let command): visitor.visit(command)
         }
@@ -163,6 +172,9 @@ extension JournalRow.Kind {
         case .replayFact: ReplayFact.self
         case .setAccess: SetAccess.self
         case .setRetention: SetRetention.self
+        case .bookPaidOrder: BookPaidOrder.self
+        case .setOrderPolicy: SetOrderPolicy.self
+        case .eraseRecipients: EraseRecipients.self
         case .disconnectStore: DisconnectStore.self
         case .returnAllotment: ReturnAllotment.self
         case .expire, .setAsideFact, .reopen: nil
@@ -193,6 +205,9 @@ extension LedgerRules {
         case .replayFact(let command): try replay(command, origin, &state, &changes)
         case .setAccess(let command): try setAccess(command, &state, &changes)
         case .setRetention(let command): try setRetention(command, &state)
+        case .setOrderPolicy(let command): try setOrderPolicy(command, &state)
+        case .eraseRecipients(let command): try erase(command, &state, &changes)
+        case .bookPaidOrder(let command): try book(command, origin, &state, &pending, &changes)
         case .upsertItem(let command): try upsert(command, &state, &changes)
         case .upsertLocation(let command): try upsert(command, &state, &changes)
         case .receive(let command): try receive(command, &state, &pending)
@@ -200,14 +215,14 @@ extension LedgerRules {
         case .sell(let command): try sell(command, origin, &state, &pending)
         case .reserve(let command): try reserve(command, origin, &state, &pending, &changes)
         case .extend(let command): try extend(command, &state, &changes)
-        case .confirm(let command): try confirm(command, &state, &pending, &changes)
-        case .fulfill(let command): try fulfill(command, &state, &pending, &changes)
-        case .release(let command): try release(command, &state, &pending, &changes)
-        case .markPaid(let command): try markPaid(command, &state, &changes)
+        case .confirm(let command): try confirm(command, origin, &state, &pending, &changes)
+        case .fulfill(let command): try fulfill(command, origin, &state, &pending, &changes)
+        case .release(let command): try release(command, origin, &state, &pending, &changes)
+        case .markPaid(let command): try markPaid(command, origin, &state, &changes)
         case .markUnavailable(let command): try markUnavailable(command, &state, &pending)
         case .writeOff(let command): try writeOff(command, &state, &pending)
         case .setStockPolicy(let command): try setStockPolicy(command, &state, &pending)
-        case .returnGoods(let command): try returnGoods(command, &state, &pending, &changes)
+        case .returnGoods(let command): try returnGoods(command, origin, &state, &pending, &changes)
         case .count(let command): try count(command, origin, &state, &pending)
         case .createTransfer(let command): try createTransfer(command, &state)
         case .shipTransfer(let command): try shipTransfer(command, &state, &pending)

@@ -37,7 +37,7 @@ extension Request {
     /// The feature version that a node needs to decode the request.
     public var level: FeatureVersion {
         if skipsRecall { return .storeLinks }
-        if movesUnchangedLines { return .keptLines }
-        return copies.isEmpty ? command.featureVersion : .retention
+        let ofCommand = max(command.featureVersion, movesUnchangedLines ? .keptLines : .first)
+        return copies.reduce(ofCommand) { max($0, $1.featureVersion) }
     }
 }

@@ -91,18 +91,6 @@ public struct ReservationLine: Equatable, Sendable {
     }
 }
 
-/// The record that an order was paid; the ledger itself takes no money.
-public struct OrderPayment: Equatable, Sendable {
-    /// The payment's identifier in the system that took the money.
-    public var reference: Reference
-    /// The log time at which the order was marked as paid.
-    public var time: LogTime
-    public init(reference: Reference, time: LogTime) {
-        self.reference = reference
-        self.time = time
-    }
-}
-
 /// Stock that is set aside for an owner, first as a hold that expires and then as a confirmed order.
 public struct Reservation: Equatable, Sendable {
     public enum State: UInt8, Sendable {
@@ -127,8 +115,7 @@ public struct Reservation: Equatable, Sendable {
     public var orderReference: Reference?
     /// The order's recipient, which clients see only in the journal and in lists, not in answers or lookups by id.
     public var recipient: Recipient?
-    /// The order's payment, or nil until the order is marked as paid.
-    public var payment: OrderPayment?
+    var box: OrderDetails.Box?
     /// The version, which starts at 1 and increases with each change.
     public var version: UInt64
 

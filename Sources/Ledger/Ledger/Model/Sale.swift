@@ -14,6 +14,18 @@ public struct SaleLine: Equatable, Sendable {
     }
 }
 
+/// The prices and the payment that a till reported with a sale.
+public struct SaleReceipt: Equatable, Sendable {
+    /// The unit price of each line of the sale, or an empty list if the till reported none.
+    public var prices: [Money]
+    public var payment: Payment?
+
+    public init(prices: [Money], payment: Payment?) {
+        self.prices = prices
+        self.payment = payment
+    }
+}
+
 /// The goods that were sold by one `Sell` command.
 ///
 /// Until its first return, a sale has no record of its own and is rebuilt from the journal row that created it.
@@ -24,6 +36,10 @@ public struct Sale: Equatable, Sendable {
     public var lines: [SaleLine]
     /// The version, which starts at 1 and increases with each return.
     public var version: UInt64
+    /// The till's receipt, or nil if there was none, or if a return before ``FeatureVersion/storeLinks`` dropped it.
+    public var receipt: SaleReceipt?
+    /// The returns that had an id or a refund, oldest first.
+    public var refunds: [Refund] = []
     public init(id: SaleID, lines: [SaleLine], version: UInt64) {
         self.id = id
         self.lines = lines

@@ -54,9 +54,12 @@ extension JournalRow.Kind {
         case other
     }
 
+    /// Whether an accepted command of this kind creates a reservation.
+    package var makesReservation: Bool { self == .reserve || self == .bookPaidOrder }
+
     package var effect: Effect {
         switch self {
-        case .reserve, .sell, .createTransfer, .reopen: .makesDocument
+        case .reserve, .bookPaidOrder, .sell, .createTransfer, .reopen: .makesDocument
         case .returnGoods: .changesSale
         case .shipTransfer, .receiveTransfer, .cancelTransfer: .changesTransfer
         case .upsertItem: .setsItem
@@ -65,7 +68,8 @@ extension JournalRow.Kind {
         case .receive, .adjust, .extend, .confirm, .fulfill, .release, .markPaid, .markUnavailable,
             .writeOff, .setStockPolicy, .count, .batch, .registerStore, .submitFacts,
             .grantAllotment, .recallAllotment, .revokeAllotment, .returnAllotment, .replayFact,
-            .setAccess, .setRetention, .disconnectStore, .expire, .setAsideFact:
+            .setAccess, .setRetention, .disconnectStore, .expire, .setAsideFact, .setOrderPolicy,
+            .eraseRecipients:
             .other
         }
     }
@@ -106,13 +110,38 @@ package struct DocumentSnapshot: Equatable, Sendable {
         self.document = document
         self.asOf = asOf
     }
+
+    /// Returns the copy as a cluster at this feature version may receive it.
+    ///
+    /// Older releases can't read a sale's receipt, and from ``FeatureVersion/storeLinks`` on no recipient may be copied.
+    package func prepared(for version: FeatureVersion) -> DocumentSnapshot {
+        guard version < .storeLinks else { return DocumentSnapshot(document.redacted, asOf: asOf) }
+        guard case .sale(var sale) = document else { return self }
+        sale.receipt = nil
+        return DocumentSnapshot(.sale(sale), asOf: asOf)
+    }
+
+    /// The feature version that a node needs to decode the copy.
+    var featureVersion: FeatureVersion {
+        switch document {
+        case .sale(let sale) where sale.isExtended: .storeLinks
+        case .reservation(let order) where order.box != nil || order.recipient?.isRedacted == true:
+            .storeLinks
+        default: .retention
+        }
+    }
 }
 
 extension Command {
-    /// The sales and reservations to which the command returns goods.
+    /// The sales and reservations that the command must find even if they are retired.
+    ///
+    /// They are the documents to which it returns goods, and the orders that must not be booked or paid twice.
     package var returnedTo: [Document.Name] {
         switch self {
         case .returnGoods(let command): command.namedDocuments
+        case .markPaid(let command): command.namedDocuments
+        case .bookPaidOrder(let command):
+            ReservationID(command.reservation.text).map { [.reservation($0)] } ?? []
         case .batch(let batch): batch.commands.flatMap(\.returnedTo)
         case .submitFacts(let command):
             command.facts.flatMap { fact -> [Document.Name] in
@@ -122,9 +151,10 @@ extension Command {
         case .replayFact(let command): command.fact?.command.returnedTo ?? []
         case .upsertItem, .upsertLocation, .setOffer, .receive, .adjust, .sell, .count,
             .markUnavailable, .writeOff, .setStockPolicy, .reserve, .extend, .confirm, .fulfill,
-            .release, .markPaid, .createTransfer, .shipTransfer, .receiveTransfer, .cancelTransfer,
+            .release, .createTransfer, .shipTransfer, .receiveTransfer, .cancelTransfer,
             .registerStore, .disconnectStore, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .returnAllotment, .resolveConflict, .setAccess, .setRetention:
+            .returnAllotment, .resolveConflict, .setAccess, .setRetention, .setOrderPolicy,
+            .eraseRecipients:
             []
         }
     }

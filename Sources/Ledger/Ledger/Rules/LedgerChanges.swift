@@ -15,6 +15,8 @@ public struct LedgerChanges: Equatable, Sendable {
     public var stores: [LocationKey] = []
     /// Rows of access grants that changed.
     public var access: [StoreRecordKey] = []
+    /// Recipients that were stored or erased, which the journal rows don't contain.
+    package var recipients: [RecipientChange] = []
     /// Counts of the entries' outcomes, including refusals.
     public var tally = LedgerTally()
 
@@ -23,7 +25,7 @@ public struct LedgerChanges: Equatable, Sendable {
     /// Whether no row changed; the tally is ignored.
     public var isEmpty: Bool {
         levels.isEmpty && items.isEmpty && locations.isEmpty && offers.isEmpty && access.isEmpty
-            && stores.isEmpty
+            && stores.isEmpty && recipients.isEmpty
     }
 
     /// Clears the keys and the tally, but keeps the arrays' capacity.
@@ -34,6 +36,7 @@ public struct LedgerChanges: Equatable, Sendable {
         offers.removeAll(keepingCapacity: true)
         access.removeAll(keepingCapacity: true)
         stores.removeAll(keepingCapacity: true)
+        if !recipients.isEmpty { recipients.removeAll() }
         tally.clear()
     }
 
@@ -44,6 +47,19 @@ public struct LedgerChanges: Equatable, Sendable {
         offers += later.offers
         access += later.access
         stores += later.stores
+        recipients += later.recipients
         tally.add(later.tally)
+    }
+}
+
+/// A new order's recipient, or the erasure of an order's recipient.
+package struct RecipientChange: Equatable, Sendable {
+    package var order: ReservationID
+    /// The recipient, or nil if it was erased.
+    package var recipient: Recipient?
+
+    package init(order: ReservationID, recipient: Recipient?) {
+        self.order = order
+        self.recipient = recipient
     }
 }

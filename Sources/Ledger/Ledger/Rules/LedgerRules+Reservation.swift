@@ -28,6 +28,7 @@ extension LedgerRules {
 
     static func confirm<State: LedgerRows>(
         _ command: Confirm,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
@@ -48,12 +49,19 @@ extension LedgerRules {
         confirmed.orderReference = command.order
         confirmed.recipient = command.recipient
         if command.recipient != nil, command.order == nil {
-            // The order number is the sequence number of this journal row, which is unique without a separate counter.
-            confirmed.orderReference = Reference(unchecked: "W\(state.header.journalSequence + 1)")
+            confirmed.orderReference = orderNumber(state.header, origin)
+        }
+        if origin.usesStoreLinks,
+            let refusal = try agreeOnPrices(
+                of: &confirmed,
+                expecting: command.expectedPrices,
+                &state
+            )
+        {
+            return .refused(refusal)
         }
         confirmed.version += 1
-        state.setReservation(confirmed, previous: previous)
-        return .reservation(confirmed)
+        return store(confirmed, previous: previous, origin, &state, &changes)
     }
 
     /// Reserves all lines of an expired hold again when it is confirmed late.
@@ -84,29 +92,56 @@ extension LedgerRules {
         return refusal == nil ? nil : .reservationExpired(expired.id)
     }
 
+    /// Hands over units; `receipt` is the payment that a till took for them, with its price for each line.
     static func fulfill<State: LedgerRows>(
         _ command: Fulfill,
+        receipt: SaleReceipt? = nil,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch try openLines(command.lines, of: command.reservation, &state, &changes) {
         case .refused(let refusal): return .refused(refusal)
-        case .taken(let reservation, let quantities):
-            return try settle(reservation, quantities, as: .handedOver, &state, &pending)
+        case .taken(let previous, let quantities):
+            var order = previous
+            if let refusal = try settle(&order, quantities, as: .handedOver, &state, &pending) {
+                return .refused(refusal)
+            }
+            if let receipt, let payment = receipt.payment {
+                if order.payment != nil { pending.mismatch = .alreadyPaid }
+                order.record(payment, for: command.lines, at: receipt.prices)
+            }
+            if command.releasesRest {
+                let store = pending.cause?.location
+                let rest = order.lines.map { store ?? $0.location == $0.location ? $0.open : 0 }
+                if let refusal = try settle(&order, rest, as: .givenBack, &state, &pending) {
+                    return .refused(refusal)
+                }
+            }
+            return finish(order, previous: previous, origin, &state, &changes)
         }
     }
 
     static func release<State: LedgerRows>(
         _ command: Release,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch try openLines(command.lines, of: command.reservation, &state, &changes) {
         case .refused(let refusal): return .refused(refusal)
-        case .taken(let reservation, let quantities):
-            return try settle(reservation, quantities, as: .givenBack, &state, &pending)
+        case .taken(let previous, let quantities):
+            guard !command.ifOverdue || previous.isOverdue(at: state.header.logTime) else {
+                return .refused(.notOverdue(previous.id))
+            }
+            var order = previous
+            if let refusal = try settle(&order, quantities, as: .givenBack, &state, &pending) {
+                return .refused(refusal)
+            }
+            if command.ifOverdue { order.terms?.isExpired = true }
+            return finish(order, previous: previous, origin, &state, &changes)
         }
     }
 
@@ -117,29 +152,39 @@ extension LedgerRules {
     }
 
     private static func settle<State: LedgerRows>(
-        _ previous: Reservation,
+        _ order: inout Reservation,
         _ quantities: [Quantity],
         as settlement: Settlement,
         _ state: inout State,
         _ pending: inout PendingLevels
-    ) throws(State.Failure) -> Outcome {
-        var settled = previous
+    ) throws(State.Failure) -> Refusal? {
         for (index, quantity) in quantities.enumerated() where quantity > 0 {
-            let line = previous.lines[index]
+            let line = order.lines[index]
             let slot = try pending.slot(of: levelKey(line, &state), &state)
-            var done = pending.add(-quantity, to: previous.owner.bucket, slot)
+            var done = pending.add(-quantity, to: order.owner.bucket, slot)
             switch settlement {
             case .handedOver:
                 done = done && pending.add(-quantity, to: .onHand, slot)
-                settled.lines[index].fulfilled += quantity
+                order.lines[index].fulfilled += quantity
             case .givenBack:
-                settled.lines[index].released += quantity
+                order.lines[index].released += quantity
             }
-            guard done else { return .refused(.quantityOverflow(line.sku, line.location)) }
+            guard done else { return .quantityOverflow(line.sku, line.location) }
         }
+        return nil
+    }
+
+    /// Stores a reservation after some of its units were settled, and closes it if none is open.
+    private static func finish<State: LedgerRows>(
+        _ settled: consuming Reservation,
+        previous: Reservation,
+        _ origin: CommandOrigin,
+        _ state: inout State,
+        _ changes: inout LedgerChanges
+    ) -> Outcome {
         settled.version += 1
         settled.closeIfDone()
-        state.setReservation(settled, previous: previous)
-        return .reservation(settled)
+        settled.markPaidIfSettled(at: state.header.logTime)
+        return store(settled, previous: previous, origin, &state, &changes)
     }
 }

@@ -78,7 +78,7 @@ extension LedgerRules {
     }
 
     /// Reserves lines whose availability has already been checked.
-    private static func add<State: LedgerRows>(
+    static func add<State: LedgerRows>(
         _ lines: [MergedLine],
         for owner: Owner,
         _ state: inout State,

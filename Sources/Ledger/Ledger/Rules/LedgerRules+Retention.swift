@@ -31,6 +31,7 @@ extension LedgerRules {
     /// returns carry the same snapshot, the second one uses the document that the first one restored.
     static func reopen<State: LedgerRows>(
         for request: Request,
+        _ origin: CommandOrigin,
         _ state: inout State
     ) throws(State.Failure) {
         for (index, copy) in request.copies.enumerated() {
@@ -38,7 +39,7 @@ extension LedgerRules {
                 try state.document(copy.document.name) == nil
             else { continue }
             let outcome: Outcome
-            switch copy.document {
+            switch origin.usesStoreLinks ? copy.document.redacted : copy.document {
             case .reservation(let reservation):
                 state.setReservation(reservation, previous: nil)
                 outcome = .reservation(reservation)

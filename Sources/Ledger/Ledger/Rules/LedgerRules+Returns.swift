@@ -1,20 +1,14 @@
-/// The number of units of one sold line that can still be returned.
-private struct Returnable {
-    let sku: SKU
-    let location: LocationID
-    let left: Quantity
-}
-
 /// The quantity that a return gives back to each line of the original sale, or the return's refusal.
 private enum ReturnMatch {
     case quantities([Quantity])
     case refused(Refusal)
 }
 
-/// The rules for customer returns, which ensure that each sold unit is returned at most once.
+/// The rules for customer returns, which ensure that each sold unit is returned and refunded at most once.
 extension LedgerRules {
     static func returnGoods<State: LedgerRows>(
         _ command: ReturnGoods,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
@@ -22,16 +16,16 @@ extension LedgerRules {
         switch command.origin {
         case .sale(let id):
             guard var sale = try state.sale(id) else { return .refused(.saleNotFound(id)) }
-            let sold = sale.lines.map {
-                Returnable(sku: $0.sku, location: $0.location, left: $0.sold - $0.returned)
-            }
-            switch try bringBack(command, of: sold, &state, &pending) {
+            switch try bringBack(command, of: sale.purchase, origin, &state, &pending) {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
                 for (index, quantity) in quantities.enumerated() {
                     sale.lines[index].returned += quantity
                 }
                 sale.version += 1
+                sale.refunds += command.refunds(at: sale.version)
+                // Older releases store a sale without its receipt, and all nodes must write identical rows.
+                if !origin.usesStoreLinks { sale.receipt = nil }
                 state.setSale(sale)
                 return .sale(sale)
             }
@@ -39,10 +33,7 @@ extension LedgerRules {
             guard let previous = try current(id, &state, &changes) else {
                 return .refused(.reservationNotFound(id))
             }
-            let handedOver = previous.lines.map {
-                Returnable(sku: $0.sku, location: $0.location, left: $0.fulfilled - $0.returned)
-            }
-            switch try bringBack(command, of: handedOver, &state, &pending) {
+            switch try bringBack(command, of: previous.purchase, origin, &state, &pending) {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
                 var changed = previous
@@ -50,31 +41,43 @@ extension LedgerRules {
                     changed.lines[index].returned += quantity
                 }
                 changed.version += 1
-                state.setReservation(changed, previous: previous)
-                return .reservation(changed)
+                changed.refunds += command.refunds(at: changed.version)
+                return store(changed, previous: previous, origin, &state, &changes)
             }
         }
     }
 
-    /// Checks the returned quantities against those sold, and adds the goods to stock.
+    /// Checks the return against the units that were sold and the money that was paid, and adds the goods to stock.
     private static func bringBack<State: LedgerRows>(
         _ command: ReturnGoods,
-        of sold: [Returnable],
+        of purchase: Purchase,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ pending: inout PendingLevels
     ) throws(State.Failure) -> ReturnMatch {
-        let requested = command.lines.map {
-            StockLine(sku: $0.sku, location: $0.soldAt, quantity: $0.quantity)
+        if let id = command.returnID, purchase.refunds.contains(where: { $0.id == id }) {
+            return .refused(.returnExists(id))
         }
-        let names = sold.map { LineName(sku: $0.sku, location: $0.location) }
-        let sums = LineSums(requested, known: names)
-        let excesses = sums.excesses(over: sold.map { $0.left })
+        var requested = command.lines.map(\.asSold)
+        if origin.usesStoreLinks, pending.isFact { requested = purchase.locating(requested) }
+        let sums = LineSums(requested, known: purchase.names)
+        let excesses = sums.excesses(over: purchase.lines.map { $0.units - $0.returned })
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }
+        if let amount = command.refund?.amount, let left = purchase.refundable(in: amount.currency),
+            amount.amount > left.amount
+        {
+            guard pending.isFact else { return .refused(.exceedsPayment(remaining: left)) }
+            pending.mismatch = .exceedsPayment
+        }
         let back = command.lines.map {
             StockLine(sku: $0.sku, location: $0.location ?? $0.soldAt, quantity: $0.quantity)
         }
         let lines: [MergedLine]
-        switch try resolve(back, to: pending.purpose(.correct), &state) {
+        switch try resolve(
+            back,
+            to: pending.purpose(origin.usesStoreLinks ? .takeBack : .correct),
+            &state
+        ) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
@@ -87,5 +90,29 @@ extension LedgerRules {
             guard done else { return .refused(.quantityOverflow(line.sku, line.location)) }
         }
         return .quantities(sums.quantities)
+    }
+}
+
+extension ReturnGoods {
+    /// Returns the entry that the return adds to its document's refunds, or none if it has neither id nor refund.
+    fileprivate func refunds(at version: UInt64) -> [Refund] {
+        returnID == nil && refund == nil
+            ? [] : [Refund(id: returnID, payment: refund, version: version)]
+    }
+}
+
+extension Purchase {
+    /// Moves each line that names a location that didn't sell its item to one that did.
+    ///
+    /// A till that is offline can't know which store sold the goods, and names its own.
+    fileprivate func locating(_ requested: [StockLine]) -> [StockLine] {
+        let sellers = Dictionary(grouping: lines.filter { $0.units > 0 }, by: \.sku)
+        return requested.map { line in
+            let candidates = sellers[line.sku] ?? []
+            guard !candidates.contains(where: { $0.location == line.location }),
+                let seller = candidates.first(where: { $0.units - $0.returned >= line.quantity })
+            else { return line }
+            return StockLine(sku: line.sku, location: seller.location, quantity: line.quantity)
+        }
     }
 }

@@ -20,6 +20,7 @@ public enum LedgerRules {
         let previous = header.logTime
         header.logTime = previous.next(stamp: entry.stamp)
         state.header = header
+        if entry.usesStoreLinks { state.adoptStoreLinks() }
         if header.logTime.midnight > previous { try moveHorizon(after: previous, &state) }
         state.forgetAnswers(through: header.answerHorizon)
         try expireDue(with: entry, after: previous, &state, &changes)
@@ -46,7 +47,7 @@ public enum LedgerRules {
         let digest = request.command.payloadDigest()
         var answer: Answer
         if let remembered = try remembered(request.id, &state) {
-            answer = replay(remembered, of: request.id, digest, header: state.header)
+            answer = replay(remembered, of: request, digest, usingStoreLinks, header: state.header)
         } else {
             let header = state.header
             let outcome: Outcome
@@ -82,7 +83,7 @@ public enum LedgerRules {
             var changes = LedgerChanges()
             staged.assumesRecalls = recalling
             defer { needed = staged.levelsNeedingRecall }
-            try reopen(for: request, &staged)
+            try reopen(for: request, origin, &staged)
             if case .batch(let batch) = request.command {
                 return try perform(batch, origin, &staged, &changes)
             }
@@ -100,16 +101,21 @@ public enum LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Answer {
         if let remembered = try remembered(request.id, &state) {
-            return replay(remembered, of: request.id, digest, header: state.header)
+            return replay(remembered, of: request, digest, usesStoreLinks, header: state.header)
         }
-        if !request.copies.isEmpty { try reopen(for: request, &state) }
-        let origin = CommandOrigin(request, .alone(digest: digest), usesStoreLinks: usesStoreLinks)
+        let stored = usesStoreLinks ? request.command.storedDigest(digest) : digest
+        let origin = CommandOrigin(request, .alone(digest: stored), usesStoreLinks: usesStoreLinks)
+        if !request.copies.isEmpty { try reopen(for: request, origin, &state) }
         var pending = PendingLevels()
         var outcome: Outcome
         if let violation = request.firstViolation() {
             outcome = .refused(.malformed(violation))
         } else if case .batch(let batch) = request.command {
             outcome = try answer(batch, origin, &state, &changes)
+        } else if case .bookPaidOrder(let order) = request.command, !request.skipsRecall,
+            let provisional = try recallFirst(for: order, &state)
+        {
+            return provisional
         } else {
             outcome = try decide(request.command, origin, &state, &pending, &changes)
         }
@@ -124,6 +130,10 @@ public enum LedgerRules {
             if review.outcome.isRefusal { outcome = review.outcome }
         }
         try record(request.command, origin, outcome, pending, &state, &changes)
+        if case .bookPaidOrder = request.command, !outcome.isRefusal {
+            // The search for reservations at risk reads the journal, so it finds the order only now.
+            for movement in pending.movements { try nameRisks(movement.key, &state) }
+        }
         return Answer(position: position, logTime: logTime, outcome: outcome)
     }
 
@@ -140,20 +150,25 @@ public enum LedgerRules {
 
     static func replay(
         _ remembered: RememberedAnswer,
-        of id: RequestID,
+        of request: Request,
         _ digest: UInt64,
+        _ usesStoreLinks: Bool,
         header: LedgerHeader
     ) -> Answer {
-        guard remembered.digest == digest else {
+        guard
+            remembered.digest == digest || remembered.digest == request.command.storedDigest(digest)
+        else {
             // This refusal is not stored, so the id stays bound to its original command.
             return Answer(
                 position: header.position,
                 logTime: header.logTime,
-                outcome: .refused(.idempotencyKeyReused(id))
+                outcome: .refused(.idempotencyKeyReused(request.id))
             )
         }
         var answer = remembered.answer
         answer.replayed = true
+        // Each node redacts its older rows at its own pace, and the answer must not depend on that.
+        if usesStoreLinks { answer.outcome = answer.outcome.redacted }
         return answer
     }
 

@@ -17,6 +17,8 @@ struct PendingLevels {
 
     /// A reason code that replaces the command's own in the journal row.
     var reason: Reference?
+    /// The reason to open a conflict for a fact that is booked although its money doesn't match its document.
+    var mismatch: Refusal.Reason?
     private(set) var movements: [Movement] = []
     private var table = SlotTable<LevelKey>()
     /// Whether every buffered level counts as changed, even if none of its buckets has moved.

@@ -46,7 +46,7 @@ struct DocumentAudit {
     /// Whether the reservation matches its last state in the journal.
     func explains(_ reservation: Reservation) -> Bool {
         guard let known = reservations[reservation.id] else { return false }
-        return known == reservation
+        return known.redacted == reservation.redacted
             || replaced.contains(reservation.id) && known.releasedWhole() == reservation
     }
 

@@ -37,6 +37,9 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     /// The sales that have had a return, each with the time of its last change.
     private var changedSales: [SaleID: (sale: Sale, time: LogTime)] = [:]
     private var storeRecords: [StoreRecordKey: StoreRecord] = [:]
+    /// The recipient of each order; a value of nil is the tombstone of an erased recipient.
+    var recipients: [ReservationID: Recipient?] = [:]
+    var closeTimes: [ReservationID: LogTime] = [:]
 
     public init() {}
 
@@ -315,8 +318,8 @@ extension InMemoryLedgerState {
     }
 
     /// Computes the digest of the whole ledger.
-    public func digest() -> LedgerDigest {
-        var digester = LedgerDigester()
+    public func digest(redactingRecipients: Bool = false) -> LedgerDigest {
+        var digester = LedgerDigester(redactingRecipients: redactingRecipients)
         visit(&digester)
         return digester.finalize()
     }

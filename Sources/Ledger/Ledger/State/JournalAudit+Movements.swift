@@ -72,8 +72,10 @@ extension Movement {
         var alone = self
         alone.allotted = 0
         switch row.kind {
-        // A count that found no difference, like a returned allotment, changes only `allotted`.
-        case .count where isOfAllotments, .returnAllotment where isOfAllotments: return true
+        // A count without a difference, a repeated return and a returned allotment change only `allotted`.
+        case .count where isOfAllotments, .returnGoods where isOfAllotments,
+            .returnAllotment where isOfAllotments:
+            return true
         default: return alone.isAllowed(in: row.kind)
         }
     }

@@ -62,8 +62,13 @@ public struct LedgerDigester: LedgerVisitor {
 
     private var digest = LedgerDigest()
     private var buffer: [UInt8] = []
+    private let redactsRecipients: Bool
 
-    public init() {}
+    /// Creates a digester; with `redactingRecipients`, it hashes each row as if its recipients had no text.
+    ///
+    /// From ``FeatureVersion/storeLinks`` on, each node redacts its older rows at its own pace, and digests must agree
+    /// in the meantime.
+    public init(redactingRecipients: Bool = false) { redactsRecipients = redactingRecipients }
 
     public mutating func visit(_ item: Item, key: ItemKey) {
         digest.items &+= hash(item, key: UInt64(key.rawValue), Domain.item)
@@ -80,7 +85,11 @@ public struct LedgerDigester: LedgerVisitor {
     }
 
     public mutating func visit(_ reservation: Reservation) {
-        digest.reservations &+= hash(reservation, key: 0, Domain.reservation)
+        digest.reservations &+= hash(
+            redactsRecipients ? reservation.redacted : reservation,
+            key: 0,
+            Domain.reservation
+        )
     }
 
     public mutating func visit(_ offer: Offer, key: LevelKey) {
@@ -108,11 +117,16 @@ public struct LedgerDigester: LedgerVisitor {
     }
 
     public mutating func visit(_ row: JournalRow) {
-        digest.journal &+= hash(row, key: 0, Domain.row)
+        digest.journal &+= hash(redactsRecipients ? row.redacted : row, key: 0, Domain.row)
     }
 
     /// Adds an encoded journal row to the digest, which spares the database decoding it.
     public mutating func visit(encodedRow: RawSpan) {
+        if redactsRecipients, JournalRow.mayHaveRecipient(encodedRow),
+            let row = try? JournalRow.decode(encodedRow)
+        {
+            return visit(row)
+        }
         var hash = MixHash(domain: Domain.row)
         hash.add(0)
         hash.add(encodedRow)

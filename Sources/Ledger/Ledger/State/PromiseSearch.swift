@@ -58,6 +58,6 @@ extension LedgerRows {
 extension JournalRow {
     /// Whether the row created a reservation and has a movement for the level.
     public func takes(at level: LevelKey) -> Bool {
-        kind == .reserve && movements.contains { $0.key == level }
+        kind.makesReservation && movements.contains { $0.key == level }
     }
 }

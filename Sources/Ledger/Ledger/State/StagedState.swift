@@ -56,6 +56,10 @@ struct StagedState<Base: LedgerState>: LedgerRows {
             // The underlying ledger may rely on a row being read before it is changed.
             if previous != nil { _ = try base.reservation(reservation.id) }
             base.setReservation(reservation, previous: previous)
+        case .newRecipient(let recipient, let id): base.setRecipient(recipient, of: id)
+        case .adoptedRecipient(let recipient, let id): base.adoptRecipient(recipient, of: id)
+        case .closedRecipient(let id, let time): base.closeRecipient(of: id, at: time)
+        case .erasedRecipient(let id): base.eraseRecipient(of: id)
         case .newSale(let id): base.createSale(id)
         case .sale(let sale):
             _ = try base.sale(sale.id)
@@ -278,4 +282,22 @@ extension StagedState {
         }
         writes.append(.row(row))
     }
+}
+
+// MARK: - Recipients
+
+extension StagedState {
+    mutating func setRecipient(_ recipient: Recipient, of order: ReservationID) {
+        writes.append(.newRecipient(recipient, order))
+    }
+
+    mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID) {
+        writes.append(.adoptedRecipient(recipient, order))
+    }
+
+    mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+        writes.append(.closedRecipient(order, time))
+    }
+
+    mutating func eraseRecipient(of order: ReservationID) { writes.append(.erasedRecipient(order)) }
 }

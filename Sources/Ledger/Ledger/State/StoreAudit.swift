@@ -24,7 +24,9 @@ struct StoreAudit {
         case (.closedEpoch(let epoch), .closedEpoch): closed[key] = epoch
         case (.fact(hash: _, let fate), .fact): facts[key] = fate
         case (.quarantined, .quarantined): quarantined.insert(key)
-        case (.access, .access), (.retention, .retention), (.lastCount, .lastCount): break
+        case (.access, .access), (.retention, .retention), (.lastCount, .lastCount),
+            (.orderPolicy, .orderPolicy), (.lastErasure, .lastErasure):
+            break
         default: report(10, "the record stored under \(key) has the wrong kind")
         }
     }

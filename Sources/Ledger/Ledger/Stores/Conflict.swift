@@ -10,7 +10,8 @@ public struct Conflict: Equatable, Sendable {
         /// A fact doesn't match the document that it names, so its movement was booked as an adjustment.
         ///
         /// If `mismatch` is `countOutdated`, the conflict instead warns that a count may already include a booked
-        /// movement.
+        /// movement. If it is `alreadyPaid` or `exceedsPayment`, the fact was booked, but a till took or refunded too
+        /// much money.
         case unmatched = 4
         /// Both the store and the cluster changed the same price, and the ledger kept the cluster's.
         case edit = 5

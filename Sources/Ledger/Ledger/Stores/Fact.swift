@@ -14,7 +14,7 @@ public struct Fact: Equatable, Sendable {
     public var rights: [Quantity]
     /// The unit price of each line, or an empty list if nothing was sold.
     public var prices: [Money]
-    /// The payment for a sale or the refund for a return, if the till reported one.
+    /// The payment for a sale or an order, or the refund for a return, if the till reported one.
     public var payment: Payment?
 
     public init(
@@ -95,7 +95,7 @@ public struct FactTrace: Equatable, Sendable {
     public var prices: [Money]
     /// The flags that describe how the fact was booked.
     public var fate: FactFate
-    /// The payment for a sale or the refund for a return, if the till reported one.
+    /// The payment for a sale or an order, or the refund for a return, if the till reported one.
     public var payment: Payment?
 
     public init(
@@ -124,7 +124,9 @@ public struct FactFate: OptionSet, Hashable, Sendable {
     public static let quarantined = FactFate(rawValue: 1)
     /// Some of the fact's items are not in the catalogue, and each such line opened a conflict.
     public static let unknownItem = FactFate(rawValue: 2)
-    /// The fact didn't match the document that it names, so its movement was booked as an adjustment.
+    /// The fact didn't match the document that it names.
+    ///
+    /// If its units didn't match, they were booked as an adjustment. If only its money didn't, it was booked as usual.
     public static let unmatched = FactFate(rawValue: 4)
     /// The fact sold more units than the agent's allotment covered.
     public static let overdrawn = FactFate(rawValue: 8)

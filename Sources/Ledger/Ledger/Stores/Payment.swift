@@ -1,4 +1,4 @@
-/// The payment for a sale at a store, or the refund for a return; amounts are in minor units of one currency.
+/// A till's payment for a sale or an order, or its refund for a return, in minor units of one currency.
 public struct Payment: Equatable, Sendable {
     /// One tender or discount: an amount with a label that the shop chooses.
     public struct Part: Equatable, Sendable {
@@ -38,5 +38,13 @@ public struct Payment: Equatable, Sendable {
         self.tenders = tenders
         self.change = change
         self.discounts = discounts
+    }
+}
+
+extension Payment {
+    /// The money that changed hands: the tenders less the change.
+    public var amount: Money {
+        let tendered = tenders.reduce(Int128(0)) { $0 + Int128($1.amount) }
+        return Money(amount: Int64(clamping: tendered - Int128(change)), currency: currency)
     }
 }

@@ -1,4 +1,4 @@
-/// A small row that the ledger keeps about a store's agent, an access grant or the retention setting.
+/// A small row that the ledger keeps about a store's agent, an access grant or a setting of the cluster.
 ///
 /// These rows are only looked up by key, so one type lets the database handle them all in the same way.
 public enum StoreRecord: Equatable, Sendable {
@@ -14,6 +14,9 @@ public enum StoreRecord: Equatable, Sendable {
     case retention(Retention)
     /// The time of the last count of a level that found a difference and did not come from the store's agent.
     case lastCount(LogTime)
+    case orderPolicy(OrderPolicy)
+    /// The position of the newest erasure of recipients.
+    case lastErasure(Position)
 }
 
 /// The key of a `StoreRecord`, ordered so that one store's records of the same kind are adjacent.
@@ -33,6 +36,8 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case access = 11
         case retention = 12
         case lastCount = 13
+        case orderPolicy = 14
+        case lastErasure = 15
     }
 
     public let kind: Kind
@@ -129,7 +134,8 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     public var isConflict: Bool {
         switch kind {
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
-        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount:
+        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
+            .orderPolicy, .lastErasure:
             false
         }
     }

@@ -27,6 +27,13 @@ extension Validation {
         if case .sell(let command) = fact.command {
             require(command.sale != nil, "sale_id", "must be given")
         }
+        if case .returnGoods(let command) = fact.command {
+            require(
+                command.refund == nil,
+                "refund",
+                "must not be given: a fact has its own payment"
+            )
+        }
         if case .count(let command) = fact.command {
             require(
                 command.lines.allSatisfy { $0.bookVersion == nil },

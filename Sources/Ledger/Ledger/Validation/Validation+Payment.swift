@@ -1,43 +1,66 @@
 extension Validation {
-    /// Validates a fact's payment; if a sale has prices, the payment must add up to their total.
+    /// Validates a fact's payment, which must add up to the total of the prices unless it is a refund.
     mutating func check(_ payment: Payment, of fact: Fact) {
+        let kind = fact.command.kind
         require(
-            [.sell, .returnGoods].contains(fact.command.kind),
+            [.sell, .fulfill, .returnGoods].contains(kind),
             "payment",
-            "must belong to a sale or a return"
+            "must belong to a sale, a hand-over or a return"
         )
         require(
-            payment.currency.isCurrency
-                && fact.prices.allSatisfy { $0.currency == payment.currency },
-            "payment.currency",
+            kind != .fulfill || !fact.prices.isEmpty,
+            "prices",
+            "must be given with the payment for an order"
+        )
+        check(payment, "payment", prices: fact.prices)
+        guard violations.isEmpty, kind != .returnGoods, !fact.prices.isEmpty else { return }
+        var due = -payment.discounts.sum
+        for (line, price) in zip(fact.command.physicalLines, fact.prices) {
+            due -= Int128(line.change) * Int128(price.amount)
+        }
+        require(
+            Int128(payment.amount.amount) == due,
+            "payment.tenders",
+            "less the change must be \(due), the prices less the discounts"
+        )
+    }
+
+    /// Validates the currency, the tenders and the change of a payment or a refund.
+    mutating func check(_ payment: Payment, _ field: String, prices: [Money] = []) {
+        require(
+            payment.currency.isCurrency && prices.allSatisfy { $0.currency == payment.currency },
+            "\(field).currency",
             "must be three capital letters (ISO 4217), and that of all prices"
         )
         for (name, parts) in [("tenders", payment.tenders), ("discounts", payment.discounts)] {
             require(
                 parts.count <= Payment.partsMax,
-                "payment.\(name)",
+                "\(field).\(name)",
                 "must be at most \(Payment.partsMax)"
             )
-            for part in parts { check(amount: part.amount, "payment.\(name).amount") }
+            for part in parts { check(amount: part.amount, "\(field).\(name).amount") }
         }
-        // The sums below are safe from overflow only if all amounts are within their limits.
+        // A negative tender would make the range below invalid.
         guard violations.isEmpty else { return }
-        func sum(_ parts: [Payment.Part]) -> Int128 { parts.reduce(0) { $0 + Int128($1.amount) } }
-        let change = Int128(payment.change)
         require(
-            (0...sum(payment.tenders.filter { $0.label == Payment.cash })).contains(change),
-            "payment.change",
+            (0...payment.tenders.filter { $0.label == Payment.cash }.sum).contains(
+                Int128(payment.change)
+            ),
+            "\(field).change",
             "must be 0 to what was tendered as \(Payment.cash)"
         )
-        guard case .sell(let sale) = fact.command, !fact.prices.isEmpty else { return }
-        var due = -sum(payment.discounts)
-        for (line, price) in zip(sale.lines, fact.prices) {
-            due += Int128(line.quantity) * Int128(price.amount)
-        }
+    }
+
+    mutating func check(price: Money, _ field: String) {
+        check(amount: price.amount, "\(field).amount")
         require(
-            sum(payment.tenders) - change == due,
-            "payment.tenders",
-            "less the change must be \(due), the prices less the discounts"
+            price.currency.isCurrency,
+            "\(field).currency",
+            "must be three capital letters (ISO 4217)"
         )
     }
+}
+
+extension [Payment.Part] {
+    fileprivate var sum: Int128 { reduce(0) { $0 + Int128($1.amount) } }
 }

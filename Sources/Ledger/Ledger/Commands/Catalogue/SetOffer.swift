@@ -97,13 +97,7 @@ extension SetOffer: LedgerCommand {
         if let base = basePrice?.money {
             validation.check(amount: base.amount, "base_price.amount")
         }
-        guard let price = price else { return }
-        validation.check(amount: price.amount, "price.amount")
-        validation.require(
-            price.currency.isCurrency,
-            "price.currency",
-            "must be three capital letters (ISO 4217)"
-        )
+        if let price { validation.check(price: price, "price") }
     }
 
     func write(to bytes: inout [UInt8]) {

@@ -2,9 +2,13 @@
 @dynamicMemberLookup
 public struct UpsertLocation: Equatable, Sendable {
     /// The fields of a location that can be replaced individually.
-    public struct Fields: OptionSet, Sendable {
-        public let rawValue: UInt8
-        public init(rawValue: UInt8) { self.rawValue = rawValue }
+    public struct Fields: OptionSet, FieldSet, Sendable {
+        package let bits: UInt16
+        /// The first eight fields; use the set operations to see all of them.
+        public var rawValue: UInt8 { UInt8(truncatingIfNeeded: bits) }
+
+        public init(rawValue: UInt8) { bits = UInt16(rawValue) }
+        package init(bits: UInt16) { self.bits = bits }
         public static let name = Fields(rawValue: 1)
         public static let kind = Fields(rawValue: 2)
         public static let priority = Fields(rawValue: 4)
@@ -12,6 +16,10 @@ public struct UpsertLocation: Equatable, Sendable {
         public static let state = Fields(rawValue: 16)
         public static let all: Fields = [.name, .kind, .priority, .sellsOnline, .state]
         public static let quantityBound = Fields(rawValue: 32)
+        public static let address = Fields(bits: 64)
+        public static let coordinates = Fields(bits: 128)
+        public static let timeZone = Fields(bits: 256)
+        public static let openingHours = Fields(bits: 512)
     }
 
     /// The new field values; their `version` is ignored.
@@ -20,7 +28,7 @@ public struct UpsertLocation: Equatable, Sendable {
     public var expectedVersion: UInt64?
     /// The fields to replace.
     ///
-    /// An empty set replaces `Fields.all`, and the quantity bound if one is given. A non-empty set requires the
+    /// An empty set replaces `Fields.all`, and any other field that has a value. A non-empty set requires the
     /// location to exist.
     public var fields: Fields
     public init(
@@ -69,6 +77,24 @@ extension UpsertLocation: LedgerCommand {
             "quantity_bound",
             "must not be negative (0 means no limit)"
         )
+        validation.check(name: values.address, "address")
+        validation.require(
+            values.coordinates.isEmpty || Coordinates(values.coordinates) != nil,
+            "coordinates",
+            "must be a latitude and a longitude in decimal degrees, such as 38.7223,-9.1393"
+        )
+        validation.require(
+            values.timeZone.isEmpty || values.timeZone.isTimeZoneName,
+            "time_zone",
+            "must be a name from the IANA time zone database, such as Europe/Lisbon or UTC"
+        )
+        let hours = values.openingHours
+        validation.require(
+            hours.isEmpty
+                || hours.utf8.count <= LedgerLimits.titleBytesMax && OpeningHours(hours) != nil,
+            "opening_hours",
+            "must be like Mo-Fr 09:00-19:00; Sa 10:00-14:00, in at most \(LedgerLimits.titleBytesMax) bytes"
+        )
     }
 }
 
@@ -76,5 +102,43 @@ extension UpsertLocation: EntityEdit {
     package init(values: Location) {
         self.values = values
         fields = []
+    }
+}
+
+/// The set operations, whose default implementations would see only the eight bits of `rawValue`.
+extension UpsertLocation.Fields {
+    public static func == (left: Self, right: Self) -> Bool { left.bits == right.bits }
+    public static func != (left: Self, right: Self) -> Bool { left.bits != right.bits }
+
+    public func union(_ other: Self) -> Self { Self(bits: bits | other.bits) }
+    public func intersection(_ other: Self) -> Self { Self(bits: bits & other.bits) }
+    public func symmetricDifference(_ other: Self) -> Self { Self(bits: bits ^ other.bits) }
+
+    public mutating func formUnion(_ other: Self) { self = union(other) }
+    public mutating func formIntersection(_ other: Self) { self = intersection(other) }
+    public mutating func formSymmetricDifference(_ other: Self) {
+        self = symmetricDifference(other)
+    }
+}
+
+extension String {
+    private static let timeZoneAreas: Set<Substring> = [
+        "Africa", "America", "Antarctica", "Arctic", "Asia", "Atlantic", "Australia", "Etc",
+        "Europe", "Indian",
+        "Pacific",
+    ]
+
+    /// Whether the string has the form of an IANA time zone name.
+    ///
+    /// The list of zones is not consulted, because it differs between machines and all nodes must decide alike.
+    fileprivate var isTimeZoneName: Bool {
+        guard self != "UTC" else { return true }
+        guard NameRule.plain.accepts(self) else { return false }
+        let parts = split(separator: "/", omittingEmptySubsequences: false)
+        return (2...3).contains(parts.count) && Self.timeZoneAreas.contains(parts[0])
+            && parts.allSatisfy { part in
+                part.first?.isUppercase == true
+                    && part.allSatisfy { $0.isLetter || $0.isNumber || "_-+".contains($0) }
+            }
     }
 }

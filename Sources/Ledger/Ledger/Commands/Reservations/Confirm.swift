@@ -1,16 +1,39 @@
 import Bytes
 
-/// Turns a hold into a confirmed reservation, which doesn't expire.
+/// Turns a hold into a confirmed reservation, at the current prices.
 public struct Confirm: Equatable, Sendable {
     public var reservation: ReservationID
     /// The reference of the order that the stock is reserved for.
     public var order: Reference?
     /// The order's recipient; if this is set and `order` is nil, the ledger generates an order number.
     public var recipient: Recipient?
-    public init(reservation: ReservationID, order: Reference? = nil, recipient: Recipient? = nil) {
+    /// The prices that the customer saw; if one differs from the current price, the hold is not confirmed.
+    public var expectedPrices: [LinePrice]
+
+    public init(
+        reservation: ReservationID,
+        order: Reference? = nil,
+        recipient: Recipient? = nil,
+        expectedPrices: [LinePrice] = []
+    ) {
         self.reservation = reservation
         self.order = order
         self.recipient = recipient
+        self.expectedPrices = expectedPrices
+    }
+}
+
+/// The unit price of one item at one location.
+public struct LinePrice: Equatable, Sendable {
+    public var sku: SKU
+    public var location: LocationID
+    /// The price, or nil if the item has none.
+    public var price: Money?
+
+    public init(sku: SKU, location: LocationID, price: Money?) {
+        self.sku = sku
+        self.location = location
+        self.price = price
     }
 }
 
@@ -18,7 +41,9 @@ extension Confirm: LedgerCommand {
     static var journalKind: JournalRow.Kind { .confirm }
     static var scope: CommandScope { .batchable }
     package var command: Command { .confirm(self) }
-    var featureVersion: FeatureVersion { recipient == nil ? .first : .shops }
+    var featureVersion: FeatureVersion {
+        !expectedPrices.isEmpty ? .storeLinks : recipient == nil ? .first : .shops
+    }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote(document: order) }
@@ -29,23 +54,31 @@ extension Confirm: LedgerCommand {
     }
 
     func validate(_ validation: inout Validation) {
-        guard let recipient else { return }
-        for (text, field) in [
-            (recipient.name, "recipient.name"), (recipient.contact, "recipient.contact"),
-        ] {
-            validation.require(text.utf8.contains { $0 != 0x20 }, field, "must not be empty")
-            validation.check(name: text, field)
+        if let recipient { validation.check(recipient) }
+        let fits = expectedPrices.count <= LedgerLimits.linesMax
+        validation.require(fits, "expected_prices", "must be at most \(LedgerLimits.linesMax)")
+        guard fits else { return }
+        for (index, line) in expectedPrices.enumerated() {
+            if let price = line.price {
+                validation.check(price: price, "expected_prices[\(index)].price")
+            }
         }
-        validation.check(name: recipient.address, "recipient.address")
     }
 
     func write(to bytes: inout [UInt8]) {
+        if !expectedPrices.isEmpty {
+            bytes.appendExtensionMark()
+            bytes.append(linePrices: expectedPrices)
+        }
         bytes.append(identifier: reservation)
         bytes.append(identifierIfAny: order)
         if let recipient { bytes.append(recipient: recipient) }
     }
 
     init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        let isExtended = try cursor.skipExtensionMark(bytes)
+        expectedPrices = isExtended ? try cursor.linePrices(bytes) : []
+        guard isExtended != expectedPrices.isEmpty else { throw .notCanonical }
         reservation = try cursor.identifier(bytes)
         order = try cursor.identifierIfAny(bytes)
         recipient = options ? try cursor.recipient(bytes) : nil

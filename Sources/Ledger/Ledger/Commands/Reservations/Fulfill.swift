@@ -5,9 +5,12 @@ public struct Fulfill: Equatable, Sendable {
     public var reservation: ReservationID
     /// The units to hand over; an empty list means all open units.
     public var lines: [StockLine]
-    public init(reservation: ReservationID, lines: [StockLine] = []) {
+    /// Whether the units that stay open are released in the same step; a fact releases only those at its own store.
+    public var releasesRest: Bool
+    public init(reservation: ReservationID, lines: [StockLine] = [], releasesRest: Bool = false) {
         self.reservation = reservation
         self.lines = lines
+        self.releasesRest = releasesRest
     }
 }
 
@@ -15,14 +18,16 @@ extension Fulfill: FactCommand {
     static var journalKind: JournalRow.Kind { .fulfill }
     static var scope: CommandScope { .batchable }
     package var command: Command { .fulfill(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
+    var featureVersion: FeatureVersion { releasesRest ? .storeLinks : lines.featureVersion }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
     var journalNote: JournalNote { JournalNote() }
+    var hasOptions: Bool { releasesRest }
     var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
 
     static func allows(_ move: Movement) -> Bool {
-        move.isOfPromises && move.onHand < 0 && move.promised == move.onHand
+        // With `releasesRest`, more units stop being promised than leave the shelf.
+        move.isOfPromises && move.onHand <= 0 && move.promised < 0 && move.promised <= move.onHand
     }
 
     func validate(_ validation: inout Validation) { validation.check(any: lines) }
@@ -35,5 +40,6 @@ extension Fulfill: FactCommand {
     init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
         reservation = try cursor.identifier(bytes)
         lines = try cursor.stockLines(bytes)
+        releasesRest = options
     }
 }

@@ -38,6 +38,7 @@ extension MarkPaid: LedgerCommand {
 extension LedgerRules {
     static func markPaid<State: LedgerRows>(
         _ command: MarkPaid,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
@@ -56,7 +57,6 @@ extension LedgerRules {
         var paid = order
         paid.payment = OrderPayment(reference: command.payment, time: state.header.logTime)
         paid.version += 1
-        state.setReservation(paid, previous: order)
-        return .reservation(paid)
+        return store(paid, previous: order, origin, &state, &changes)
     }
 }

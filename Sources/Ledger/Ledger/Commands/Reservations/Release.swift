@@ -7,10 +7,18 @@ public struct Release: Equatable, Sendable {
     public var lines: [StockLine]
     /// The reason code for the journal.
     public var reason: Reference?
-    public init(reservation: ReservationID, lines: [StockLine] = [], reason: Reference? = nil) {
+    /// Whether the command is refused unless the order is overdue, so that it can't cancel an order that was just paid.
+    public var ifOverdue: Bool
+    public init(
+        reservation: ReservationID,
+        lines: [StockLine] = [],
+        reason: Reference? = nil,
+        ifOverdue: Bool = false
+    ) {
         self.reservation = reservation
         self.lines = lines
         self.reason = reason
+        self.ifOverdue = ifOverdue
     }
 }
 
@@ -18,16 +26,24 @@ extension Release: LedgerCommand {
     static var journalKind: JournalRow.Kind { .release }
     static var scope: CommandScope { .batchable }
     package var command: Command { .release(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
+    var featureVersion: FeatureVersion { ifOverdue ? .storeLinks : lines.featureVersion }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }
-    var journalNote: JournalNote { JournalNote(reason: reason) }
+    var journalNote: JournalNote { JournalNote(reason: reason ?? (ifOverdue ? .unpaid : nil)) }
+    var hasOptions: Bool { ifOverdue }
 
     static func allows(_ move: Movement) -> Bool {
         move.isOfPromises && move.onHand == 0 && move.promised < 0
     }
 
-    func validate(_ validation: inout Validation) { validation.check(any: lines) }
+    func validate(_ validation: inout Validation) {
+        validation.check(any: lines)
+        validation.require(
+            !ifOverdue || lines.isEmpty,
+            "lines",
+            "must be empty, because an overdue order is cancelled as a whole"
+        )
+    }
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: reservation)
@@ -39,5 +55,6 @@ extension Release: LedgerCommand {
         reservation = try cursor.identifier(bytes)
         lines = try cursor.stockLines(bytes)
         reason = try cursor.identifierIfAny(bytes)
+        ifOverdue = options
     }
 }

@@ -24,18 +24,26 @@ public struct ReturnGoods: Equatable, Sendable {
     public var reason: Reference?
     /// A reference to a related document in another system.
     public var document: Reference?
+    /// The id that the till gave the return, so that it is booked once even if it arrives as a command and as a fact.
+    public var returnID: Reference?
+    /// The money that is paid back, which may not exceed what remains of the payment; a fact has its own payment.
+    public var refund: Payment?
     public init(
         origin: Origin,
         lines: [ReturnLine],
         disposition: Disposition = .restock,
         reason: Reference? = nil,
-        document: Reference? = nil
+        document: Reference? = nil,
+        returnID: Reference? = nil,
+        refund: Payment? = nil
     ) {
         self.origin = origin
         self.lines = lines
         self.disposition = disposition
         self.reason = reason
         self.document = document
+        self.returnID = returnID
+        self.refund = refund
     }
 }
 
@@ -53,13 +61,16 @@ public struct ReturnLine: Equatable, Sendable {
         self.quantity = quantity
         self.location = location
     }
+
+    /// The units as the line of the sale that they belong to.
+    var asSold: StockLine { StockLine(sku: sku, location: soldAt, quantity: quantity) }
 }
 
 extension ReturnGoods: FactCommand {
     static var journalKind: JournalRow.Kind { .returnGoods }
     static var scope: CommandScope { .batchable }
     package var command: Command { .returnGoods(self) }
-    var featureVersion: FeatureVersion { lines.featureVersion }
+    var featureVersion: FeatureVersion { hasOptions ? .storeLinks : lines.featureVersion }
     var reach: Set<CommandReach>? {
         // Goods may come back to another store than the one that sold them.
         Set(lines.map { .location($0.location ?? $0.soldAt) })
@@ -71,6 +82,7 @@ extension ReturnGoods: FactCommand {
         }
     }
     var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
+    var hasOptions: Bool { returnID != nil || refund != nil }
     var physicalLines: [PhysicalLine] {
         lines.map {
             PhysicalLine(sku: $0.sku, location: $0.location ?? $0.soldAt, change: $0.quantity)
@@ -82,6 +94,7 @@ extension ReturnGoods: FactCommand {
     }
 
     func validate(_ validation: inout Validation) {
+        if let refund { validation.check(refund, "refund") }
         validation.require(!lines.isEmpty, "lines", "must not be empty")
         guard validation.fits(lines) else { return }
         for (index, line) in lines.enumerated() {
@@ -113,6 +126,9 @@ extension ReturnGoods: FactCommand {
         bytes.append(disposition.rawValue)
         bytes.append(identifierIfAny: reason)
         bytes.append(identifierIfAny: document)
+        guard hasOptions else { return }
+        bytes.append(identifierIfAny: returnID)
+        bytes.append(paymentIfAny: refund)
     }
 
     init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
@@ -132,5 +148,7 @@ extension ReturnGoods: FactCommand {
         disposition = try cursor.enumeration(bytes)
         reason = try cursor.identifierIfAny(bytes)
         document = try cursor.identifierIfAny(bytes)
+        returnID = options ? try cursor.identifierIfAny(bytes) : nil
+        refund = options ? try cursor.paymentIfAny(bytes) : nil
     }
 }

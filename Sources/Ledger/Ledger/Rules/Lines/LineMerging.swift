@@ -16,6 +16,8 @@ enum LinePurpose {
     case bring
     /// Corrects a quantity, which any location allows unless it is CLOSED.
     case correct
+    /// Takes back sold goods, even of an archived item, which any location allows unless it is CLOSED.
+    case takeBack
     /// Books something that has already happened, which every location allows.
     case record
 }
@@ -75,6 +77,7 @@ extension LedgerRules {
             return .locationClosed(line.location)
         case .active, .draining, nil: break
         }
+        guard purpose != .takeBack else { return nil }
         return try state.itemState(line.key.item) == .archived ? .itemArchived(line.sku) : nil
     }
 

@@ -70,8 +70,7 @@ extension LedgerRules {
 
     /// Sums the requested lines and checks them against the open units; a line not in the reservation has none.
     private static func match(_ lines: [StockLine], with reservation: Reservation) -> OpenLines {
-        let names = reservation.lines.map { LineName(sku: $0.sku, location: $0.location) }
-        let sums = LineSums(lines, known: names)
+        let sums = LineSums(lines, known: reservation.lineNames)
         let excesses = sums.excesses(over: reservation.lines.map { $0.open })
         guard excesses.isEmpty else { return .refused(.exceedsOpenQuantity(excesses)) }
         return .taken(reservation, sums.quantities)

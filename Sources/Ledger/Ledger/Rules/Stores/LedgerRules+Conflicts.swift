@@ -120,7 +120,8 @@ extension LedgerRules {
         for key in levels { try nameRisks(key, &state) }
     }
 
-    private static func nameRisks<State: LedgerRows>(
+    /// Lists the reservations at risk in the level's oversold conflict, if it has one.
+    static func nameRisks<State: LedgerRows>(
         _ key: LevelKey,
         _ state: inout State
     ) throws(State.Failure) {

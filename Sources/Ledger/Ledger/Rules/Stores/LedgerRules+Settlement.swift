@@ -15,6 +15,8 @@ extension LedgerRules {
         var reason: Reference?
         var document: Reference?
         var sale: SaleID?
+        /// Whether the fact reports a return that a command has already booked.
+        var isRepeat = false
     }
 
     /// Books and journals a fact, and opens any conflicts that it causes.
@@ -39,11 +41,25 @@ extension LedgerRules {
         let (known, unknown) = try sort(lines, at: key, &state)
         var pending = PendingLevels(cause: mark)
         var booked: Booking?
+        let receipt = SaleReceipt(
+            prices: fact.prices.isEmpty ? [] : known.map { fact.prices[$0.index] },
+            payment: fact.payment
+        )
         if !known.isEmpty {
             let command =
                 unknown.isEmpty ? fact.command : fact.command.keeping(known.map { $0.index })
             if try isClosed(known, at: key, &state) { fate.insert(.closedPlace) }
-            booked = try book(command, mark, key, &fate, origin, &state, &pending, &changes)
+            booked = try book(
+                command,
+                receipt,
+                mark,
+                key,
+                &fate,
+                origin,
+                &state,
+                &pending,
+                &changes
+            )
             if booked == nil {
                 // The fact would overflow a stock level, so quarantine it for a person to review.
                 try setAside(submitted, mark, [.quarantined], origin, key, &state)
@@ -60,7 +76,7 @@ extension LedgerRules {
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &pending) }
         try pending.write(to: &state, &changes)
-        if origin.usesStoreLinks {
+        if origin.usesStoreLinks, !booked.isRepeat {
             for line in known {
                 try orderAgainstCount(
                     line.change,
@@ -101,9 +117,10 @@ extension LedgerRules {
                     mark: mark,
                     hash: submitted.hash,
                     claimedTime: submitted.claimedTime,
-                    prices: fact.prices.isEmpty ? [] : known.map { fact.prices[$0.index] },
+                    prices: booked.isRepeat ? [] : receipt.prices,
                     fate: fate,
-                    payment: fact.payment
+                    // The command's row already shows the refund, which must count only once.
+                    payment: booked.isRepeat ? nil : receipt.payment
                 ),
                 actor: origin.actor,
                 outcome: booked.outcome
@@ -142,6 +159,7 @@ extension LedgerRules {
     /// Books a fact's command, or an adjustment if it doesn't match its document; returns nil on overflow.
     private static func book<State: LedgerRows>(
         _ command: Command,
+        _ receipt: SaleReceipt,
         _ mark: FactMark,
         _ key: LocationKey,
         _ fate: inout FactFate,
@@ -152,6 +170,7 @@ extension LedgerRules {
     ) throws(State.Failure) -> Booking? {
         let outcome = try execute(
             fact: command,
+            receipt,
             at: mark.location,
             origin,
             &state,
@@ -160,6 +179,17 @@ extension LedgerRules {
         )
         let note = command.journalNote
         guard case .refused(let refusal) = outcome else {
+            if let mismatch = pending.mismatch {
+                fate.insert(.unmatched)
+                openConflict(
+                    mismatch,
+                    sku: command.physicalLines.first?.sku,
+                    units: 0,
+                    mark,
+                    key,
+                    &state
+                )
+            }
             return Booking(
                 kind: command.kind,
                 outcome: outcome,
@@ -169,6 +199,14 @@ extension LedgerRules {
             )
         }
         if case .quantityOverflow = refusal { return nil }
+        if case .returnExists = refusal {
+            return Booking(
+                kind: command.kind,
+                outcome: .done,
+                document: command.subject,
+                isRepeat: true
+            )
+        }
         fate.insert(.unmatched)
         pending = PendingLevels(cause: mark)
         let moved = command.physicalLines.filter { $0.change != 0 }.map {
@@ -179,25 +217,38 @@ extension LedgerRules {
         }
         let corrected = try moveOnHand(lines, sign: 1, &state, &pending)
         guard !corrected.isRefusal else { return nil }
-        var conflict = Conflict(
-            kind: .unmatched,
-            location: mark.location,
-            sku: lines.first?.sku,
-            openedAt: state.header.position,
-            openedTime: state.header.logTime,
-            cause: mark,
-            quantity: lines.reduce(0) { $0 + $1.quantity }
-        )
-        conflict.mismatch = refusal.reason
-        state.setStoreRecord(
-            .conflict(conflict),
-            key: .factConflict(key, mark.epoch, mark.sequence, line: LedgerLimits.factLinesMax)
-        )
+        let units = lines.reduce(0) { $0 + $1.quantity }
+        openConflict(refusal.reason, sku: lines.first?.sku, units: units, mark, key, &state)
         return Booking(
             kind: .adjust,
             outcome: corrected,
             reason: .unmatchedFact,
             document: command.subject ?? note.document
+        )
+    }
+
+    /// Opens the conflict about a fact that doesn't match the document that it names.
+    private static func openConflict<State: LedgerRows>(
+        _ mismatch: Refusal.Reason,
+        sku: SKU?,
+        units: Quantity,
+        _ mark: FactMark,
+        _ key: LocationKey,
+        _ state: inout State
+    ) {
+        var conflict = Conflict(
+            kind: .unmatched,
+            location: mark.location,
+            sku: sku,
+            openedAt: state.header.position,
+            openedTime: state.header.logTime,
+            cause: mark,
+            quantity: units
+        )
+        conflict.mismatch = mismatch
+        state.setStoreRecord(
+            .conflict(conflict),
+            key: .factConflict(key, mark.epoch, mark.sequence, line: LedgerLimits.factLinesMax)
         )
     }
 
@@ -214,6 +265,7 @@ extension LedgerRules {
 
     private static func execute<State: LedgerRows>(
         fact command: Command,
+        _ receipt: SaleReceipt,
         at location: LocationID,
         _ origin: CommandOrigin,
         _ state: inout State,
@@ -227,6 +279,10 @@ extension LedgerRules {
         where try state.transfer(arrival.transfer)?.to != location:
             .refused(.transferNotFound(arrival.transfer))
         case .returnAllotment: .done
+        case .fulfill(let handOver):
+            try fulfill(handOver, receipt: receipt, origin, &state, &pending, &changes)
+        case .returnGoods(let goods) where origin.usesStoreLinks:
+            try returnGoods(goods.refunding(receipt.payment), origin, &state, &pending, &changes)
         default: try execute(command, origin, &state, &pending, &changes)
         }
     }
@@ -324,5 +380,13 @@ extension Command {
         case .transfer(let id): Reference(to: id)
         case nil: journalNote.sale.map(Reference.init(to:))
         }
+    }
+}
+
+extension ReturnGoods {
+    fileprivate func refunding(_ payment: Payment?) -> ReturnGoods {
+        var command = self
+        command.refund = payment
+        return command
     }
 }

@@ -1,0 +1,161 @@
+/// One return to a sale or an order, with the money that was paid back.
+public struct Refund: Equatable, Sendable {
+    /// The id that the till gave the return, if any.
+    public var id: Reference?
+    /// The money that was paid back, or nil if the till reported none.
+    public var payment: Payment?
+    /// The version that the sale or order had after this return.
+    public var version: UInt64
+
+    public init(id: Reference?, payment: Payment?, version: UInt64) {
+        self.id = id
+        self.payment = payment
+        self.version = version
+    }
+
+    public var receipt: Reference? { payment?.receipt }
+    public var amount: Money? { payment?.amount }
+}
+
+/// The goods that a customer took and the money that they paid, from which refunds are calculated.
+///
+/// It is a view of a sale, or of the part of an order that was handed over.
+public struct Purchase: Equatable, Sendable {
+    public struct Line: Equatable, Sendable {
+        public var sku: SKU
+        public var location: LocationID
+        /// The number of units that the customer took.
+        public var units: Quantity
+        public var returned: Quantity
+        /// The unit price before discounts, or nil if none was recorded.
+        public var price: Money?
+
+        public init(
+            sku: SKU,
+            location: LocationID,
+            units: Quantity,
+            returned: Quantity,
+            price: Money?
+        ) {
+            self.sku = sku
+            self.location = location
+            self.units = units
+            self.returned = returned
+            self.price = price
+        }
+    }
+
+    public var lines: [Line]
+    /// The amounts that were paid after discounts, or nil if the ledger doesn't know them.
+    public var paid: [Money]?
+    public var refunds: [Refund]
+
+    public init(lines: [Line], paid: [Money]?, refunds: [Refund]) {
+        self.lines = lines
+        self.paid = paid
+        self.refunds = refunds
+    }
+
+    /// Returns the amount that was paid and not yet refunded, or nil if the ledger doesn't know what was paid.
+    public func refundable(in currency: String) -> Money? {
+        guard let paid else { return nil }
+        var left = MoneySums()
+        for amount in paid { left.add(amount) }
+        for amount in refunds.compactMap(\.amount) { left.add(amount, times: -1) }
+        return Money(amount: Int64(clamping: max(0, left[currency])), currency: currency)
+    }
+
+    /// Returns the refund for these units, with one amount for each currency in which they have a price.
+    ///
+    /// The refund is the units' share of what was paid. It is the difference between two cumulative shares, so
+    /// rounding loses nothing: all units together give exactly what was paid, in any order. Units that were not
+    /// bought, or are already returned, count for nothing.
+    public func refund(for returning: [ReturnLine]) -> [Money] {
+        let requested = LineSums(returning.map(\.asSold), known: names).quantities
+        // A payment without prices is shared equally among the units.
+        let isUnpriced = lines.allSatisfy { $0.price == nil }
+        let equalWeight =
+            isUnpriced ? paid?.first.map { Money(amount: 1, currency: $0.currency) } : nil
+        var (whole, before, now) = (MoneySums(), MoneySums(), MoneySums())
+        for (line, units) in zip(lines, requested) {
+            guard let weight = line.price ?? equalWeight else { continue }
+            whole.add(weight, times: line.units)
+            before.add(weight, times: line.returned)
+            if units > 0 { now.add(weight, times: min(units, line.units - line.returned)) }
+        }
+        return now.currencies.map { currency in
+            let all = whole[currency]
+            var total =
+                paid.map { Int128($0.first { $0.currency == currency }?.amount ?? 0) } ?? all
+            // A payment may also cover lines that are missing here, because their items were unknown.
+            if !isUnpriced { total = min(total, all) }
+            let amount =
+                Self.share(of: total, before[currency] + now[currency], in: all)
+                - Self.share(of: total, before[currency], in: all)
+            let limit = refundable(in: currency)?.amount ?? .max
+            return Money(amount: min(Int64(clamping: amount), limit), currency: currency)
+        }
+    }
+
+    var names: [LineName] { lines.map { LineName(sku: $0.sku, location: $0.location) } }
+
+    /// Returns `total × part ÷ whole`, rounded down.
+    private static func share(of total: Int128, _ part: Int128, in whole: Int128) -> Int128 {
+        guard total > 0, part > 0, whole > 0 else { return 0 }
+        let product = total.magnitude.multipliedFullWidth(by: min(part, whole).magnitude)
+        return Int128(whole.magnitude.dividingFullWidth(product).quotient)
+    }
+}
+
+extension Sale {
+    public var purchase: Purchase {
+        let prices = receipt?.prices ?? []
+        return Purchase(
+            lines: lines.enumerated().map { index, line in
+                Purchase.Line(
+                    sku: line.sku,
+                    location: line.location,
+                    units: line.sold,
+                    returned: line.returned,
+                    price: index < prices.count ? prices[index] : nil
+                )
+            },
+            paid: receipt?.payment.map { [$0.amount] },
+            refunds: refunds
+        )
+    }
+}
+
+extension Reservation {
+    /// The units that were handed over, and the money that was paid for them.
+    public var purchase: Purchase {
+        let prices = terms?.prices ?? []
+        let taken = lines.enumerated().map { index, line in
+            Purchase.Line(
+                sku: line.sku,
+                location: line.location,
+                units: line.fulfilled,
+                returned: line.returned,
+                price: index < prices.count ? prices[index] : nil
+            )
+        }
+        var paid = MoneySums()
+        for part in tillPayments { paid.add(part.amount) }
+        if payment != nil {
+            for amount in notPaidAtTills(\.fulfilled).amounts { paid.add(amount) }
+        }
+        // A shop's own system may have charged any amount for a line that has no recorded price.
+        let lacksPrice = taken.contains { $0.units > 0 && $0.price == nil }
+        let isKnown = terms != nil && (payment == nil || !lacksPrice)
+        return Purchase(lines: taken, paid: isKnown ? paid.amounts : nil, refunds: refunds)
+    }
+}
+
+extension JournalRow {
+    /// The refund that the row's return booked, whether a command or a fact reported it.
+    public var refund: Refund? {
+        guard kind == .returnGoods, let document = carried else { return nil }
+        let last = changedSale?.refunds.last ?? reservation?.refunds.last
+        return last?.version == document.version ? last : nil
+    }
+}

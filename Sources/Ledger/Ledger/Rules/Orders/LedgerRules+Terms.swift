@@ -1,0 +1,125 @@
+/// The rules that give an order its number and its prices, and record what tills take for it.
+extension LedgerRules {
+    /// Returns the number for the order that the next journal row confirms.
+    ///
+    /// The row's sequence number is unique without a separate counter. A restored ledger repeats sequence numbers, so
+    /// there the time is added.
+    static func orderNumber(_ header: LedgerHeader, _ origin: CommandOrigin) -> Reference {
+        let number = "W\(header.journalSequence + 1)"
+        guard origin.usesStoreLinks, header.position.rawValue >= Position.restoreGap else {
+            return Reference(unchecked: number)
+        }
+        // Crockford's base 32 omits the letters that people confuse with digits.
+        let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
+        var seconds = header.logTime.microseconds / 1_000_000
+        var digits: [Character] = []
+        repeat {
+            digits.append(alphabet[Int(seconds % 32)])
+            seconds /= 32
+        } while seconds > 0
+        return Reference(unchecked: "\(number)-\(String(digits.reversed()))")
+    }
+
+    /// Records the current prices in an order that is being confirmed, unless the customer expected other prices.
+    static func agreeOnPrices<State: LedgerRows>(
+        of order: inout Reservation,
+        expecting expected: [LinePrice],
+        _ state: inout State
+    ) throws(State.Failure) -> Refusal? {
+        var prices: [Money?] = []
+        for line in order.lines { prices.append(try price(at: levelKey(line, &state), &state)) }
+        if !expected.isEmpty {
+            let current = Dictionary(zip(order.lineNames, prices)) { first, _ in first }
+            let changed = expected.compactMap { line -> LinePrice? in
+                let found = current[LineName(sku: line.sku, location: line.location)]
+                return found == .some(line.price)
+                    ? nil : LinePrice(sku: line.sku, location: line.location, price: found ?? nil)
+            }
+            guard changed.isEmpty else { return .priceChanged(order.id, changed) }
+        }
+        // A store that sets stock aside for itself pays nothing, so its reservation has no deadline.
+        let policy = order.owner.kind == .store ? OrderPolicy() : try state.orderPolicy()
+        order.agree(on: prices, payBy: policy.payBy(confirmedAt: state.header.logTime))
+        return nil
+    }
+
+    /// Returns the location's own price for the item, or else the item's price if it has one.
+    private static func price<State: LedgerRows>(
+        at key: LevelKey,
+        _ state: inout State
+    ) throws(State.Failure) -> Money? {
+        if let own = try state.offer(key)?.price { return own }
+        guard let item = try state.item(key.item), !item.currency.isEmpty else { return nil }
+        return Money(amount: item.price, currency: item.currency)
+    }
+
+    /// Stores an order and returns it as the command's outcome; only here do the rules write recipients.
+    ///
+    /// From ``FeatureVersion/storeLinks`` on, the recipient's text goes to the state separately, where it can be
+    /// erased, and the order keeps only the redacted recipient.
+    static func store<State: LedgerRows>(
+        _ order: Reservation,
+        previous: Reservation?,
+        _ origin: CommandOrigin,
+        _ state: inout State,
+        _ changes: inout LedgerChanges
+    ) -> Outcome {
+        guard origin.usesStoreLinks, let recipient = order.recipient else {
+            state.setReservation(order, previous: previous)
+            return .reservation(order)
+        }
+        let redacted = order.redacted
+        state.setReservation(redacted, previous: previous)
+        if previous?.recipient == nil {
+            state.setRecipient(recipient, of: order.id)
+            changes.recipients.append(RecipientChange(order: order.id, recipient: recipient))
+        } else if !recipient.isRedacted {
+            state.adoptRecipient(recipient, of: order.id)
+        }
+        if !order.isOpen, previous?.isOpen == true {
+            state.closeRecipient(of: order.id, at: state.header.logTime)
+        }
+        return .reservation(redacted)
+    }
+}
+
+extension Reservation {
+    var lineNames: [LineName] { lines.map { LineName(sku: $0.sku, location: $0.location) } }
+
+    /// Records a till's payment for the units that it hands over; `prices` has the till's price for each of `handed`.
+    ///
+    /// A line without an agreed price takes the till's, because refunds are calculated from it.
+    mutating func record(_ payment: Payment, for handed: [StockLine], at prices: [Money]) {
+        var agreed = terms?.prices ?? lines.map { _ in nil }
+        var listed = MoneySums()
+        let names = lineNames
+        var table = SlotTable<LineName>()
+        for (line, price) in zip(handed, prices) {
+            let name = LineName(sku: line.sku, location: line.location)
+            guard let index = table.slot(of: name, in: names, by: \.self) else { continue }
+            listed.add(agreed[index] ?? price, times: line.quantity)
+            agreed[index] = agreed[index] ?? price
+        }
+        if agreed != terms?.prices { agree(on: agreed, payBy: terms?.payBy) }
+        tillPayments.append(
+            TillPayment(
+                receipt: payment.receipt,
+                amount: payment.amount,
+                listAmount: Int64(clamping: listed[payment.currency])
+            )
+        )
+    }
+
+    /// Marks a closed order as paid if tills took payment for every unit that was handed over.
+    mutating func markPaidIfSettled(at time: LogTime) {
+        guard !isOpen, let last = tillPayments.last, payment == nil,
+            amountDue.allSatisfy({ $0.amount == 0 })
+        else { return }
+        payment = OrderPayment(reference: last.receipt, time: time)
+    }
+}
+
+extension Position {
+    /// The number of positions that a restore skips, so every position of a restored ledger is at least this large.
+    package static let restoreGap: UInt64 = 1 << 40
+}
