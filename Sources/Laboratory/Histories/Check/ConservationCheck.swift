@@ -77,7 +77,7 @@ struct ConservationCheck {
                     }
                 }
             case .version?, .refused?, nil: break
-            case .counted?, .sale?, .transfer?, .offer?, .batch?: break
+            case .counted?, .sale?, .transfer?, .offer?, .batch?, .erased?: break
             case .store?, .facts?, .allotments?, .done?: break
             }
         }

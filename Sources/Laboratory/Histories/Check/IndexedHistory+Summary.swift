@@ -100,6 +100,7 @@ extension Outcome {
         case .facts(let receipt): "\(receipt)"
         case .allotments(let epoch, let views): "in epoch \(epoch): \(views)"
         case .done: "done"
+        case .erased(let orders): "erased \(orders)"
         case .batch(let outcomes): outcomes.map(\.summary).joined(separator: "; ")
         }
     }

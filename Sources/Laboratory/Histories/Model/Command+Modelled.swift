@@ -12,11 +12,15 @@ extension Command {
         case .sell(let command): command.sale == nil
         case .reserve(let command):
             command.unplaced.isEmpty && command.placement == .whole && !command.online
-        case .receive, .adjust, .extend, .confirm, .fulfill, .release: true
+        case .confirm(let command): command.recipient == nil && command.expectedPrices.isEmpty
+        case .fulfill(let command): !command.releasesRest
+        case .release(let command): !command.ifOverdue
+        case .receive, .adjust, .extend: true
         case .markUnavailable, .writeOff, .setStockPolicy, .returnGoods, .count, .createTransfer,
             .shipTransfer, .receiveTransfer, .cancelTransfer, .setOffer, .batch, .registerStore,
             .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment, .resolveConflict,
-            .replayFact, .returnAllotment, .setAccess, .setRetention, .disconnectStore, .markPaid:
+            .replayFact, .returnAllotment, .setAccess, .setRetention, .disconnectStore, .markPaid,
+            .bookPaidOrder, .setOrderPolicy, .eraseRecipients:
             false
         }
     }

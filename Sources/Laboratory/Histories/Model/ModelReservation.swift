@@ -32,6 +32,8 @@ struct ModelReservation: Sendable {
             guard observed.maxExpireTime >= observed.expireTime else { return false }
             expected.maxExpireTime = observed.maxExpireTime
         }
+        // Prices don't affect stock, so the model leaves an order's terms to the ledger's audit.
+        if confirmer >= 0 { expected.terms = observed.terms }
         guard expected == observed else { return false }
         reservation = observed
         if !knowsExpireTime, isHeld { earliestExpiry = observed.expireTime }

@@ -191,3 +191,21 @@ extension SimulatedLedgerState {
         rows.append(row)
     }
 }
+
+// MARK: - Recipients
+
+extension SimulatedLedgerState {
+    mutating func setRecipient(_ recipient: Recipient, of order: ReservationID) {
+        rows.setRecipient(recipient, of: order)
+    }
+
+    mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID) {
+        rows.adoptRecipient(recipient, of: order)
+    }
+
+    mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+        rows.closeRecipient(of: order, at: time)
+    }
+
+    mutating func eraseRecipient(of order: ReservationID) { rows.eraseRecipient(of: order) }
+}
