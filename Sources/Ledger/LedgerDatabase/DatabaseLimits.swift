@@ -55,7 +55,7 @@ package struct DatabaseLimits: Equatable, Sendable {
     package var volumeRows: UInt64 = 262_144
     /// The uncompressed size of a volume's block of rows; reading one row decompresses its whole block.
     package var volumeBlockBytes = 64 << 10
-    /// The number of archived journal rows that one transaction deletes from the database.
+    /// The number of journal rows that one maintenance transaction deletes or redacts.
     package var cutRows: UInt64 = 2_048
     /// The interval between checks for volumes that must be sealed, fetched or dropped.
     package var volumeRoundMilliseconds = 10_000

@@ -26,7 +26,7 @@ extension DatabaseReader {
             let forgotten = (try? rows.rows(through: dayAgo, of: header.journalSequence)) ?? 0
             // The walk reports an unreadable retention record, so use the default here.
             let horizon = ((try? rows.retention()) ?? Retention()).horizon
-            let extractor = IndexTermExtractor(reader.hasher, rows)
+            let extractor = try IndexTermExtractor(reader.hasher, rows)
             let index = IndexCheck(
                 walk: walk,
                 hasher: reader.hasher,
@@ -38,6 +38,7 @@ extension DatabaseReader {
                 hasher: reader.hasher,
                 forgotten: forgotten,
                 horizon: horizon,
+                redactingRecipients: try rows.oldRows() != nil,
                 describe: { walk.describe($0) },
                 extractor: extractor
             )
@@ -45,6 +46,7 @@ extension DatabaseReader {
             try walk.visitUncarried { check.checkUncarried($0) }
             try index.identities(&check)
             try index.journalIndex(&check)
+            try walk.checkOrderTables(&check)
             var report = check.finish()
             if walk.cut > 0 {
                 report.unchecked.append(

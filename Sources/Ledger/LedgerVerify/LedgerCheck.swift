@@ -18,7 +18,7 @@ import SQLiteSupport
 /// ```
 struct LedgerCheck: VerifyVisitor {
     private(set) var report = VerifyReport()
-    private var digester = LedgerDigester()
+    private var digester: LedgerDigester
 
     private(set) var chain = BalanceSheet()
     private(set) var promised = BalanceSheet()
@@ -43,6 +43,8 @@ struct LedgerCheck: VerifyVisitor {
     private var last: (sequence: UInt64, position: Position, logTime: LogTime)?
     private var overdue = OverdueHolds()
     private var goods: Int64 = 0
+    /// The sum of hashes over the orders that can become overdue, less the same sum over the table that lists them.
+    private var unpaid: UInt64 = 0
     private var batch: (id: RequestID, count: Int)?
 
     init(
@@ -50,9 +52,11 @@ struct LedgerCheck: VerifyVisitor {
         hasher: IdentityHasher,
         forgotten: UInt64,
         horizon: LogTime,
+        redactingRecipients: Bool,
         describe: @escaping (LevelKey) -> String,
         extractor: IndexTermExtractor
     ) {
+        digester = LedgerDigester(redactingRecipients: redactingRecipients)
         self.header = header
         self.hasher = hasher
         self.forgotten = forgotten
@@ -91,6 +95,7 @@ struct LedgerCheck: VerifyVisitor {
                 "the stock on hand and in transit differs from the journal's total by \(goods) units"
             )
         }
+        if unpaid != 0 { fault(10, "the list of unpaid orders doesn't match the orders") }
         if let last, last.position > header.position || last.logTime > header.logTime {
             fault(9, "the journal ends after the header")
         }
@@ -312,6 +317,7 @@ struct LedgerCheck: VerifyVisitor {
             step(name, to: reservation.version)
         }
         overdue.visit(reservation, at: header.logTime)
+        if let time = reservation.overdueTime { unpaid &+= BalanceHash.of(name, time.microseconds) }
         for line in reservation.lines {
             if line.requested <= 0 || line.open < 0 || line.fulfilled < 0 || line.released < 0 {
                 fault(3, "\(reservation.id): \(line)")
@@ -325,6 +331,11 @@ struct LedgerCheck: VerifyVisitor {
                 reservation.owner.kind == .store ? Bucket.allotted : Bucket.reserved
             promised.add(quantity: -line.open, BalanceHash.of(names, bucket))
         }
+    }
+
+    /// Receives a row of the table of unpaid orders.
+    mutating func visit(unpaid order: ReservationID, payBy time: LogTime) {
+        unpaid &-= BalanceHash.of(hasher.hash(order), time.microseconds)
     }
 
     /// Checks that a reservation whose state is in no journal row was replaced; call it after the whole journal.

@@ -43,7 +43,7 @@ struct StoreRecordCheck {
                 report(10, "\(name): the quarantined fact \(key) doesn't match its key")
             }
         case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention),
-            (.lastCount, .lastCount):
+            (.lastCount, .lastCount), (.orderPolicy, .orderPolicy), (.lastErasure, .lastErasure):
             break
         default: report(10, "\(name): the record stored under \(key) has the wrong kind")
         }

@@ -90,6 +90,8 @@ extension VerifyWalk {
     private func describe(_ key: StoreRecordKey) -> String {
         if key.kind == .access { return "a list of grants" }
         if key.kind == .retention { return "the retention setting" }
+        if key.kind == .orderPolicy { return "the order policy" }
+        if key.kind == .lastErasure { return "the position of the last erasure" }
         if key.kind.isOfLevel { return describe(LevelKey(rawValue: key.place)) }
         let id = try? rows.location(key.location)?.id.text
         return id ?? "location \(key.location.rawValue)"
@@ -100,7 +102,7 @@ extension VerifyWalk {
         of key: StoreRecordKey,
         _ visitor: inout some VerifyVisitor
     ) -> UInt64 {
-        if key.kind == .access || key.kind == .retention { return 0 }
+        if [.access, .retention, .orderPolicy, .lastErasure].contains(key.kind) { return 0 }
         let location = Int(key.location.rawValue)
         guard locationHashes.indices.contains(location), location > 0 else {
             visitor.fault(10, "the store record \(key) refers to an unknown location")
@@ -121,7 +123,8 @@ extension StoreRecordKey.Kind {
     fileprivate var isOfLevel: Bool {
         switch self {
         case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true
-        case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention:
+        case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention,
+            .orderPolicy, .lastErasure:
             false
         }
     }

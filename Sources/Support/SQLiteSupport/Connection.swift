@@ -39,7 +39,7 @@ package final class Connection {
     ) throws(DatabaseError) {
         if mode == .write, path != ":memory:" { Self.createPrivately(path) }
         try self.init(
-            path,
+            path == ":memory:" ? path : Self.uri(of: path),
             of: path,
             SQLITE_OPEN_READWRITE | (mode == .write ? SQLITE_OPEN_CREATE : 0),
             busyMilliseconds: busyMilliseconds,
@@ -51,11 +51,10 @@ package final class Connection {
 
     /// Opens a database that nothing will change, without taking locks or creating `-wal` and `-shm` files.
     package convenience init(immutable path: String) throws(DatabaseError) {
-        let escaped = path.utf8.map { Self.isPlain($0) ? "\(UnicodeScalar($0))" : Self.escaped($0) }
         try self.init(
-            "file:\(escaped.joined())?immutable=1",
+            Self.uri(of: path, query: "immutable=1"),
             of: path,
-            SQLITE_OPEN_READONLY | SQLITE_OPEN_URI,
+            SQLITE_OPEN_READONLY,
             busyMilliseconds: 0,
             user: "a read of the immutable file"
         )
@@ -72,14 +71,14 @@ package final class Connection {
         SQLiteLibrary.configure()
         DatabaseUsers.add(user, of: path)
         var handle: OpaquePointer?
-        let flags = mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE
+        let flags = mode | SQLITE_OPEN_URI | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE
         let code = sqlite3_open_v2(name, &handle, flags, checksumVFS?.name)
         guard code == SQLITE_OK, let handle else {
             defer {
                 sqlite3_close(handle)
                 DatabaseUsers.remove(user, of: path)
             }
-            throw DatabaseError(sqlite: code, on: handle, doing: "open \(name)")
+            throw DatabaseError(sqlite: code, on: handle, doing: "open \(path)")
         }
         self.handle = handle
         self.path = path
@@ -93,9 +92,16 @@ package final class Connection {
     /// Creates a missing database file, because SQLite would make it readable by every user.
     ///
     /// SQLite gives the `-wal` and `-shm` files the same mode. It also reports a path that can't be created.
-    private static func createPrivately(_ path: String) {
+    static func createPrivately(_ path: String) {
         let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o640)
         if descriptor >= 0 { close(descriptor) }
+    }
+
+    /// Returns the URI under which SQLite opens a file.
+    static func uri(of path: String, query: String = "") -> String {
+        let escaped = path.utf8.map { isPlain($0) ? "\(UnicodeScalar($0))" : Self.escaped($0) }
+        // Without an empty authority, a path that starts with two slashes would name a host.
+        return "file:\(path.hasPrefix("/") ? "//" : "")\(escaped.joined())?\(query)"
     }
 
     /// Returns whether a byte of a path needs no percent-encoding in a URI.
@@ -142,6 +148,18 @@ package final class Connection {
             throw DatabaseError(.corrupt, "no row from \(sql)")
         }
         return statement.integer(0)
+    }
+
+    /// Returns whether the database has a table with this name.
+    package func hasTable(_ name: String) throws(DatabaseError) -> Bool {
+        let statement = try prepare("SELECT 1 FROM sqlite_schema WHERE name = ?1")
+        statement.bind(1, name)
+        return try statement.step()
+    }
+
+    /// Returns the size of the database, including its free pages.
+    package func databaseBytes() throws(DatabaseError) -> Int {
+        Int(try integer("PRAGMA page_size") * integer("PRAGMA page_count"))
     }
 
     /// The number of pages in the write-ahead log after this connection's last commit; it needs `countWalPages`.

@@ -14,6 +14,14 @@ extension DatabaseFile {
     /// Returns the path of the ``PageChecksums`` file for the database at `path`.
     static func checksumsPath(of path: String) -> String { beside(path, "sums-") }
 
+    /// The path of the temporary copy through which the database is compacted.
+    var compactedPath: String { Self.beside(path, "compacted-") }
+
+    /// Removes that copy, which holds recipients and so must not outlive a crash.
+    func removeCompactedCopy() {
+        for suffix in ["", "-journal"] { FileOperations.removeIfThere(compactedPath + suffix) }
+    }
+
     private static func beside(_ path: String, _ prefix: String) -> String {
         let name = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
         return path[..<name] + prefix + path[name...]

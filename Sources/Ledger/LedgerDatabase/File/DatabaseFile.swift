@@ -52,6 +52,7 @@ package struct DatabaseFile: Sendable {
     package func openWriter() throws(DatabaseError) -> TransactionWriter {
         let connection = try openForWriting(user: "writer")
         try check(connection)
+        removeCompactedCopy()
         return try TransactionWriter(connection, to: self)
     }
 
@@ -72,14 +73,15 @@ package struct DatabaseFile: Sendable {
             user: user,
             checksumVFS: checksumVFS
         )
-        // The page size takes effect only in a new file, and the journal mode is persistent.
+        // The page size takes effect only in a new file, and the journal mode is persistent. `secure_delete` clears a
+        // table's first page when its rows move to a second one, which ``RecipientTables`` relies on.
         try connection.execute(
             """
             PRAGMA page_size = \(limits.pageBytes);
             PRAGMA journal_mode = WAL;
             PRAGMA synchronous = NORMAL;
             PRAGMA journal_size_limit = \(limits.walPagesRetained * limits.pageBytes);
-            PRAGMA secure_delete = OFF;
+            PRAGMA secure_delete = FAST;
             PRAGMA temp_store = MEMORY;
             PRAGMA cache_size = -\(limits.writeCacheBytes / 1_024);
             """

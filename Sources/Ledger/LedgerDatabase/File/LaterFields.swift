@@ -24,10 +24,7 @@ package final class LaterFields {
 
     /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
     init?(_ connection: Connection) throws(DatabaseError) {
-        guard
-            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'item_field'")
-                == 1
-        else { return nil }
+        guard try connection.hasTable("item_field") else { return nil }
         byItem = try connection.prepare(
             "SELECT name, value FROM item_field WHERE item = ?1 ORDER BY name, place"
         )

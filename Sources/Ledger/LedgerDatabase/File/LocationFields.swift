@@ -1,8 +1,7 @@
 import Ledger
 package import SQLiteSupport
 
-/// Stores the numeric location fields that were added after the first feature version, as ``LaterFields`` does for
-/// items.
+/// Stores the location fields that were added after the first feature version, as ``LaterFields`` does for items.
 package final class LocationFields {
     static let schema = """
         CREATE TABLE IF NOT EXISTS location_field (
@@ -11,19 +10,26 @@ package final class LocationFields {
             value INTEGER NOT NULL,
             PRIMARY KEY (location, name)
         ) STRICT, WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS location_text (
+            location TEXT NOT NULL,
+            name TEXT NOT NULL,
+            value TEXT NOT NULL,
+            PRIMARY KEY (location, name)
+        ) STRICT, WITHOUT ROWID;
         """
 
+    private let connection: Connection
     private let select: Statement
-    private let replace: Statement
 
     /// Returns nil if the table is missing, as in an older release's database that is opened read-only.
     package init?(_ connection: Connection) throws(DatabaseError) {
-        let tables = "SELECT count(*) FROM sqlite_schema WHERE name = 'location_field'"
-        guard try connection.integer(tables) == 1 else { return nil }
-        select = try connection.prepare(
-            "SELECT name, value FROM location_field WHERE location = ?1 AND value <> 0"
-        )
-        replace = try connection.prepare("REPLACE INTO location_field VALUES (?1, ?2, ?3)")
+        guard try connection.hasTable("location_field") else { return nil }
+        self.connection = connection
+        var query = "SELECT name, value FROM location_field WHERE location = ?1 AND value <> 0"
+        if try connection.hasTable("location_text") {
+            query += " UNION ALL SELECT name, value FROM location_text WHERE location = ?1"
+        }
+        select = try connection.prepare(query)
     }
 
     func read(into location: inout Location) throws(DatabaseError) {
@@ -31,28 +37,42 @@ package final class LocationFields {
         defer { select.reset() }
         while try select.step() {
             let name = select.text(0)
-            guard case .number(let path)? = Location.fields.first(where: { $0.name == name })?.shape
-            else {
+            switch Location.fields.first(where: { $0.name == name })?.shape {
+            case .number(let path): location[path] = Int32(clamping: select.integer(1))
+            case .text(let path): location[path] = select.text(1)
+            default:
                 throw DatabaseError(
                     .unknownSchema,
                     "location \(location.id) has the field \(name), which this release doesn't know"
                 )
             }
-            location[path] = Int32(clamping: select.integer(1))
         }
     }
 
     func write(_ location: Location) throws(DatabaseError) {
         for field in Location.fields where field.isLater {
-            guard case .number(let path) = field.shape else {
+            let statement: Statement
+            switch field.shape {
+            case .number(let path):
+                statement = try connection.prepare(
+                    "REPLACE INTO location_field VALUES (?1, ?2, ?3)"
+                )
+                statement.bind(3, Int64(location[path]))
+            case .text(let path) where location[path].isEmpty:
+                statement = try connection.prepare(
+                    "DELETE FROM location_text WHERE location = ?1 AND name = ?2"
+                )
+            case .text(let path):
+                statement = try connection.prepare("REPLACE INTO location_text VALUES (?1, ?2, ?3)")
+                statement.bind(3, location[path])
+            default:
                 preconditionFailure(
-                    "location_field stores only numbers, and \(field.name) is not one"
+                    "a location's later fields are numbers or texts, and \(field.name) is neither"
                 )
             }
-            replace.bind(1, location.id.text)
-            replace.bind(2, field.name)
-            replace.bind(3, Int64(location[path]))
-            try replace.run()
+            statement.bind(1, location.id.text)
+            statement.bind(2, field.name)
+            try statement.run()
         }
     }
 }

@@ -43,6 +43,9 @@ extension Schema {
                 WHEN 28 THEN 'RESOLVE_CONFLICT' WHEN 29 THEN 'REPLAY_FACT'
                 WHEN 30 THEN 'RETURN_ALLOTMENT' WHEN 31 THEN 'SET_ASIDE_FACT'
                 WHEN 32 THEN 'SET_ACCESS' WHEN 33 THEN 'SET_RETENTION' WHEN 34 THEN 'REOPEN'
+                WHEN 35 THEN 'DISCONNECT_STORE' WHEN 36 THEN 'MARK_PAID'
+                WHEN 37 THEN 'BOOK_PAID_ORDER' WHEN 38 THEN 'SET_ORDER_POLICY'
+                WHEN 39 THEN 'ERASE_RECIPIENTS'
                 ELSE kind END AS kind,
             length(body) AS bytes
         FROM journal;

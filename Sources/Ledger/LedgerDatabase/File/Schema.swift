@@ -17,7 +17,11 @@ import Ledger
 ///                   row is a sorted range of hashes; the entries of requests expire
 /// identity_pending  entries that are not merged into `identity` yet, with one row per write batch
 /// item_field        barcodes and other item fields that were added after the first feature version
-/// location_field    the same for locations
+/// location_field    the same for locations' numbers
+/// location_text     the same for locations' texts
+/// recipient, …      the text of orders' recipients: see ``RecipientTables``
+/// unpaid_order      the orders that are cancelled at a certain time unless they are paid
+/// old_rows, …       the upgrade of rows from before feature version 9: see ``OldRows``
 /// item_search       the FTS5 index of item titles, maintained by triggers
 /// trace             the journal index: the rows that concern each level, location or identifier. It is
 ///                   sorted within each segment, with one leaf per row
@@ -188,6 +192,8 @@ package enum Schema {
         \(LaterFields.schema)
         \(LocationFields.schema)
         \(VolumeTables.schema)
+        \(OrderWriter.schema)
+        \(OldRows.schema)
         CREATE INDEX IF NOT EXISTS offer_item ON offer (key & 4294967295);
         CREATE INDEX IF NOT EXISTS journal_transfer ON journal (sequence)
             WHERE kind = \(transferKind);

@@ -7,8 +7,11 @@ package import SQLiteSupport
 package final class IndexTermExtractor {
     private let hasher: IdentityHasher
     private let rows: RowReader
+    /// The last row whose receipt number is not indexed; see ``OldRows``.
+    private let lastOldRow: UInt64
 
-    package init(_ hasher: IdentityHasher, _ rows: RowReader) {
+    package init(_ hasher: IdentityHasher, _ rows: RowReader) throws(DatabaseError) {
+        lastOldRow = try rows.oldRows()?.last ?? .max
         self.hasher = hasher
         self.rows = rows
     }
@@ -34,6 +37,7 @@ package final class IndexTermExtractor {
         if let reservation = row.reservation { add(hasher.hash(reservation.id)) }
         if let sale = row.saleID ?? row.changedSale?.id { add(hasher.hash(sale)) }
         if let transfer = row.transfer { add(hasher.hash(transfer.id)) }
+        if row.sequence > lastOldRow, let receipt = row.receipt { add(hasher.hash(receipt)) }
         if let refusal = row.refusal {
             if let id = refusal.reservation { add(hasher.hash(id)) }
             if let id = refusal.sale { add(hasher.hash(id)) }

@@ -28,6 +28,10 @@ extension SQLiteLedgerState {
         case .request, .expiry, .fact, .cure: break
         }
         try indexStore(of: row)
+        // An older release would take these entries for damage, so they begin where a downgrade is ruled out.
+        if row.kind != .reserve, lastOldRow != nil, let receipt = row.receipt {
+            addTerm(IndexTerm(hash: hasher.hash(receipt)), sequence)
+        }
         switch row.kind.effect {
         case .changesSale:
             if let sale = row.changedSale {

@@ -33,7 +33,7 @@ struct LedgerWalk {
 
     /// Computes the ledger's digest; journal rows, which are most of the data, are hashed without being decoded.
     func digest() throws(DatabaseError) -> LedgerDigest {
-        var digester = LedgerDigester()
+        var digester = LedgerDigester(redactingRecipients: try rows.oldRows() != nil)
         try visit(&digester) { (digester, _, bytes) throws(DatabaseError) in
             digester.visit(encodedRow: bytes)
         }
@@ -48,7 +48,7 @@ struct LedgerWalk {
         try visitLocations(&visitor)
         try visitLevels(&visitor)
         try visitOffers(&visitor)
-        try visitMade(by: [.reserve, .reopen], &visitor)
+        try visitMade(by: [.reserve, .bookPaidOrder, .reopen], &visitor)
         try visitSales(&visitor)
         try visitMade(by: [.createTransfer], &visitor)
         try visitStoreRecords(&visitor)

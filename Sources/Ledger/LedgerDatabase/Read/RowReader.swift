@@ -9,6 +9,7 @@ package final class RowReader {
     package let laterFields: LaterFields?
     package let locationFields: LocationFields?
     package let volumes: VolumeTables?
+    let recipients: RecipientTables?
     private let begin: Statement
     private let end: Statement
     private let itemKeyBySKU: Statement
@@ -36,6 +37,7 @@ package final class RowReader {
         laterFields = try LaterFields(connection)
         locationFields = try LocationFields(connection)
         volumes = try VolumeTables(connection)
+        recipients = try RecipientTables(connection)
         begin = try connection.prepare("BEGIN")
         end = try connection.prepare("ROLLBACK")
         itemKeyBySKU = try connection.prepare("SELECT key, state FROM item WHERE sku = ?1")

@@ -9,6 +9,7 @@ struct LoadedState {
     let filter: IdentityFilter
     let pending: PendingIdentities
     let cutRows: UInt64
+    let lastOldRow: UInt64?
     let lastPendingRow: UInt64
     let holds: OpenHolds
     let online: [OnlineLocation]
@@ -35,10 +36,11 @@ struct LoadedState {
             )
             let catalogue = (try Self.online(connection), forgotten)
             let changed = try Self.changedLevels(connection)
-            return (header, cut, identities, try Self.holds(connection), catalogue, changed)
+            let bounds = (cut, try rows.oldRows()?.last)
+            return (header, bounds, identities, try Self.holds(connection), catalogue, changed)
         }
         header = loaded.0
-        cutRows = loaded.1
+        (cutRows, lastOldRow) = loaded.1
         filter = loaded.2.filter
         pending = loaded.2.pending
         lastPendingRow = loaded.2.lastPendingRow

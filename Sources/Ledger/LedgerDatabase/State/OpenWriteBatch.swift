@@ -17,6 +17,9 @@ struct OpenWriteBatch {
     var storeRecords: [StoreRecordKey] = []
     /// The total payload size of the batch's quarantined facts, the only store records that can be large.
     var storeRecordBytes = 0
+    var orders: [OrderChange] = []
+    /// The last journal row from before feature version 9, if this batch has the first entry of that version.
+    var lastOldRow: UInt64?
     var identities: [IdentityEntry] = []
     var indexEntries: [JournalIndexEntry] = []
     /// The changed levels that may not have a row in the `level` table yet.
@@ -31,6 +34,7 @@ struct OpenWriteBatch {
         size.rows =
             items.count + locations.count + levels.count + newLevels.count
             + reservations.count + documents.count + offers.count + storeRecords.count
+            + orders.count
         size.bytes =
             journal.bytes.count + size.rows * 96 + storeRecordBytes
             + identities.count * (IdentityLeaf.entryBytes + JournalIndexBlock.entryBytes)

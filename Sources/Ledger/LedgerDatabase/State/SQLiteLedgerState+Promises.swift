@@ -172,7 +172,7 @@ extension SQLiteLedgerState {
         }
         guard walk.rows >= LedgerLimits.promiseRowsMax else { return false }
         defer { walk.others.removeAll(keepingCapacity: true) }
-        for other in walk.others where try journalKind(other) == .reserve {
+        for other in walk.others where try journalKind(other)?.makesReservation == true {
             if walk.search.isDone(after: nil, key: { (_) -> LevelKey? in nil }) { return true }
         }
         return false

@@ -61,6 +61,8 @@ extension SQLiteLedgerState {
                 )
             },
             holds: holds.takeChanges(),
+            orders: open.orders,
+            lastOldRow: open.lastOldRow,
             identities: open.identities,
             indexEntries: open.indexEntries,
             pendingRow: pendingRow,

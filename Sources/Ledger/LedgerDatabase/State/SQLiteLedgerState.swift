@@ -62,6 +62,8 @@ package struct SQLiteLedgerState: LedgerState {
     var pending: PendingIdentities
     /// The last journal row that had been archived out of the database at the last seal.
     var cutRows: UInt64
+    /// The last journal row from before feature version 9, or nil while the ledger is below that version.
+    var lastOldRow: UInt64?
     /// The number of the last row of `identity_pending`.
     var pendingRow: UInt64
     var pendingLevels = PendingLevels()
@@ -120,6 +122,7 @@ package struct SQLiteLedgerState: LedgerState {
         filter = loaded.filter
         pending = loaded.pending
         cutRows = loaded.cutRows
+        lastOldRow = loaded.lastOldRow
         pendingRow = loaded.lastPendingRow
         lastLevelNumber = loaded.changedLevels.last?.number ?? 0
         open = OpenWriteBatch(number: 1)
@@ -162,6 +165,7 @@ package struct SQLiteLedgerState: LedgerState {
             created = nil
         } else if let reservation = row.reservation {
             carry(reservation, row.sequence, row.logTime)
+            note(reservation, in: row.sequence)
         }
     }
 

@@ -24,6 +24,9 @@ package struct WriteBatch: Sendable {
     let offers: [OfferRow]
     let storeRecords: [StoreRecordRow]
     let holds: [HoldRow]
+    let orders: [OrderChange]
+    /// The last journal row from before feature version 9, if this batch has the first entry of that version.
+    let lastOldRow: UInt64?
     let identities: [IdentityEntry]
     /// The journal index entries of the batch's rows, in addition to those derived from `identities`.
     let indexEntries: [JournalIndexEntry]

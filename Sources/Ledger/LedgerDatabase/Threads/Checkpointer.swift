@@ -83,7 +83,16 @@ package final class Checkpointer: Sendable {
             if !checkpoint.isFirst { _ = try copy(holding: .log) }
             progress.monitor.update { $0.isWriterAwaited = true }
             defer { progress.monitor.update { $0.isWriterAwaited = false } }
-            return try copy(holding: .writer)
+            guard progress.logHoldsErasedText else { return try copy(holding: .writer) }
+            // SQLite's locks can't keep the writer out between the copy and the truncation, so wait until it is idle.
+            let erasures = progress.monitor.wait(timeout: .milliseconds(limits.holdMilliseconds)) {
+                $0.isWriting ? nil : $0.erasures.committed
+            }
+            guard try copy(holding: .writer), let erasures, try checkpoint.truncateLog() else {
+                return false
+            }
+            progress.monitor.update { $0.erasures.truncated = erasures }
+            return true
         }
 
         private func copy(holding hold: Checkpoint.Hold) throws(DatabaseError) -> Bool {
@@ -123,7 +132,7 @@ package final class Checkpointer: Sendable {
                 if ending.current != nil { return false }
                 if isLong == true { return true }
                 let current = progress.monitor.current
-                if current.committed > current.copied { return true }
+                if current.committed > current.copied || current.logHoldsErasedText { return true }
             }
             return false
         }

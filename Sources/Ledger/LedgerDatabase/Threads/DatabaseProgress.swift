@@ -11,9 +11,15 @@ package final class DatabaseProgress: Sendable {
         var copied = Position(0)
         /// Whether a checkpoint is waiting to pause the writer between two transactions.
         var isWriterAwaited = false
+        /// Whether the writer is in a transaction, or about to begin one.
+        var isWriting = false
+        /// The writer's ``TransactionWriter/erasures``, and its value when the write-ahead log was last truncated.
+        var erasures = (committed: 0, truncated: 0)
         var walPages = 0
         var checkpoints = 0
         var blockedCheckpoints = 0
+
+        var logHoldsErasedText: Bool { erasures.committed > erasures.truncated }
     }
 
     let monitor: Monitor<State>
@@ -31,6 +37,8 @@ package final class DatabaseProgress: Sendable {
     package var durable: Position { monitor.current.durable }
     /// The number of pages in the write-ahead log after the last transaction or checkpoint.
     package var walPages: Int { monitor.current.walPages }
+    /// Whether the write-ahead log may still hold text that a committed transaction has erased.
+    package var logHoldsErasedText: Bool { monitor.current.logHoldsErasedText }
     /// The number of checkpoints that were postponed because the disk was full or the file was locked.
     package var blockedCheckpoints: Int { monitor.current.blockedCheckpoints }
     /// The number of checkpoints that copied the whole write-ahead log.

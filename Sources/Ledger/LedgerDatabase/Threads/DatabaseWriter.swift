@@ -49,6 +49,7 @@ package final class DatabaseWriter: Sendable {
         report: @escaping @Sendable (Event) -> Void
     ) throws(DatabaseError) {
         let writer = try file.openWriter()
+        progress.monitor.update { [erasures = writer.erasures] in $0.erasures = (erasures, 0) }
         let queue = queue
         let limits = file.limits
         thread = PlatformThread(name: "store-writer", priority: .following) {
@@ -121,10 +122,21 @@ package final class DatabaseWriter: Sendable {
 
         private func perform(_ waiting: PendingTask) {
             waitForCheckpoint()
+            guard !queue.current.isAbandoned else { return }
             let result = Result { () throws(DatabaseError) in try writer.perform(waiting.task) }
-            let pages = writer.walPages
-            progress.monitor.update { $0.walPages = pages }
+            finishWriting()
             waiting.done(result)
+        }
+
+        /// Publishes the effects of a transaction; `position` is given if it committed write batches.
+        private func finishWriting(at position: Position? = nil) {
+            let (pages, erasures) = (writer.walPages, writer.erasures)
+            progress.monitor.update {
+                $0.committed = position ?? $0.committed
+                $0.walPages = pages
+                $0.erasures.committed = erasures
+                $0.isWriting = false
+            }
         }
 
         /// Waits for work and returns the write batches for the next transaction, or nil if the thread must stop.
@@ -157,11 +169,7 @@ package final class DatabaseWriter: Sendable {
             while !queue.current.isAbandoned {
                 do throws(DatabaseError) {
                     try writer.write(batches)
-                    let pages = writer.walPages
-                    progress.monitor.update {
-                        $0.committed = last.position
-                        $0.walPages = pages
-                    }
+                    finishWriting(at: last.position)
                     report(.committed(batch: last.number, position: last.position))
                     return true
                 } catch {
@@ -184,8 +192,12 @@ package final class DatabaseWriter: Sendable {
             while !queue.current.isAbandoned {
                 let mayWrite = progress.monitor.wait(
                     timeout: .milliseconds(limits.retryMilliseconds)
-                ) {
-                    $0.walPages < limits.walPagesMax && !$0.isWriterAwaited ? true : nil
+                ) { state -> Bool? in
+                    guard state.walPages < limits.walPagesMax, !state.isWriterAwaited else {
+                        return nil
+                    }
+                    state.isWriting = true
+                    return true
                 }
                 if mayWrite == true { return }
             }

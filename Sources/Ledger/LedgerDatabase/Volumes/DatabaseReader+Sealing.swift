@@ -69,6 +69,8 @@ private struct VolumeSealer {
     private let extractor: IndexTermExtractor
     private var fates: DocumentFates
     private var checksum: UInt32 = 0
+    private var hasRecipients = false
+    private var hasRecipientText = false
     private var indexEntries: [JournalIndexEntry] = []
     private var end = JournalPoint()
     private var blocks: [VolumeFormat.Section: (bytes: [UInt8], number: UInt64)] = [:]
@@ -77,7 +79,7 @@ private struct VolumeSealer {
     init(_ reader: DatabaseReader, _ draft: VolumeDraft?) throws(DatabaseError) {
         self.draft = draft
         limits = reader.limits
-        extractor = IndexTermExtractor(reader.hasher, reader.rows)
+        extractor = try IndexTermExtractor(reader.hasher, reader.rows)
         fates = try DocumentFates(reader.rows)
     }
 
@@ -85,8 +87,12 @@ private struct VolumeSealer {
         var bytes: [UInt8] = []
         row.encode(into: &bytes)
         checksum = CRC.of(bytes, after: checksum)
-        guard draft != nil else { return }
         end = row.point
+        if !row.ordersWithRecipient.isEmpty {
+            hasRecipients = true
+            hasRecipientText = hasRecipientText || row.hasRecipientText
+        }
+        guard draft != nil else { return }
         add(bytes, to: .rows)
         for term in try extractor.terms(of: row) {
             indexEntries.append(JournalIndexEntry(term: term, sequence: row.sequence))
@@ -103,7 +109,8 @@ private struct VolumeSealer {
     }
 
     mutating func finish(_ rows: ClosedRange<UInt64>) throws(DatabaseError) -> Volume {
-        let volume = Volume(rows: rows, checksum: checksum)
+        let sealed = SealedVolume(volume: Volume(rows: rows, checksum: checksum), end: end)
+        let volume = hasRecipients && !hasRecipientText ? sealed.redacted : sealed.volume
         guard let draft else { return volume }
         for section in [.rows, .reservations, .transfers] as [VolumeFormat.Section] {
             closeBlock(of: section)

@@ -36,9 +36,9 @@ extension DatabaseReader {
             guard !sealed.isEmpty else { return (report, header.position) }
             let dropped = try archive.dropped()
             let names = try archive.names()
-            let wanted = sealed.filter { $0.end.sequence > dropped }.map(\.volume)
+            let wanted = sealed.filter { $0.end.sequence > dropped }
             report.rowsDropped = min(dropped, report.rowsCut)
-            report.missing = wanted.reversed().filter { !names.contains($0.name) }
+            report.missing = wanted.reversed().filter { !$0.isPresent(among: names) }.map(\.volume)
             report.volumes = wanted.count - report.missing.count
             return (report, header.position)
         }
@@ -191,14 +191,20 @@ extension DatabaseReader {
     /// Opens the volume that contains a row; the file stays open until the read transaction ends or another is opened.
     package func volume(with sequence: UInt64) throws(DatabaseError) -> VolumeFile {
         if let openVolume, openVolume.volume.rows.contains(sequence) { return openVolume }
-        let volume = try sealed(with: sequence).volume
+        let sealed = try sealed(with: sequence)
         do {
-            let file = try VolumeFile(volume, at: archive.path(volume), by: archive.reading)
-            openVolume = file
-            return file
+            return try open(sealed.volume)
         } catch {
+            // The volume may have been redacted since this transaction began, or by a node that shares the directory.
+            if error != .archiveTimeout, let file = try? open(sealed.redacted) { return file }
             throw sequence <= (try archive.dropped()) ? .dropped : error
         }
+    }
+
+    private func open(_ volume: Volume) throws(DatabaseError) -> VolumeFile {
+        let file = try VolumeFile(volume, at: archive.path(volume), by: archive.reading)
+        openVolume = file
+        return file
     }
 
     private func sealed(with sequence: UInt64) throws(DatabaseError) -> SealedVolume {

@@ -4,6 +4,8 @@ package import Ledger
 package struct Volume: Equatable, Sendable {
     package var rows: ClosedRange<UInt64>
     /// The CRC-32C of the encoded rows, which distinguishes the volume from one of another ledger or restore.
+    ///
+    /// A volume with redacted recipients has the checksum of ``SealedVolume/redacted`` instead.
     package var checksum: UInt32
 
     package init(rows: ClosedRange<UInt64>, checksum: UInt32) {
@@ -53,4 +55,21 @@ extension JournalRow {
 package struct SealedVolume: Equatable, Sendable {
     package var volume: Volume
     package var end: JournalPoint
+
+    /// The same rows with their recipients redacted.
+    ///
+    /// Some nodes seal such a volume, others rewrite an old one, and others fetch it in place of an old one that they
+    /// lack. They all need the same name, so its checksum covers only what the database records about a volume.
+    var redacted: Volume {
+        var bytes: [UInt8] = []
+        for number in [volume.rows.lowerBound, end[.sequence], end[.position], end[.time]] {
+            bytes.append(littleEndian: number)
+        }
+        return Volume(rows: volume.rows, checksum: CRC.of(bytes))
+    }
+
+    /// Whether a directory with these file names has the volume, as it was sealed or redacted.
+    func isPresent(among names: Set<String>) -> Bool {
+        names.contains(volume.name) || names.contains(redacted.name)
+    }
 }

@@ -5,7 +5,7 @@ import Threads
 
 /// The directory that holds a node's volumes, and how long they are retained there.
 ///
-/// Volumes never change, so several nodes may share a directory. The file `dropped` holds the last row that is no
+/// A name always stands for the same rows, so several nodes may share a directory. The file `dropped` holds the last row that is no
 /// longer wanted: a volume up to that row was dropped on purpose, and any later one that is absent must be fetched.
 /// That file's name ends with the ledger's identity, so that ledgers which share a directory do not affect each other.
 package struct VolumeArchive: Sendable {
@@ -19,7 +19,7 @@ package struct VolumeArchive: Sendable {
     /// Whether this is the default directory, which is created on demand.
     ///
     /// A configured directory is never created, because that would hide a disk that isn't mounted.
-    private var isDefaultDirectory = false
+    private(set) var isDefaultDirectory = false
     /// Separate I/O queues for reading and writing, so that no query waits for a sync.
     private(set) var (reading, writing) = (VolumeIO(), VolumeIO())
 
@@ -37,6 +37,7 @@ package struct VolumeArchive: Sendable {
     package func setLedgerSuffix(_ suffix: String?) { ledgerSuffix.update { $0 = suffix } }
 
     var isLedgerKnown: Bool { ledgerSuffix.current != nil }
+    var ownSuffix: String { ledgerSuffix.current ?? "" }
 
     /// Creates the default archive, a `volumes` directory next to the database file.
     package init(beside database: String) {
@@ -57,10 +58,10 @@ package struct VolumeArchive: Sendable {
 
     /// The temporary path to which a volume is written until it is complete and durable.
     var draft: String {
-        let writer = CRC.of(Array((owner + (ledgerSuffix.current ?? "")).utf8))
+        let writer = CRC.of(Array((owner + ownSuffix).utf8))
         return "\(directory)/\(String(writer, radix: 16)).draft"
     }
-    var droppedMarker: String { directory + "/dropped" + (ledgerSuffix.current ?? "") }
+    var droppedMarker: String { directory + "/dropped" + ownSuffix }
 
     /// Returns the last journal row that was dropped from the archive, or 0 if none was.
     package func dropped() throws(DatabaseError) -> UInt64 {

@@ -104,7 +104,41 @@ package final class VolumeFile {
             .compactMap(Document.init)
     }
 
+    /// Adds every part to a draft, with all recipients redacted; `pause` is called between parts.
+    func copyRedacted(
+        to draft: VolumeDraft,
+        pause: () throws(DatabaseError) -> Void
+    ) throws(DatabaseError) {
+        for index in 0..<count {
+            let entry = try entry(index)
+            let part =
+                switch entry.section {
+                case .rows: try rewritten(entry) { (row: JournalRow) in row.redacted }
+                case .reservations: try rewritten(entry) { (order: Outcome) in order.redacted }
+                case .leaves, .transfers, nil: try plain(entry)
+                }
+            try draft.add(part, key: entry.key, end: entry.end)
+            try pause()
+        }
+    }
+
     // MARK: Parts
+
+    private func rewritten<Record: LedgerRecord>(
+        _ entry: Entry,
+        _ change: (Record) -> Record
+    ) throws(DatabaseError) -> [UInt8] {
+        let records = try records(entry) { (bytes) throws(LedgerCodecError) in
+            try Record.decode(bytes)
+        }
+        var part: [UInt8] = []
+        for record in records {
+            var bytes: [UInt8] = []
+            change(record).encode(into: &bytes)
+            part.append(record: bytes)
+        }
+        return part
+    }
 
     /// Binary-searches for the first directory entry that satisfies `isSo`, and returns `count` if none does.
     private func firstEntry(where isSo: (Entry) -> Bool) throws(DatabaseError) -> Int {

@@ -4,7 +4,7 @@ import Threads
 
 /// The thread that moves old journal rows into volumes, drops expired volumes and fetches missing ones.
 ///
-/// It sleeps for as long as it has worked. A step that fails is retried in the next round, and nothing else waits for it.
+/// It also runs the ``OldRowUpgrade``, so that no volume is sealed while its rows are being redacted. It sleeps for as long as it has worked. A step that fails is retried in the next round, and nothing else waits for it.
 package final class VolumeManager: Sendable {
     /// Another node's reply to a request for a chunk of a volume.
     package enum Chunk: Sendable {
@@ -29,15 +29,17 @@ package final class VolumeManager: Sendable {
     private let isStopping = Monitor(false)
     private let thread: PlatformThread
 
+    /// Starts the thread; `turn` is this node's rank among the members, by which they take turns to compact.
     package init(
         _ file: DatabaseFile,
         writer: DatabaseWriter,
+        turn: Int = 0,
         source: @escaping Source,
         report: @escaping Report
     ) {
         let isStopping = isStopping
         thread = PlatformThread(name: "store-volumes", priority: .background) {
-            var round = Round(file: file, writer: writer, source: source, isStopping: isStopping)
+            let round = Round(file, writer, turn: turn, source, isStopping)
             repeat {
                 round.run(report)
             } while round.sleep(.milliseconds(file.limits.volumeRoundMilliseconds))
@@ -50,9 +52,10 @@ package final class VolumeManager: Sendable {
         thread.join()
     }
 
-    private struct Round {
+    private final class Round {
         let file: DatabaseFile
         let writer: DatabaseWriter
+        let turn: Int
         let source: Source
         let isStopping: Monitor<Bool>
         var wokeAt = ContinuousClock.now
@@ -63,23 +66,53 @@ package final class VolumeManager: Sendable {
         static let roundsPerCheck = 6
         static let timeout = Duration.seconds(5)
 
-        mutating func run(_ report: Report) {
+        init(
+            _ file: DatabaseFile,
+            _ writer: DatabaseWriter,
+            turn: Int,
+            _ source: @escaping Source,
+            _ isStopping: Monitor<Bool>
+        ) {
+            (self.file, self.writer, self.turn) = (file, writer, turn)
+            (self.source, self.isStopping) = (source, isStopping)
+        }
+
+        func run(_ report: Report) {
             number += 1
             // Ignore a failure to open the database, because the scrubber reports any damage.
             guard let reader = try? file.openReader() else { return }
             var failure: DatabaseError?
-            do throws(DatabaseError) {
-                if !file.archive.isReadOnly, file.archive.isLedgerKnown {
-                    try maintain(reader, report)
+            // An upgrade that can't continue must not keep old rows from being archived.
+            for isUpgrade in [true, false]
+            where !file.archive.isReadOnly && file.archive.isLedgerKnown {
+                do throws(DatabaseError) {
+                    if isUpgrade { try upgrade(reader) } else { try maintain(reader, report) }
+                } catch {
+                    if error.code == .cancelled { return }
+                    failure = error
                 }
-            } catch {
-                if error.code == .cancelled { return }
-                failure = error
             }
             report(try? reader.retentionReport().report, failure)
         }
 
-        private mutating func maintain(
+        private func upgrade(_ reader: DatabaseReader) throws(DatabaseError) {
+            try OldRowUpgrade(
+                reader: reader,
+                perform: perform,
+                pause: pause,
+                waitForTurn: waitForTurn
+            ).run()
+        }
+
+        /// Lets the members before this one compact first, because a node stores no sales while it compacts.
+        ///
+        /// Compacting writes the database three times: to a copy, to the write-ahead log and to the file.
+        private func waitForTurn(bytes: Int) throws(DatabaseError) {
+            let seconds = Double(turn * 3 * bytes) / Double(file.limits.snapshotCopyBytesPerSecond)
+            guard sleep(.seconds(seconds)) else { throw Self.stopped }
+        }
+
+        private func maintain(
             _ reader: DatabaseReader,
             _ report: Report
         ) throws(DatabaseError) {
@@ -95,12 +128,17 @@ package final class VolumeManager: Sendable {
             var lacking = 0
             for index in missing.indices where lacking < 16 {
                 let start = number == 1 ? 0 : number * 16
-                if !(try fetch(missing[(start + index) % missing.count])) { lacking += 1 }
+                let volume = missing[(start + index) % missing.count]
+                if try !fetch(volume), try !fetchRedacted(volume, reader) { lacking += 1 }
             }
             try cut(reader)
             while let next = try reader.sealVolume(pause: { sleepAfterWork() }) {
                 try perform(.record(next))
                 try cut(reader)
+            }
+            while case let orders = try reader.droppedOrders(), !orders.isEmpty {
+                try perform(.dropRecipients(orders))
+                try pause()
             }
             guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
             let volume = sealed[Int.random(in: sealed.indices)].volume
@@ -113,24 +151,37 @@ package final class VolumeManager: Sendable {
             try file.archive.drop(through: last.end.sequence)
             let names = try file.archive.names()
             for sealed in old {
-                for name in [sealed.volume.name, sealed.volume.name + ".damaged"]
-                where names.contains(name) {
+                let own = [sealed.volume.name, sealed.redacted.name]
+                for name in own + own.map({ $0 + ".damaged" }) where names.contains(name) {
                     file.archive.remove("\(file.archive.directory)/\(name)")
                 }
             }
         }
 
-        private mutating func cut(_ reader: DatabaseReader) throws(DatabaseError) {
+        private func cut(_ reader: DatabaseReader) throws(DatabaseError) {
             while try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
                 try perform(.cut)
-                guard sleepAfterWork() else { throw Self.stopped }
+                try pause()
             }
+        }
+
+        /// Fetches the redacted version of an old volume, which is all that other nodes have after their upgrade.
+        private func fetchRedacted(
+            _ volume: Volume,
+            _ reader: DatabaseReader
+        ) throws(DatabaseError) -> Bool {
+            guard try reader.rows.oldRows() != nil,
+                let redacted = try reader.rows.volumes?.volume(with: volume.rows.upperBound)?
+                    .redacted,
+                redacted != volume
+            else { return false }
+            return try fetch(redacted)
         }
 
         /// Fetches a volume from the first node that has an intact copy, and returns false if none has.
         ///
         /// All chunks come from one node, because nodes may compress the same volume differently.
-        private mutating func fetch(_ volume: Volume) throws(DatabaseError) -> Bool {
+        private func fetch(_ volume: Volume) throws(DatabaseError) -> Bool {
             var draft: VolumeDraft?
             var node = 0
             while sleepAfterWork() {
@@ -177,12 +228,16 @@ package final class VolumeManager: Sendable {
             return answer.current
         }
 
-        private mutating func sleepAfterWork() -> Bool {
+        private func pause() throws(DatabaseError) {
+            guard sleepAfterWork() else { throw Self.stopped }
+        }
+
+        private func sleepAfterWork() -> Bool {
             sleep(min(.now - wokeAt, .milliseconds(250)))
         }
 
         /// Sleeps for `time`, and returns false if the thread must stop.
-        mutating func sleep(_ time: Duration) -> Bool {
+        func sleep(_ time: Duration) -> Bool {
             defer { wokeAt = .now }
             return isStopping.wait(timeout: time) { $0 ? true : nil } == nil
         }

@@ -58,10 +58,7 @@ package final class VolumeTables {
 
     /// Returns nil if the tables are missing, as in an older release's database that is opened read-only.
     init?(_ connection: Connection) throws(DatabaseError) {
-        guard
-            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'reopened'")
-                == 1
-        else { return nil }
+        guard try connection.hasTable("reopened") else { return nil }
         self.connection = connection
         cutRow = try connection.prepare("SELECT sequence, position, log_time FROM journal_cut")
         next = try connection.prepare("SELECT * FROM volume WHERE last >= ?1 ORDER BY last LIMIT 1")
@@ -123,7 +120,7 @@ package final class VolumeTables {
         )
     }
 
-    private static func volume(_ row: Statement) -> SealedVolume {
+    static func volume(_ row: Statement) -> SealedVolume {
         let end = point(row)
         let rows = min(row.unsigned(3), end.sequence)...end.sequence
         return SealedVolume(

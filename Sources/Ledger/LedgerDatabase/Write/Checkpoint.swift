@@ -46,9 +46,11 @@ final class Checkpoint {
         holder = try file.openForWriting(user: "checkpoint")
         copier = try file.openForWriting(user: "checkpoint")
         holder.setBusyTimeout(milliseconds: file.limits.holdMilliseconds)
+        // The writer is paused while a truncation waits for readers, so it waits only for short ones.
+        copier.setBusyTimeout(milliseconds: file.limits.holdMilliseconds / 10)
     }
 
-    /// Whether no checkpoint has completed yet; the log may then be empty, so the writer must be paused.
+    /// Whether no checkpoint has completed since the log was opened or truncated; the log may then be empty, so the writer must be paused.
     var isFirst: Bool { copiedVersion == nil }
 
     /// Checkpoints all committed transactions; the first checkpoint pauses the writer whatever `hold` is.
@@ -88,6 +90,16 @@ final class Checkpoint {
         try marker.write(to: file.markerPath)
         self.marker = marker
         return try copier.checkpoint()
+    }
+
+    /// Truncates the log, whose old frames would otherwise stay in its file; returns false if a reader is using it.
+    /// - Precondition: The last checkpoint was complete, and nothing has been committed since or will be meanwhile.
+    func truncateLog() throws(DatabaseError) -> Bool {
+        // A connection opens the log with its first read.
+        _ = try copier.integer("PRAGMA data_version")
+        guard try copier.truncateLog() else { return false }
+        copiedVersion = nil
+        return true
     }
 
     /// Checkpoints everything, and has the log removed when this object closes its connections, unless others are open.

@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import SQLiteSupport
 
 /// Commits write batches in one transaction together with the position that they reach.
@@ -12,6 +12,11 @@ package final class TransactionWriter {
     private let identities: IdentityMerger
     private let journalIndex: JournalIndexWriter
     private let cutter: JournalCutter
+    private let orders: OrderWriter
+    private let oldRows: OldRowWriter
+    private let file: DatabaseFile
+    /// The number of events besides erasures that may have left recipients in the write-ahead log.
+    private var otherErasures: Int
     private let setHeader: Statement
     private let cluster: String
     private let begin: Statement
@@ -25,12 +30,26 @@ package final class TransactionWriter {
         case record(SealedVolume)
         /// Deletes some of the last volume's rows from the database.
         case cut
+        /// Removes the recipients of orders whose rows were dropped.
+        case dropRecipients([ReservationID])
+
+        // The steps of the ``OldRowUpgrade``.
+        case redactOldRows
+        case compact
+        case adoptOldRows([JournalRow])
+        case markOldVolumeRead(Volume)
+        case finishOldVolume(Volume)
     }
 
     init(_ connection: Connection, to file: DatabaseFile) throws(DatabaseError) {
         let (reader, limits) = (try DatabaseReader(connection, to: file), file.limits)
         itemEdits = file.itemEdits
         cutter = JournalCutter(reader)
+        orders = try OrderWriter(reader.rows)
+        oldRows = OldRowWriter(reader, orders)
+        // The last process may have stopped between an erasure and the truncation of the write-ahead log.
+        otherErasures = try reader.rows.oldRows() == nil ? 0 : 1
+        self.file = file
         self.connection = connection
         rows = try RowWriter(connection)
         identities = try IdentityMerger(reader.rows, pageBytes: limits.pageBytes)
@@ -48,6 +67,9 @@ package final class TransactionWriter {
 
     /// The number of pages in the write-ahead log after the last commit.
     package var walPages: Int { connection.walPages }
+
+    /// A counter that increases whenever erased text may remain in the write-ahead log, which must then be truncated.
+    var erasures: Int { orders.erasures + otherErasures }
 
     /// Commits write batches in one transaction, which becomes durable at the next checkpoint.
     ///
@@ -80,11 +102,30 @@ package final class TransactionWriter {
 
     /// Runs a maintenance task in its own transaction.
     package func perform(_ task: MaintenanceTask) throws(DatabaseError) {
-        try connection.transaction { () throws(DatabaseError) in
-            switch task {
-            case .record(let sealed): try cutter.record(sealed)
-            case .cut: try cutter.cut()
-            }
+        switch task {
+        case .compact:
+            otherErasures += 1
+            try oldRows.compact(file)
+        case .markOldVolumeRead:
+            try connection.transaction { () throws(DatabaseError) in try write(task) }
+            // The volume is replaced next, so its recipients must survive a power loss here.
+            try connection.syncLog()
+        default: try connection.transaction { () throws(DatabaseError) in try write(task) }
+        }
+    }
+
+    private func write(_ task: MaintenanceTask) throws(DatabaseError) {
+        switch task {
+        case .record(let sealed):
+            try cutter.record(sealed)
+            try oldRows.note(sealed)
+        case .cut: try cutter.cut()
+        case .dropRecipients(let dropped): try orders.drop(dropped)
+        case .redactOldRows: try oldRows.redactNextRows()
+        case .adoptOldRows(let rows): try oldRows.adopt(rows)
+        case .markOldVolumeRead(let volume): try oldRows.markRead(volume)
+        case .finishOldVolume(let volume): try oldRows.finish(volume)
+        case .compact: preconditionFailure("a database can't be compacted within a transaction")
         }
     }
 
@@ -95,6 +136,8 @@ package final class TransactionWriter {
             try rows.write(batch.items)
             itemEdits.note(batch.items, at: batch.header.ledger.position)
             for row in batch.locations { try rows.write(row) }
+            if let last = batch.lastOldRow { try oldRows.begin(through: last) }
+            for change in batch.orders { try orders.write(change) }
         }
         try writeLevels(batches)
         for row in Self.newest(batches.map(\.reservations), by: \.key) {

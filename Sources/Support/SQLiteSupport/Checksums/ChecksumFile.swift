@@ -89,6 +89,16 @@ final class ChecksumFile: Sendable {
         }
     }
 
+    /// Removes the checksums after `index`.
+    func removeAll(after index: Int) throws(DatabaseError) {
+        try flush()
+        let bytes = 8 * (index + 1)
+        guard lseek(descriptor, 0, SEEK_END) > bytes, ftruncate(descriptor, bytes) != 0 else {
+            return
+        }
+        throw FileOperations.failure("truncate", path)
+    }
+
     func removeAll() throws(DatabaseError) {
         buffered.withLock { $0.numbers = [] }
         guard ftruncate(descriptor, 0) == 0 else { throw FileOperations.failure("truncate", path) }

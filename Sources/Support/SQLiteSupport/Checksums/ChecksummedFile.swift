@@ -46,6 +46,7 @@ struct ChecksummedFile {
         methods.xWrite = {
             ChecksummedFile.of($0).pointee.write(.init(start: $1, count: Int($2)), at: Int($3))
         }
+        methods.xTruncate = { ChecksummedFile.of($0).pointee.truncate(to: Int($1)) }
         methods.xSync = { ChecksummedFile.of($0).pointee.sync($1) }
         methods.xFileControl = { ChecksummedFile.of($0).pointee.control($1, $2) }
         methods.xShmLock = { ChecksummedFile.of($0).pointee.lockIndex($1, count: $2, flags: $3) }
@@ -173,12 +174,29 @@ struct ChecksummedFile {
             }
             return code
         } catch {
-            return switch error.code {
-            case .full: SQLITE_FULL
-            case .fullAtSync: DatabaseError.syncCodes[0]
-            case .tooManyFiles: SQLITE_CANTOPEN
-            default: SQLITE_IOERR
+            return Self.code(of: error)
+        }
+    }
+
+    private func truncate(to bytes: Int) -> Int32 {
+        guard !isLog, bytes < byteCount else { return base.pointee.xTruncate(file, Int64(bytes)) }
+        var code = SQLITE_OK
+        do throws(DatabaseError) {
+            try checksums.truncating(to: bytes) {
+                code = base.pointee.xTruncate(file, Int64(bytes))
             }
+            return code
+        } catch {
+            return Self.code(of: error)
+        }
+    }
+
+    private static func code(of error: DatabaseError) -> Int32 {
+        switch error.code {
+        case .full: SQLITE_FULL
+        case .fullAtSync: DatabaseError.syncCodes[0]
+        case .tooManyFiles: SQLITE_CANTOPEN
+        default: SQLITE_IOERR
         }
     }
 

@@ -137,6 +137,16 @@ final class PageChecksums: Sendable {
         }
     }
 
+    /// Removes the checksums of the pages beyond a new size, and calls `truncate` to shorten the database.
+    ///
+    /// Otherwise a scrubber that is in the middle of a pass would report those pages as damaged.
+    func truncating(to bytes: Int, truncate: () -> Void) throws(DatabaseError) {
+        try isCheckpointing.withLock { (_) throws(DatabaseError) in
+            try checksums.removeAll(after: bytes / pageBytes)
+            truncate()
+        }
+    }
+
     /// Marks the checkpoint as finished, after SQLite has copied the whole write-ahead log and synced the database.
     func synced() throws(DatabaseError) {
         try isCheckpointing.withLock { (isCheckpointing) throws(DatabaseError) in

@@ -1,0 +1,100 @@
+package import Ledger
+package import SQLiteSupport
+
+/// Reads recipients and unpaid orders; the results don't depend on how far the ``OldRowUpgrade`` has come.
+extension DatabaseReader {
+    /// Returns an order's entry in the table of recipients.
+    package func recipient(of order: ReservationID) throws(DatabaseError) -> RecipientStatus {
+        try rows.recipients?.status(of: order) ?? .unknown
+    }
+
+    /// Returns the recipient to show for an order that was read from the journal, redacted if it was erased.
+    package func currentRecipient(of order: Reservation) throws(DatabaseError) -> Recipient? {
+        guard let own = order.recipient else { return nil }
+        switch try recipient(of: order.id) {
+        case .stored(let recipient): return own.isRedacted ? recipient : own
+        case .erased: return own.redacted
+        case .unknown: return own
+        }
+    }
+
+    /// Returns the orders whose recipient matches and is not erased, sorted by id.
+    ///
+    /// It reads every recipient, because an index of contacts would be one more copy to erase.
+    package func orders(
+        whoseRecipient matches: (Recipient) -> Bool
+    ) throws(DatabaseError) -> [ReservationID] {
+        try snapshot { (reader) throws(DatabaseError) in
+            var found: Set<ReservationID> = []
+            try rows.recipients?.forEach { if matches($1) { found.insert($0) } }
+            func add(_ row: JournalRow) throws(DatabaseError) {
+                for order in row.ordersWithRecipient {
+                    guard let text = order.recipient, !text.isRedacted, matches(text),
+                        try recipient(of: order.id) == .unknown
+                    else { continue }
+                    found.insert(order.id)
+                }
+            }
+            try forEachUnreadRow(where: { JournalRow.mayHaveRecipient($0) }, add)
+            for volume in try unreadVolumes() { try forEachRow(in: volume, add) }
+            return found.sorted { $0.text < $1.text }
+        }
+    }
+
+    /// Returns the orders that closed by `time` and still have their recipient, oldest first.
+    package func recipientsDue(
+        closedBy time: LogTime,
+        limit: Int
+    ) throws(DatabaseError) -> [ReservationID] {
+        try orders(
+            "FROM recipient WHERE closed_at <= ?1 AND slot IS NOT NULL ORDER BY closed_at",
+            time.microseconds,
+            limit: limit
+        )
+    }
+
+    /// Returns the unpaid orders that are overdue at `time`, oldest first.
+    package func overdueOrders(
+        at time: LogTime,
+        limit: Int
+    ) throws(DatabaseError) -> [ReservationID] {
+        try orders(
+            "FROM unpaid_order WHERE pay_by <= ?1 ORDER BY pay_by",
+            time.microseconds,
+            limit: limit
+        )
+    }
+
+    package func orderPolicy() throws(DatabaseError) -> OrderPolicy {
+        guard case .orderPolicy(let policy)? = try rows.storeRecord(.orderPolicy) else {
+            return OrderPolicy(unpaidMinutes: 0, recipientDays: 0)
+        }
+        return policy
+    }
+
+    /// Returns some of the orders that are still in the table of recipients, although all their rows were dropped.
+    func droppedOrders() throws(DatabaseError) -> [ReservationID] {
+        // An unread row may show that its order was reopened later, and must then find the tombstone.
+        guard try rows.oldRows()?.isJournalRead == true else { return [] }
+        let tombstones = try unreadVolumes().isEmpty ? "" : "AND NOT is_erased"
+        return try orders(
+            "FROM recipient WHERE closed_at IS NOT NULL AND last_row <= ?1 \(tombstones)",
+            min(try archive.dropped(), try rows.cut().sequence),
+            limit: Int(limits.cutRows)
+        )
+    }
+
+    private func orders(
+        _ clauses: String,
+        _ bound: UInt64,
+        limit: Int
+    ) throws(DatabaseError) -> [ReservationID] {
+        guard rows.recipients != nil else { return [] }
+        let statement = try connection.prepare("SELECT reservation \(clauses) LIMIT ?2")
+        statement.bind(1, Int64(clamping: bound))
+        statement.bind(2, Int64(limit))
+        var orders: [ReservationID] = []
+        while try statement.step() { orders.append(ReservationID(unchecked: statement.text(0))) }
+        return orders
+    }
+}

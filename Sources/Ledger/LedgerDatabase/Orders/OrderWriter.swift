@@ -1,0 +1,184 @@
+import Ledger
+import SQLiteSupport
+
+/// A change of the tables about orders, which the rules never read.
+struct OrderChange: Sendable {
+    enum Kind: Sendable {
+        /// A new order has this recipient, which replaces any text or tombstone under a reused id.
+        case create(Recipient)
+        /// A row of an older release has this recipient, which never replaces a tombstone.
+        case adopt(Recipient)
+        /// The journal row contains the order, so the recipient is needed until that row is dropped.
+        case use
+        case close(LogTime)
+        case erase
+        /// The order is cancelled at this time unless it is paid; nil once it can't become overdue.
+        case awaitPayment(until: LogTime?)
+    }
+
+    var kind: Kind
+    var order: ReservationID
+    /// The journal row that records the change.
+    var row: UInt64
+}
+
+/// Writes the ``RecipientTables`` and the table of unpaid orders, within a transaction of the writer.
+final class OrderWriter {
+    static let schema = """
+        \(RecipientTables.schema)
+        CREATE TABLE IF NOT EXISTS unpaid_order (
+            reservation TEXT PRIMARY KEY,
+            pay_by INTEGER NOT NULL
+        ) STRICT, WITHOUT ROWID;
+        CREATE INDEX IF NOT EXISTS unpaid_order_pay_by ON unpaid_order (pay_by);
+        """
+
+    /// The number of slots that were overwritten with zeros, whose text may remain in the write-ahead log.
+    private(set) var erasures = 0
+
+    private let connection: Connection
+    private let tables: RecipientTables
+    private let entryReplace: Statement
+    private let slotAppend: Statement
+    private let freeInsert: Statement
+    private let freeTake: Statement
+    private let unpaidReplace: Statement
+    private let unpaidDelete: Statement
+
+    init(_ rows: RowReader) throws(DatabaseError) {
+        guard let tables = rows.recipients else {
+            preconditionFailure("opening a database for writing creates all of its tables")
+        }
+        self.tables = tables
+        connection = rows.connection
+        entryReplace = try connection.prepare("REPLACE INTO recipient VALUES (?1, ?2, ?3, ?4, ?5)")
+        slotAppend = try connection.prepare(
+            "INSERT INTO recipient_text (body) VALUES (?1) RETURNING slot"
+        )
+        freeInsert = try connection.prepare("INSERT INTO recipient_free VALUES (?1, ?2)")
+        freeTake = try connection.prepare(
+            """
+            DELETE FROM recipient_free
+            WHERE bytes = ?1 AND slot = (SELECT min(slot) FROM recipient_free WHERE bytes = ?1)
+            RETURNING slot
+            """
+        )
+        unpaidReplace = try connection.prepare("REPLACE INTO unpaid_order VALUES (?1, ?2)")
+        unpaidDelete = try connection.prepare("DELETE FROM unpaid_order WHERE reservation = ?1")
+    }
+
+    func write(_ change: OrderChange) throws(DatabaseError) {
+        var entry = try tables.entry(of: change.order) ?? RecipientTables.Entry()
+        switch change.kind {
+        case .create(let recipient): try replace(&entry, with: recipient)
+        case .adopt(let recipient):
+            guard try adopt(recipient, from: change.row, into: &entry) else { return }
+        case .use: break
+        case .close(let time): entry.closedAt = min(entry.closedAt ?? time, time)
+        case .erase:
+            try clear(entry.slot.take())
+            entry.isErased = true
+            return try save(entry, of: change.order)
+        case .awaitPayment(let time): return try awaitPayment(of: change.order, until: time)
+        }
+        entry.lastRow = max(entry.lastRow, change.row)
+        try save(entry, of: change.order)
+    }
+
+    /// Takes over the recipients in a row of an older release, with the times at which their orders closed.
+    func adopt(_ row: JournalRow) throws(DatabaseError) {
+        for order in row.ordersWithRecipient {
+            var entry = try tables.entry(of: order.id) ?? RecipientTables.Entry()
+            if let recipient = order.recipient, !recipient.isRedacted {
+                guard try adopt(recipient, from: row.sequence, into: &entry) else { continue }
+            }
+            if !order.isOpen { entry.closedAt = min(entry.closedAt ?? row.logTime, row.logTime) }
+            entry.lastRow = max(entry.lastRow, row.sequence)
+            try save(entry, of: order.id)
+        }
+    }
+
+    /// Removes the recipients and tombstones of orders whose rows the node has dropped.
+    func drop(_ orders: [ReservationID]) throws(DatabaseError) {
+        let delete = try connection.prepare("DELETE FROM recipient WHERE reservation = ?1")
+        for order in orders {
+            try clear(try tables.entry(of: order)?.slot)
+            delete.bind(1, order.text)
+            try delete.run()
+        }
+    }
+
+    /// Stores a recipient unless it was erased, and returns false if a newer order has reused the id.
+    private func adopt(
+        _ recipient: Recipient,
+        from row: UInt64,
+        into entry: inout RecipientTables.Entry
+    ) throws(DatabaseError) -> Bool {
+        guard !entry.isErased else { return true }
+        guard let slot = entry.slot else {
+            entry.slot = try store(recipient)
+            return true
+        }
+        if try tables.bytes(in: slot) == recipient.slot { return true }
+        guard row > entry.lastRow else { return false }
+        try replace(&entry, with: recipient)
+        return true
+    }
+
+    private func replace(
+        _ entry: inout RecipientTables.Entry,
+        with recipient: Recipient
+    ) throws(DatabaseError) {
+        try clear(entry.slot)
+        entry = RecipientTables.Entry(slot: try store(recipient))
+    }
+
+    private func store(_ recipient: Recipient) throws(DatabaseError) -> Int64 {
+        let bytes = recipient.slot
+        freeTake.bind(1, Int64(bytes.count))
+        if let slot = try Self.returnedSlot(freeTake) {
+            try connection.overwrite("body", of: "recipient_text", row: slot, with: bytes)
+            return slot
+        }
+        slotAppend.bind(1, bytes)
+        guard let slot = try Self.returnedSlot(slotAppend) else {
+            preconditionFailure("an insertion returns its row")
+        }
+        return slot
+    }
+
+    private static func returnedSlot(_ statement: Statement) throws(DatabaseError) -> Int64? {
+        defer { statement.reset() }
+        var slot: Int64?
+        while try statement.step() { slot = statement.integer(0) }
+        return slot
+    }
+
+    private func clear(_ slot: Int64?) throws(DatabaseError) {
+        guard let slot else { return }
+        let zeros = [UInt8](repeating: 0, count: try tables.bytes(in: slot).count)
+        try connection.overwrite("body", of: "recipient_text", row: slot, with: zeros)
+        freeInsert.bind(1, Int64(zeros.count))
+        freeInsert.bind(2, slot)
+        try freeInsert.run()
+        erasures += 1
+    }
+
+    private func save(_ entry: RecipientTables.Entry, of order: ReservationID) throws(DatabaseError)
+    {
+        entryReplace.bind(1, order.text)
+        if let slot = entry.slot { entryReplace.bind(2, slot) } else { entryReplace.bindNull(2) }
+        entryReplace.bind(3, entry.isErased ? 1 : 0 as Int64)
+        entryReplace.bindNull(4)
+        if let time = entry.closedAt { entryReplace.bind(4, time.microseconds) }
+        entryReplace.bind(5, entry.lastRow)
+        try entryReplace.run()
+    }
+
+    private func awaitPayment(of order: ReservationID, until time: LogTime?) throws(DatabaseError) {
+        let statement = time == nil ? unpaidDelete : unpaidReplace
+        statement.bind(1, order.text)
+        if let time { statement.bind(2, time.microseconds) }
+        try statement.run()
+    }
+}

@@ -1,0 +1,44 @@
+package import Ledger
+
+/// Collects the changes of recipients and unpaid orders, which need no cache because the rules never read them.
+extension SQLiteLedgerState {
+    package mutating func adoptStoreLinks() {
+        guard lastOldRow == nil else { return }
+        lastOldRow = header.journalSequence
+        open.lastOldRow = lastOldRow
+    }
+
+    package mutating func setRecipient(_ recipient: Recipient, of order: ReservationID) {
+        change(order, .create(recipient))
+    }
+
+    package mutating func adoptRecipient(_ recipient: Recipient, of order: ReservationID) {
+        change(order, .adopt(recipient))
+    }
+
+    package mutating func closeRecipient(of order: ReservationID, at time: LogTime) {
+        change(order, .close(time))
+    }
+
+    package mutating func eraseRecipient(of order: ReservationID) { change(order, .erase) }
+
+    /// Records what follows from journal row `row`, which contains this state of an order.
+    mutating func note(_ order: Reservation, in row: UInt64) {
+        if order.recipient?.isRedacted == true {
+            open.orders.append(OrderChange(kind: .use, order: order.id, row: row))
+        }
+        guard order.terms?.payBy != nil else { return }
+        open.orders.append(
+            OrderChange(kind: .awaitPayment(until: order.overdueTime), order: order.id, row: row)
+        )
+    }
+
+    private mutating func change(_ order: ReservationID, _ kind: OrderChange.Kind) {
+        open.orders.append(OrderChange(kind: kind, order: order, row: header.journalSequence + 1))
+    }
+}
+
+extension Reservation {
+    /// The time from which the order is overdue unless it changes, or nil if it can't become overdue.
+    package var overdueTime: LogTime? { terms?.payBy.flatMap { isOverdue(at: $0) ? $0 : nil } }
+}
