@@ -131,6 +131,15 @@ extension Problem {
         )
     }
 
+    /// No receipt, sale, order or reservation has the number that the caller asked for.
+    package static func unknownNumber(_ number: String) -> Problem {
+        Problem(
+            reason: .saleNotFound,
+            message: "there is no sale or order with the number \(number)",
+            metadata: [MetadataName.sale: number]
+        )
+    }
+
     /// The caller asked for an offer, but none was set for that item at that location.
     package static func offerNotFound(_ sku: SKU, _ location: LocationID) -> Problem {
         Problem(
@@ -149,6 +158,9 @@ package enum MetadataName {
     package static let reservation = "reservation_id"
     package static let state = "state"
     package static let payment = "payment_reference"
+    package static let remaining = "remaining"
+    package static let currency = "currency"
+    package static let returnID = "return_id"
     package static let latestExpireTime = "latest_expire_time_us"
     package static let ownerKind = "owner_kind"
     package static let ownerReference = "owner_reference"

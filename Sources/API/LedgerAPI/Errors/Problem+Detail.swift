@@ -3,7 +3,7 @@ import SwiftProtobuf
 
 /// Converts details to and from the protobuf messages that both `ProtoProblem` and `google.rpc.Status` use.
 extension Problem.Detail {
-    var proto: ProtoProblem.OneOf_Detail {
+    fileprivate var proto: ProtoProblem.OneOf_Detail {
         switch self {
         case .insufficientStock(let shortages): .insufficientStock(.init(shortages))
         case .exceedsOpenQuantity(let shortages): .exceedsOpenQuantity(.init(shortages))
@@ -18,9 +18,11 @@ extension Problem.Detail {
         }
     }
 
-    init(_ proto: ProtoProblem.OneOf_Detail) {
-        self =
+    /// Returns nil for the detail that `Problem.currentPrices` holds.
+    fileprivate init?(_ proto: ProtoProblem.OneOf_Detail) {
+        let detail: Self? =
             switch proto {
+            case .priceChanged: nil
             case .insufficientStock(let list): .insufficientStock(list.values)
             case .exceedsOpenQuantity(let list): .exceedsOpenQuantity(list.values)
             case .exceedsUnavailable(let list): .exceedsUnavailable(list.values)
@@ -34,6 +36,19 @@ extension Problem.Detail {
             case .batchRefused(let refused):
                 .batchRefused(index: Int(refused.index), Problem(refused.problem))
             }
+        guard let detail else { return nil }
+        self = detail
+    }
+}
+
+extension Problem {
+    /// The `detail` or the `currentPrices`, of which a problem has at most one.
+    var protoDetail: ProtoProblem.OneOf_Detail? {
+        get { currentPrices.isEmpty ? detail?.proto : .priceChanged(.init(currentPrices)) }
+        set {
+            detail = newValue.flatMap(Detail.init)
+            if case .priceChanged(let changed)? = newValue { currentPrices = changed.values }
+        }
     }
 }
 
@@ -50,6 +65,7 @@ extension ProtoProblem.OneOf_Detail {
         case .versionMismatch(let message): .packing(message)
         case .countOutdated(let message): .packing(message)
         case .batchRefused(let message): .packing(message)
+        case .priceChanged(let message): .packing(message)
         }
     }
 
@@ -66,7 +82,7 @@ extension ProtoProblem.OneOf_Detail {
             ?? unpack(Self.exceedsRequested) ?? unpack(Self.exceedsInTransit)
             ?? unpack(Self.versionMismatch) ?? unpack(Self.countOutdated)
             ?? unpack(Self.batchRefused)
-        guard let found else { return nil }
+        guard let found = found ?? unpack(Self.priceChanged) else { return nil }
         self = found
     }
 }

@@ -14,6 +14,9 @@ extension Problem {
             violation.field.utf8.count + violation.description.utf8.count
         }
         problem.detail = detail?.fitting
+        problem.currentPrices = Self.fitting(currentPrices) { line in
+            line.sku.text.utf8.count + line.location.text.utf8.count + 20
+        }
         return problem
     }
 

@@ -14,7 +14,7 @@ extension ProtoProblem {
             return field
         }
         retryDelayMs = problem.retryDelay?.rawValue ?? 0
-        detail = problem.detail?.proto
+        detail = problem.protoDetail
     }
 }
 
@@ -30,6 +30,6 @@ extension Problem {
             },
             retryDelay: proto.retryDelayMs == 0 ? nil : Milliseconds(proto.retryDelayMs)
         )
-        detail = proto.detail.map(Detail.init)
+        protoDetail = proto.detail
     }
 }

@@ -93,6 +93,26 @@ extension Problem {
                 "reservation \(id) is already marked as paid, with payment \(payment)",
                 [Name.reservation: id, Name.payment: payment]
             )
+        case .priceChanged(let id, let lines):
+            let first = lines.first.map { "the price of \($0.sku) at \($0.location)" } ?? "a price"
+            let more = lines.count > 1 ? " (and \(lines.count - 1) more)" : ""
+            describe(
+                "\(first) has changed\(more); confirm again with the current prices",
+                [Name.reservation: id]
+            )
+            currentPrices = lines
+        case .notOverdue(let id):
+            describe(
+                "reservation \(id) is not an unpaid order whose time for payment has passed",
+                [Name.reservation: id]
+            )
+        case .exceedsPayment(let rest):
+            describe(
+                "the refund exceeds what remains of the payment: \(rest.amount) minor units of \(rest.currency)",
+                [Name.remaining: rest.amount, Name.currency: rest.currency]
+            )
+        case .returnExists(let id):
+            describe("return \(id) is already booked", [Name.returnID: id])
         case .maxTTLReached(let id, let latest):
             describe(
                 "reservation \(id) cannot be held any longer",
@@ -228,6 +248,11 @@ extension Refusal {
             case .alreadyPaid:
                 metadata.both(metadata.reservation, metadata.identifier(MetadataName.payment))
                     .map(Self.alreadyPaid)
+            case .priceChanged:
+                metadata.reservation.map { .priceChanged($0, problem.currentPrices) }
+            case .notOverdue: metadata.reservation.map(Self.notOverdue)
+            case .exceedsPayment: metadata.remaining.map(Self.exceedsPayment)
+            case .returnExists: metadata.identifier(MetadataName.returnID).map(Self.returnExists)
             case .maxTTLReached:
                 metadata.both(metadata.reservation, metadata.latestExpireTime)
                     .map { .maxTTLReached($0, latest: $1) }

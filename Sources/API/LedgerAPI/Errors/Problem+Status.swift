@@ -41,7 +41,7 @@ extension Problem {
             retry.retryDelay = Google_Protobuf_Duration(retryDelay)
             status.details.append(.packing(retry))
         }
-        if let detail { status.details.append(detail.proto.packed) }
+        if let protoDetail { status.details.append(protoDetail.packed) }
         return status.wireBytes
     }
 
@@ -75,7 +75,7 @@ extension Problem {
         } else if let retry = detail.unpacked(RPCRetryInfo.self) {
             retryDelay = Milliseconds(retry.retryDelay)
         } else if let known = ProtoProblem.OneOf_Detail(unpacking: detail) {
-            self.detail = Detail(known)
+            protoDetail = known
         }
     }
 

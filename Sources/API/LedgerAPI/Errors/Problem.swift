@@ -31,6 +31,8 @@ public struct Problem: Error, Equatable, Sendable {
     public var retryDelay: Milliseconds?
     /// Structured data, which only some reasons have.
     public var detail: Detail?
+    /// For `PRICE_CHANGED`, the lines whose price is not the expected one, with their current prices.
+    public var currentPrices: [LinePrice] = []
 
     /// Creates a problem.
     ///

@@ -29,6 +29,10 @@ struct ProblemMetadata {
             identifier(MetadataName.ownerReference) as Reference?
         ).map(Owner.init)
     }
+    var remaining: Money? {
+        both(number(MetadataName.remaining) as Int64?, metadata[MetadataName.currency])
+            .map { Money(amount: $0, currency: $1) }
+    }
 
     var instance: Reference? { identifier(MetadataName.instance) }
     var epoch: UInt32? { number(MetadataName.epoch) }

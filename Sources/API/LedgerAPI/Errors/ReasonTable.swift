@@ -12,11 +12,13 @@ extension Reason {
     public static let locationNotFound = refusal("LOCATION_NOT_FOUND", .notFound, 404, .change, "The location does not exist", of: anyCommand, pt: "O local não existe")
     public static let locationClosed = refusal("LOCATION_CLOSED", .failedPrecondition, 409, .change, "The location is closed", of: anyCommand, pt: "O local está fechado")
     public static let reservationNotFound = refusal("RESERVATION_NOT_FOUND", .notFound, 404, .change, "The reservation does not exist", of: [.reserve, .extend, .confirm, .release, .fulfill, .returnGoods, .markPaid], pt: "A reserva não existe")
-    public static let reservationExists = refusal("RESERVATION_EXISTS", .alreadyExists, 409, .change, "A reservation with this id already exists", of: [.reserve], pt: "Já existe uma reserva com este id")
+    public static let reservationExists = refusal("RESERVATION_EXISTS", .alreadyExists, 409, .change, "A reservation with this id already exists", of: [.reserve, .bookPaidOrder], pt: "Já existe uma reserva com este id")
     public static let reservationExpired = refusal("RESERVATION_EXPIRED", .failedPrecondition, 409, .change, "The hold has expired, and its stock is no longer reserved", of: [.extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva expirou, e seu estoque não está mais reservado")
     public static let reservationClosed = refusal("RESERVATION_CLOSED", .failedPrecondition, 409, .change, "The reservation has ended or is already confirmed", of: [.reserve, .extend, .confirm, .release, .fulfill, .markPaid], pt: "A reserva foi encerrada ou já está confirmada")
     public static let reservationNotConfirmed = refusal("RESERVATION_NOT_CONFIRMED", .failedPrecondition, 409, .change, "The hold must be confirmed first", of: [.markPaid], pt: "É preciso confirmar a reserva primeiro")
     public static let alreadyPaid = refusal("ALREADY_PAID", .alreadyExists, 409, .change, "The order is already marked as paid", of: [.markPaid], pt: "O pedido já está marcado como pago")
+    public static let priceChanged = refusal("PRICE_CHANGED", .aborted, 409, .reread, "A price has changed since the customer saw it", of: [.confirm], pt: "Um preço mudou desde que o cliente o viu")
+    public static let notOverdue = refusal("NOT_OVERDUE", .failedPrecondition, 409, .change, "The order is not overdue for payment", of: [], pt: "O pagamento do pedido não está atrasado")
     public static let maxTTLReached = refusal("MAX_TTL_REACHED", .failedPrecondition, 409, .change, "The hold has reached its maximum lifetime", of: [.extend], pt: "A reserva atingiu sua duração máxima")
     public static let holdQuotaExceeded = refusal("HOLD_QUOTA_EXCEEDED", .resourceExhausted, 429, .wait(seconds: 1), "The cart has too many open holds", of: [.reserve, .confirm], pt: "O carrinho tem reservas abertas demais")
     public static let exceedsOpenQuantity = refusal("EXCEEDS_OPEN_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what the reservation has left to fulfil", of: [.fulfill], pt: "A quantidade excede o que falta entregar da reserva")
@@ -25,6 +27,8 @@ extension Reason {
     public static let saleNotFound = refusal("SALE_NOT_FOUND", .notFound, 404, .change, "The sale does not exist", of: [.returnGoods], pt: "A venda não existe")
     public static let saleExists = refusal("SALE_EXISTS", .alreadyExists, 409, .change, "A sale with this id already exists", of: [.sell], pt: "Já existe uma venda com este id")
     public static let exceedsSoldQuantity = refusal("EXCEEDS_SOLD_QUANTITY", .failedPrecondition, 409, .change, "The quantity exceeds what was sold and not yet returned", of: [.returnGoods], pt: "A quantidade excede o que foi vendido e ainda não devolvido")
+    public static let exceedsPayment = refusal("EXCEEDS_PAYMENT", .failedPrecondition, 409, .change, "The refund exceeds what was paid and not yet refunded", of: [.returnGoods], pt: "O reembolso excede o que foi pago e ainda não reembolsado")
+    public static let returnExists = refusal("RETURN_EXISTS", .alreadyExists, 409, .change, "A return with this id is already booked", of: [.returnGoods], pt: "Já existe uma devolução com este id")
     public static let countOutdated = refusal("COUNT_OUTDATED", .aborted, 409, .reread, "The stock of every line has changed since it was counted", of: [])
     public static let transferNotFound = refusal("TRANSFER_NOT_FOUND", .notFound, 404, .change, "The transfer does not exist", of: [.shipTransfer, .receiveTransfer], pt: "A transferência não existe")
     public static let transferExists = refusal("TRANSFER_EXISTS", .alreadyExists, 409, .change, "A transfer with this id already exists", of: [.createTransfer], pt: "Já existe uma transferência com este id")
@@ -126,7 +130,7 @@ extension Reason {
     package static let all: [Reason] = [
         .insufficientStock, .itemNotFound, .itemArchived, .barcodeTaken, .locationNotFound, .locationClosed, .reservationNotFound,
         .reservationExists, .reservationExpired, .reservationClosed, .reservationNotConfirmed, .alreadyPaid, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
-        .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
+        .priceChanged, .notOverdue, .exceedsPayment, .returnExists, .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
         .quantityOverflow, .quantityUnusual, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,

@@ -11,6 +11,8 @@ public enum FactPayload {
     public static let version: UInt32 = 1
     /// The payload format's version for facts that include a payment.
     public static let paidVersion: UInt32 = 2
+    /// The payload format's version for a hand-over that releases the rest, and for a return with an id or a refund.
+    static let ordersVersion: UInt32 = 3
 
     /// Encodes a fact.
     /// - Parameters:
@@ -74,7 +76,15 @@ public enum FactPayload {
 }
 
 extension ProtoFactPayload {
-    fileprivate var version: UInt32 { hasPayment ? FactPayload.paidVersion : FactPayload.version }
+    /// The oldest version that has all of the payload's fields, so that older nodes can read as many facts as possible.
+    fileprivate var version: UInt32 {
+        switch what {
+        case .fulfill(let message)? where message.releasesRest: FactPayload.ordersVersion
+        case .return(let message)? where !message.returnID.isEmpty || message.hasRefund:
+            FactPayload.ordersVersion
+        default: hasPayment ? FactPayload.paidVersion : FactPayload.version
+        }
+    }
 
     /// Whether this release understands every field.
     ///

@@ -77,6 +77,9 @@ package nonisolated struct ProtoMovement: Sendable {
   /// The level's version after the change.
   package var version: UInt64 = 0
 
+  /// The level's safety stock after the change.
+  package var safetyStock: Int64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1010,7 +1013,7 @@ nonisolated extension ProtoBuckets: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Movement"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}change\0\u{1}balance\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}change\0\u{1}balance\0\u{1}version\0\u{3}safety_stock\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1023,6 +1026,7 @@ nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 3: try { try decoder.decodeSingularMessageField(value: &self._change) }()
       case 4: try { try decoder.decodeSingularMessageField(value: &self._balance) }()
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 6: try { try decoder.decodeSingularInt64Field(value: &self.safetyStock) }()
       default: break
       }
     }
@@ -1048,6 +1052,9 @@ nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 5)
     }
+    if self.safetyStock != 0 {
+      try visitor.visitSingularInt64Field(value: self.safetyStock, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1057,6 +1064,7 @@ nonisolated extension ProtoMovement: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs._change != rhs._change {return false}
     if lhs._balance != rhs._balance {return false}
     if lhs.version != rhs.version {return false}
+    if lhs.safetyStock != rhs.safetyStock {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

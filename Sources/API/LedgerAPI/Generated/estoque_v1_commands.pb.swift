@@ -160,8 +160,8 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   package mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
-  /// If set, only these fields are replaced (name, kind, priority, sells_online, state, quantity_bound), and the
-  /// location must exist.
+  /// If set, only these fields are replaced (name, kind, priority, sells_online, state, quantity_bound, address,
+  /// coordinates, time_zone, opening_hours), and the location must exist.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
     get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
     set {_updateMask = newValue}
@@ -173,6 +173,15 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
 
   /// See Location. 0 removes the bound only if update_mask names this field.
   package var quantityBound: Int32 = 0
+
+  /// See Location. If this field or one of the next three is empty, it is unchanged, unless update_mask names it.
+  package var address: String = String()
+
+  package var coordinates: String = String()
+
+  package var timeZone: String = String()
+
+  package var openingHours: String = String()
 
   package var validateOnly: Bool = false
 
@@ -328,7 +337,7 @@ package nonisolated struct ProtoExtendRequest: Sendable {
   package init() {}
 }
 
-/// Confirms a hold, turning it into an order that doesn't expire.
+/// Confirms a hold, turning it into an order, and records the current price of each line as its agreed price.
 package nonisolated struct ProtoConfirmRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -352,6 +361,9 @@ package nonisolated struct ProtoConfirmRequest: Sendable {
   package var hasRecipient: Bool {self._recipient != nil}
   /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
   package mutating func clearRecipient() {self._recipient = nil}
+
+  /// Optional: the prices that the customer saw. If one has changed, the reason is PRICE_CHANGED, and the hold remains.
+  package var expectedPrices: [ProtoLinePrice] = []
 
   package var validateOnly: Bool = false
 
@@ -377,6 +389,9 @@ package nonisolated struct ProtoFulfillRequest: Sendable {
   /// If empty, everything that is still open is fulfilled.
   package var lines: [ProtoStockLine] = []
 
+  /// Releases the units that are still open afterwards.
+  package var releasesRest: Bool = false
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -401,6 +416,10 @@ package nonisolated struct ProtoReleaseRequest: Sendable {
 
   /// Optional.
   package var reason: String = String()
+
+  /// Releases only an order that is unpaid after its pay_by_us, and of which nothing was handed over. Otherwise the
+  /// reason is NOT_OVERDUE.
+  package var ifOverdue: Bool = false
 
   package var validateOnly: Bool = false
 
@@ -593,6 +612,20 @@ package nonisolated struct ProtoReturnRequest: Sendable {
 
   package var document: String = String()
 
+  /// Optional: identifies the return within its sale or order, so that it is booked once even if it arrives both as a
+  /// command and as a store's fact. A command that repeats the id is refused with RETURN_EXISTS.
+  package var returnID: String = String()
+
+  /// Optional: the money that is paid back. More than what remains of the payment is refused with EXCEEDS_PAYMENT.
+  package var refund: ProtoPayment {
+    get {_refund ?? ProtoPayment()}
+    set {_refund = newValue}
+  }
+  /// Returns true if `refund` has been explicitly set.
+  package var hasRefund: Bool {self._refund != nil}
+  /// Clears the value of `refund`. Subsequent reads from it will return its default value.
+  package mutating func clearRefund() {self._refund = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -646,6 +679,8 @@ package nonisolated struct ProtoReturnRequest: Sendable {
   }
 
   package init() {}
+
+  fileprivate var _refund: ProtoPayment? = nil
 }
 
 /// The count of one item at one location.
@@ -1268,7 +1303,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._result = .levels(newValue)}
   }
 
-  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, and a Return from a reservation.
+  /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, BookPaidOrder, and a Return from a reservation.
   package var reservation: ProtoReservation {
     get {
       if case .reservation(let v)? = _storage._result {return v}
@@ -1370,6 +1405,12 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     set {_uniqueStorage()._credit = newValue}
   }
 
+  /// For EraseRecipients, whose result is `done`: the reservation ids of the orders.
+  package var erasedOrders: [String] {
+    get {_storage._erasedOrders}
+    set {_uniqueStorage()._erasedOrders = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Result: Equatable, Sendable {
@@ -1377,7 +1418,7 @@ package nonisolated struct ProtoAnswer: @unchecked Sendable {
     case version(UInt64)
     /// For Receive, Adjust, Sell, MarkUnavailable, WriteOff and SetStockPolicy.
     case levels(ProtoStockLevels)
-    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, and a Return from a reservation.
+    /// For Reserve, Extend, Confirm, Fulfill, Release, MarkPaid, BookPaidOrder, and a Return from a reservation.
     case reservation(ProtoReservation)
     /// For Count.
     case counted(ProtoCountedLevels)
@@ -1458,28 +1499,31 @@ package nonisolated struct ProtoTaggedAnswer: Sendable {
   package init() {}
 }
 
-package nonisolated struct ProtoTaggedCommand: Sendable {
+package nonisolated struct ProtoTaggedCommand: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// Chosen by the client, unique among the commands it has in flight on the stream.
-  package var tag: UInt64 = 0
+  package var tag: UInt64 {
+    get {_storage._tag}
+    set {_uniqueStorage()._tag = newValue}
+  }
 
   package var command: ProtoCommand {
-    get {_command ?? ProtoCommand()}
-    set {_command = newValue}
+    get {_storage._command ?? ProtoCommand()}
+    set {_uniqueStorage()._command = newValue}
   }
   /// Returns true if `command` has been explicitly set.
-  package var hasCommand: Bool {self._command != nil}
+  package var hasCommand: Bool {_storage._command != nil}
   /// Clears the value of `command`. Subsequent reads from it will return its default value.
-  package mutating func clearCommand() {self._command = nil}
+  package mutating func clearCommand() {_uniqueStorage()._command = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _command: ProtoCommand? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 package nonisolated struct ProtoSessionRequest: Sendable {
@@ -1645,7 +1689,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertLocationRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{4}\u{4}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}validate_only\0\u{3}opening_hours\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1664,7 +1708,11 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
       case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
       case 11: try { try decoder.decodeSingularInt32Field(value: &self.quantityBound) }()
+      case 12: try { try decoder.decodeSingularStringField(value: &self.address) }()
+      case 13: try { try decoder.decodeSingularStringField(value: &self.coordinates) }()
+      case 14: try { try decoder.decodeSingularStringField(value: &self.timeZone) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      case 16: try { try decoder.decodeSingularStringField(value: &self.openingHours) }()
       default: break
       }
     }
@@ -1708,8 +1756,20 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
     if self.quantityBound != 0 {
       try visitor.visitSingularInt32Field(value: self.quantityBound, fieldNumber: 11)
     }
+    if !self.address.isEmpty {
+      try visitor.visitSingularStringField(value: self.address, fieldNumber: 12)
+    }
+    if !self.coordinates.isEmpty {
+      try visitor.visitSingularStringField(value: self.coordinates, fieldNumber: 13)
+    }
+    if !self.timeZone.isEmpty {
+      try visitor.visitSingularStringField(value: self.timeZone, fieldNumber: 14)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    if !self.openingHours.isEmpty {
+      try visitor.visitSingularStringField(value: self.openingHours, fieldNumber: 16)
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1726,6 +1786,10 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
     if lhs._expectedVersion != rhs._expectedVersion {return false}
     if lhs._updateMask != rhs._updateMask {return false}
     if lhs.quantityBound != rhs.quantityBound {return false}
+    if lhs.address != rhs.address {return false}
+    if lhs.coordinates != rhs.coordinates {return false}
+    if lhs.timeZone != rhs.timeZone {return false}
+    if lhs.openingHours != rhs.openingHours {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2033,7 +2097,7 @@ nonisolated extension ProtoExtendRequest: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ConfirmRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}order_reference\0\u{1}recipient\0\u{4}\u{a}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}order_reference\0\u{1}recipient\0\u{3}expected_prices\0\u{4}\u{9}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2046,6 +2110,7 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.orderReference) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.expectedPrices) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2072,6 +2137,9 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
     try { if let v = self._recipient {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
     } }()
+    if !self.expectedPrices.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.expectedPrices, fieldNumber: 6)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2084,6 +2152,7 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.reservationID != rhs.reservationID {return false}
     if lhs.orderReference != rhs.orderReference {return false}
     if lhs._recipient != rhs._recipient {return false}
+    if lhs.expectedPrices != rhs.expectedPrices {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2092,7 +2161,7 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoFulfillRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FulfillRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{4}\u{b}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{3}releases_rest\0\u{4}\u{a}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2104,6 +2173,7 @@ nonisolated extension ProtoFulfillRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.releasesRest) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2123,6 +2193,9 @@ nonisolated extension ProtoFulfillRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.lines.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 4)
     }
+    if self.releasesRest != false {
+      try visitor.visitSingularBoolField(value: self.releasesRest, fieldNumber: 5)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2134,6 +2207,7 @@ nonisolated extension ProtoFulfillRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.actor != rhs.actor {return false}
     if lhs.reservationID != rhs.reservationID {return false}
     if lhs.lines != rhs.lines {return false}
+    if lhs.releasesRest != rhs.releasesRest {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2142,7 +2216,7 @@ nonisolated extension ProtoFulfillRequest: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReleaseRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{1}reason\0\u{4}\u{a}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{1}lines\0\u{1}reason\0\u{3}if_overdue\0\u{4}\u{9}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2155,6 +2229,7 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.ifOverdue) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2177,6 +2252,9 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.reason.isEmpty {
       try visitor.visitSingularStringField(value: self.reason, fieldNumber: 5)
     }
+    if self.ifOverdue != false {
+      try visitor.visitSingularBoolField(value: self.ifOverdue, fieldNumber: 6)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2189,6 +2267,7 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.reservationID != rhs.reservationID {return false}
     if lhs.lines != rhs.lines {return false}
     if lhs.reason != rhs.reason {return false}
+    if lhs.ifOverdue != rhs.ifOverdue {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2471,7 +2550,7 @@ nonisolated extension ProtoReturnLine: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReturnRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}sale_id\0\u{3}reservation_id\0\u{1}lines\0\u{1}disposition\0\u{1}reason\0\u{1}document\0\u{4}\u{7}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}sale_id\0\u{3}reservation_id\0\u{1}lines\0\u{1}disposition\0\u{1}reason\0\u{1}document\0\u{3}return_id\0\u{1}refund\0\u{4}\u{5}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2501,6 +2580,8 @@ nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._
       case 6: try { try decoder.decodeSingularEnumField(value: &self.disposition) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.reason) }()
       case 8: try { try decoder.decodeSingularStringField(value: &self.document) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.returnID) }()
+      case 10: try { try decoder.decodeSingularMessageField(value: &self._refund) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2541,6 +2622,12 @@ nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._
     if !self.document.isEmpty {
       try visitor.visitSingularStringField(value: self.document, fieldNumber: 8)
     }
+    if !self.returnID.isEmpty {
+      try visitor.visitSingularStringField(value: self.returnID, fieldNumber: 9)
+    }
+    try { if let v = self._refund {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2555,6 +2642,8 @@ nonisolated extension ProtoReturnRequest: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.disposition != rhs.disposition {return false}
     if lhs.reason != rhs.reason {return false}
     if lhs.document != rhs.document {return false}
+    if lhs.returnID != rhs.returnID {return false}
+    if lhs._refund != rhs._refund {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -3139,7 +3228,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{c}\u{16}\u{9}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{c}\u{16}\u{9}\u{c} \u{3}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3660,7 +3749,7 @@ nonisolated extension ProtoAtomicAnswers: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Answer"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}position\0\u{3}log_time_us\0\u{1}replayed\0\u{1}version\0\u{1}levels\0\u{1}reservation\0\u{1}counted\0\u{1}sale\0\u{1}transfer\0\u{1}offer\0\u{1}batch\0\u{1}validated\0\u{1}store\0\u{1}facts\0\u{1}allotments\0\u{1}done\0\u{1}credit\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}position\0\u{3}log_time_us\0\u{1}replayed\0\u{1}version\0\u{1}levels\0\u{1}reservation\0\u{1}counted\0\u{1}sale\0\u{1}transfer\0\u{1}offer\0\u{1}batch\0\u{1}validated\0\u{1}store\0\u{1}facts\0\u{1}allotments\0\u{1}done\0\u{1}credit\0\u{3}erased_orders\0")
 
   fileprivate class _StorageClass {
     var _position: UInt64 = 0
@@ -3669,6 +3758,7 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _result: ProtoAnswer.OneOf_Result?
     var _validated: Bool = false
     var _credit: UInt32 = 0
+    var _erasedOrders: [String] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3685,6 +3775,7 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
       _result = source._result
       _validated = source._validated
       _credit = source._credit
+      _erasedOrders = source._erasedOrders
     }
   }
 
@@ -3859,6 +3950,7 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
           }
         }()
         case 17: try { try decoder.decodeSingularUInt32Field(value: &_storage._credit) }()
+        case 18: try { try decoder.decodeRepeatedStringField(value: &_storage._erasedOrders) }()
         default: break
         }
       }
@@ -3940,6 +4032,9 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
       if _storage._credit != 0 {
         try visitor.visitSingularUInt32Field(value: _storage._credit, fieldNumber: 17)
       }
+      if !_storage._erasedOrders.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._erasedOrders, fieldNumber: 18)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3955,6 +4050,7 @@ nonisolated extension ProtoAnswer: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._result != rhs_storage._result {return false}
         if _storage._validated != rhs_storage._validated {return false}
         if _storage._credit != rhs_storage._credit {return false}
+        if _storage._erasedOrders != rhs_storage._erasedOrders {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -4057,36 +4153,74 @@ nonisolated extension ProtoTaggedCommand: SwiftProtobuf.Message, SwiftProtobuf._
   package static let protoMessageName: String = _protobuf_package + ".TaggedCommand"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tag\0\u{1}command\0")
 
+  fileprivate class _StorageClass {
+    var _tag: UInt64 = 0
+    var _command: ProtoCommand? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _tag = source._tag
+      _command = source._command
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.tag) }()
-      case 2: try { try decoder.decodeSingularMessageField(value: &self._command) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._tag) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._command) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.tag != 0 {
-      try visitor.visitSingularUInt64Field(value: self.tag, fieldNumber: 1)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._tag != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._tag, fieldNumber: 1)
+      }
+      try { if let v = _storage._command {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
     }
-    try { if let v = self._command {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoTaggedCommand, rhs: ProtoTaggedCommand) -> Bool {
-    if lhs.tag != rhs.tag {return false}
-    if lhs._command != rhs._command {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._tag != rhs_storage._tag {return false}
+        if _storage._command != rhs_storage._command {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -175,6 +175,19 @@ package nonisolated struct ProtoVersionMismatch: Sendable {
   package init() {}
 }
 
+/// Detail of PRICE_CHANGED: every line whose price differs from the expected one, with its current price.
+package nonisolated struct ProtoPriceChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var prices: [ProtoLinePrice] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 /// What is wrong with one field of a malformed request.
 package nonisolated struct ProtoFieldViolation: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -307,6 +320,14 @@ package nonisolated struct ProtoProblem: @unchecked Sendable {
     set {_uniqueStorage()._detail = .batchRefused(newValue)}
   }
 
+  package var priceChanged: ProtoPriceChanged {
+    get {
+      if case .priceChanged(let v)? = _storage._detail {return v}
+      return ProtoPriceChanged()
+    }
+    set {_uniqueStorage()._detail = .priceChanged(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Detail: Equatable, Sendable {
@@ -319,6 +340,7 @@ package nonisolated struct ProtoProblem: @unchecked Sendable {
     case exceedsInTransit(ProtoExceedsInTransit)
     case countOutdated(ProtoCountOutdated)
     case batchRefused(ProtoBatchRefused)
+    case priceChanged(ProtoPriceChanged)
 
   }
 
@@ -729,6 +751,36 @@ nonisolated extension ProtoVersionMismatch: SwiftProtobuf.Message, SwiftProtobuf
   }
 }
 
+nonisolated extension ProtoPriceChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".PriceChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}prices\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.prices) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.prices.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.prices, fieldNumber: 1)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoPriceChanged, rhs: ProtoPriceChanged) -> Bool {
+    if lhs.prices != rhs.prices {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension ProtoFieldViolation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FieldViolation"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}field\0\u{1}description\0")
@@ -766,7 +818,7 @@ nonisolated extension ProtoFieldViolation: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoProblem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Problem"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}reason\0\u{1}message\0\u{1}metadata\0\u{3}field_violations\0\u{3}retry_delay_ms\0\u{3}insufficient_stock\0\u{3}exceeds_open_quantity\0\u{3}version_mismatch\0\u{3}exceeds_unavailable\0\u{3}exceeds_sold_quantity\0\u{3}exceeds_requested\0\u{3}exceeds_in_transit\0\u{3}count_outdated\0\u{3}batch_refused\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}code\0\u{1}reason\0\u{1}message\0\u{1}metadata\0\u{3}field_violations\0\u{3}retry_delay_ms\0\u{3}insufficient_stock\0\u{3}exceeds_open_quantity\0\u{3}version_mismatch\0\u{3}exceeds_unavailable\0\u{3}exceeds_sold_quantity\0\u{3}exceeds_requested\0\u{3}exceeds_in_transit\0\u{3}count_outdated\0\u{3}batch_refused\0\u{3}price_changed\0")
 
   fileprivate class _StorageClass {
     var _code: Int32 = 0
@@ -934,6 +986,19 @@ nonisolated extension ProtoProblem: SwiftProtobuf.Message, SwiftProtobuf._Messag
             _storage._detail = .batchRefused(v)
           }
         }()
+        case 16: try {
+          var v: ProtoPriceChanged?
+          var hadOneofValue = false
+          if let current = _storage._detail {
+            hadOneofValue = true
+            if case .priceChanged(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._detail = .priceChanged(v)
+          }
+        }()
         default: break
         }
       }
@@ -1000,6 +1065,10 @@ nonisolated extension ProtoProblem: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case .batchRefused?: try {
         guard case .batchRefused(let v)? = _storage._detail else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 15)
+      }()
+      case .priceChanged?: try {
+        guard case .priceChanged(let v)? = _storage._detail else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 16)
       }()
       case nil: break
       }

@@ -554,34 +554,35 @@ package nonisolated struct ProtoGetReservationRequest: Sendable {
   fileprivate var _consistency: ProtoConsistency? = nil
 }
 
-package nonisolated struct ProtoGetReservationResponse: @unchecked Sendable {
+package nonisolated struct ProtoGetReservationResponse: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   package var reservation: ProtoReservation {
-    get {_storage._reservation ?? ProtoReservation()}
-    set {_uniqueStorage()._reservation = newValue}
+    get {_reservation ?? ProtoReservation()}
+    set {_reservation = newValue}
   }
   /// Returns true if `reservation` has been explicitly set.
-  package var hasReservation: Bool {_storage._reservation != nil}
+  package var hasReservation: Bool {self._reservation != nil}
   /// Clears the value of `reservation`. Subsequent reads from it will return its default value.
-  package mutating func clearReservation() {_uniqueStorage()._reservation = nil}
+  package mutating func clearReservation() {self._reservation = nil}
 
   package var stamp: ProtoReadStamp {
-    get {_storage._stamp ?? ProtoReadStamp()}
-    set {_uniqueStorage()._stamp = newValue}
+    get {_stamp ?? ProtoReadStamp()}
+    set {_stamp = newValue}
   }
   /// Returns true if `stamp` has been explicitly set.
-  package var hasStamp: Bool {_storage._stamp != nil}
+  package var hasStamp: Bool {self._stamp != nil}
   /// Clears the value of `stamp`. Subsequent reads from it will return its default value.
-  package mutating func clearStamp() {_uniqueStorage()._stamp = nil}
+  package mutating func clearStamp() {self._stamp = nil}
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _storage = _StorageClass.defaultInstance
+  fileprivate var _reservation: ProtoReservation? = nil
+  fileprivate var _stamp: ProtoReadStamp? = nil
 }
 
 package nonisolated struct ProtoGetSaleRequest: Sendable {
@@ -1375,74 +1376,36 @@ nonisolated extension ProtoGetReservationResponse: SwiftProtobuf.Message, SwiftP
   package static let protoMessageName: String = _protobuf_package + ".GetReservationResponse"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reservation\0\u{1}stamp\0")
 
-  fileprivate class _StorageClass {
-    var _reservation: ProtoReservation? = nil
-    var _stamp: ProtoReadStamp? = nil
-
-      // This property is used as the initial default value for new instances of the type.
-      // The type itself is protecting the reference to its storage via CoW semantics.
-      // This will force a copy to be made of this reference when the first mutation occurs;
-      // hence, it is safe to mark this as `nonisolated(unsafe)`.
-      static nonisolated(unsafe) let defaultInstance = _StorageClass()
-
-    private init() {}
-
-    init(copying source: _StorageClass) {
-      _reservation = source._reservation
-      _stamp = source._stamp
-    }
-  }
-
-  fileprivate mutating func _uniqueStorage() -> _StorageClass {
-    if !isKnownUniquelyReferenced(&_storage) {
-      _storage = _StorageClass(copying: _storage)
-    }
-    return _storage
-  }
-
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    _ = _uniqueStorage()
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      while let fieldNumber = try decoder.nextFieldNumber() {
-        // The use of inline closures is to circumvent an issue where the compiler
-        // allocates stack space for every case branch when no optimizations are
-        // enabled. https://github.com/apple/swift-protobuf/issues/1034
-        switch fieldNumber {
-        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._reservation) }()
-        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._stamp) }()
-        default: break
-        }
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._reservation) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._stamp) }()
+      default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every if/case branch local when no optimizations
-      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-      // https://github.com/apple/swift-protobuf/issues/1182
-      try { if let v = _storage._reservation {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
-      } }()
-      try { if let v = _storage._stamp {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-      } }()
-    }
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._reservation {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    try { if let v = self._stamp {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoGetReservationResponse, rhs: ProtoGetReservationResponse) -> Bool {
-    if lhs._storage !== rhs._storage {
-      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
-        let _storage = _args.0
-        let rhs_storage = _args.1
-        if _storage._reservation != rhs_storage._reservation {return false}
-        if _storage._stamp != rhs_storage._stamp {return false}
-        return true
-      }
-      if !storagesAreEqual {return false}
-    }
+    if lhs._reservation != rhs._reservation {return false}
+    if lhs._stamp != rhs._stamp {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

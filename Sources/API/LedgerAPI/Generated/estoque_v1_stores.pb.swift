@@ -136,6 +136,9 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
 
 /// The content of a fact. The fact's kind is the field number of the `what` member that is set.
 ///
+/// A payload has version 3 if it uses releases_rest, return_id or refund, otherwise version 2 if it has a payment, and
+/// otherwise version 1.
+///
 /// A payload with unknown fields is quarantined, so that a node never ignores data that it can't read.
 package nonisolated struct ProtoFactPayload: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -166,7 +169,7 @@ package nonisolated struct ProtoFactPayload: @unchecked Sendable {
     set {_uniqueStorage()._prices = newValue}
   }
 
-  /// For a sale or a return. A payload with a payment has version 2, and all others have version 1.
+  /// For a sale, a return, or an order that is paid when it is handed over.
   package var payment: ProtoPayment {
     get {_storage._payment ?? ProtoPayment()}
     set {_uniqueStorage()._payment = newValue}

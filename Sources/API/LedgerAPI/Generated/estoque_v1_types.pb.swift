@@ -119,6 +119,18 @@ package nonisolated struct ProtoLocation: Sendable {
   /// A line that changes the stock by more than this is refused unless the request sets `really`; 0 means no bound.
   package var quantityBound: Int32 = 0
 
+  /// The postal address, on one line. This field and the next three are empty if they are not set.
+  package var address: String = String()
+
+  /// The latitude and the longitude in decimal degrees, such as "38.7223,-9.1393".
+  package var coordinates: String = String()
+
+  /// An IANA time zone, such as "Europe/Lisbon".
+  package var timeZone: String = String()
+
+  /// In a subset of OpenStreetMap's notation, such as "Mo-Fr 09:00-19:00; Sa 10:00-14:00".
+  package var openingHours: String = String()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum Kind: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -341,62 +353,117 @@ package nonisolated struct ProtoReservationLine: Sendable {
   /// The fulfilled units that were later returned.
   package var returned: Int64 = 0
 
+  /// The agreed unit price; absent if the item had no price, or if the reservation has no terms.
+  package var price: ProtoMoney {
+    get {_price ?? ProtoMoney()}
+    set {_price = newValue}
+  }
+  /// Returns true if `price` has been explicitly set.
+  package var hasPrice: Bool {self._price != nil}
+  /// Clears the value of `price`. Subsequent reads from it will return its default value.
+  package mutating func clearPrice() {self._price = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _price: ProtoMoney? = nil
 }
 
 /// Stock that is set aside for an owner: a hold until it is confirmed, and then an order.
-package nonisolated struct ProtoReservation: Sendable {
+package nonisolated struct ProtoReservation: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  package var reservationID: String = String()
+  package var reservationID: String {
+    get {_storage._reservationID}
+    set {_uniqueStorage()._reservationID = newValue}
+  }
 
   package var owner: ProtoOwner {
-    get {_owner ?? ProtoOwner()}
-    set {_owner = newValue}
+    get {_storage._owner ?? ProtoOwner()}
+    set {_uniqueStorage()._owner = newValue}
   }
   /// Returns true if `owner` has been explicitly set.
-  package var hasOwner: Bool {self._owner != nil}
+  package var hasOwner: Bool {_storage._owner != nil}
   /// Clears the value of `owner`. Subsequent reads from it will return its default value.
-  package mutating func clearOwner() {self._owner = nil}
+  package mutating func clearOwner() {_uniqueStorage()._owner = nil}
 
-  package var state: ProtoReservation.State = .unspecified
+  package var state: ProtoReservation.State {
+    get {_storage._state}
+    set {_uniqueStorage()._state = newValue}
+  }
 
-  package var lines: [ProtoReservationLine] = []
+  package var lines: [ProtoReservationLine] {
+    get {_storage._lines}
+    set {_uniqueStorage()._lines = newValue}
+  }
 
   /// When the reservation expires if it is still HELD.
-  package var expireTimeUs: UInt64 = 0
+  package var expireTimeUs: UInt64 {
+    get {_storage._expireTimeUs}
+    set {_uniqueStorage()._expireTimeUs = newValue}
+  }
 
   /// The latest time to which the hold can be extended.
-  package var maxExpireTimeUs: UInt64 = 0
+  package var maxExpireTimeUs: UInt64 {
+    get {_storage._maxExpireTimeUs}
+    set {_uniqueStorage()._maxExpireTimeUs = newValue}
+  }
 
   /// The order reference given at confirmation; empty if there is none.
-  package var orderReference: String = String()
+  package var orderReference: String {
+    get {_storage._orderReference}
+    set {_uniqueStorage()._orderReference = newValue}
+  }
 
-  package var version: UInt64 = 0
+  package var version: UInt64 {
+    get {_storage._version}
+    set {_uniqueStorage()._version = newValue}
+  }
 
-  /// Set only in the journal and in lists, not in answers to commands or in GetReservation.
+  /// Set only in the journal, in lists and by the OrderService's queries, not in answers to commands or in
+  /// GetReservation.
   package var recipient: ProtoRecipient {
-    get {_recipient ?? ProtoRecipient()}
-    set {_recipient = newValue}
+    get {_storage._recipient ?? ProtoRecipient()}
+    set {_uniqueStorage()._recipient = newValue}
   }
   /// Returns true if `recipient` has been explicitly set.
-  package var hasRecipient: Bool {self._recipient != nil}
+  package var hasRecipient: Bool {_storage._recipient != nil}
   /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
-  package mutating func clearRecipient() {self._recipient = nil}
+  package mutating func clearRecipient() {_uniqueStorage()._recipient = nil}
 
-  /// Absent until the order is marked as paid.
+  /// Absent until the whole order is paid.
   package var payment: ProtoOrderPayment {
-    get {_payment ?? ProtoOrderPayment()}
-    set {_payment = newValue}
+    get {_storage._payment ?? ProtoOrderPayment()}
+    set {_uniqueStorage()._payment = newValue}
   }
   /// Returns true if `payment` has been explicitly set.
-  package var hasPayment: Bool {self._payment != nil}
+  package var hasPayment: Bool {_storage._payment != nil}
   /// Clears the value of `payment`. Subsequent reads from it will return its default value.
-  package mutating func clearPayment() {self._payment = nil}
+  package mutating func clearPayment() {_uniqueStorage()._payment = nil}
+
+  /// Absent for a hold, and for an order whose prices were not recorded.
+  package var terms: ProtoOrderTerms {
+    get {_storage._terms ?? ProtoOrderTerms()}
+    set {_uniqueStorage()._terms = newValue}
+  }
+  /// Returns true if `terms` has been explicitly set.
+  package var hasTerms: Bool {_storage._terms != nil}
+  /// Clears the value of `terms`. Subsequent reads from it will return its default value.
+  package mutating func clearTerms() {_uniqueStorage()._terms = nil}
+
+  /// The payments at tills, one for each part of the order that was handed over and paid there.
+  package var tillPayments: [ProtoTillPayment] {
+    get {_storage._tillPayments}
+    set {_uniqueStorage()._tillPayments = newValue}
+  }
+
+  package var refunds: [ProtoRefund] {
+    get {_storage._refunds}
+    set {_uniqueStorage()._refunds = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -456,9 +523,157 @@ package nonisolated struct ProtoReservation: Sendable {
 
   package init() {}
 
-  fileprivate var _owner: ProtoOwner? = nil
-  fileprivate var _recipient: ProtoRecipient? = nil
-  fileprivate var _payment: ProtoOrderPayment? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// What was agreed when an order was confirmed, besides its lines' prices. A total has one amount for each currency.
+package nonisolated struct ProtoOrderTerms: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The total as agreed.
+  package var total: [ProtoMoney] = []
+
+  /// When the order is released if it is still unpaid; 0 means never.
+  package var payByUs: UInt64 = 0
+
+  /// The total without the released units. Set by the server.
+  package var currentTotal: [ProtoMoney] = []
+
+  /// What is left to pay; empty if the order is paid. Set by the server.
+  package var amountDue: [ProtoMoney] = []
+
+  /// Whether the order was released because it was still unpaid at pay_by_us.
+  package var expired: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A payment for an order that a till took when it handed over goods.
+package nonisolated struct ProtoTillPayment: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The number on the till's receipt.
+  package var receipt: String = String()
+
+  /// What was paid, after discounts.
+  package var amount: ProtoMoney {
+    get {_amount ?? ProtoMoney()}
+    set {_amount = newValue}
+  }
+  /// Returns true if `amount` has been explicitly set.
+  package var hasAmount: Bool {self._amount != nil}
+  /// Clears the value of `amount`. Subsequent reads from it will return its default value.
+  package mutating func clearAmount() {self._amount = nil}
+
+  /// The value of the same units at their agreed prices, in the same currency.
+  package var listAmount: Int64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _amount: ProtoMoney? = nil
+}
+
+/// The money that changed hands for a sale or a return, in minor units.
+package nonisolated struct ProtoReceipt: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The short number on the paper receipt.
+  package var number: String = String()
+
+  package var currency: String = String()
+
+  /// The amount for each payment method, such as CASH or CARD.
+  package var tenders: [ProtoReceipt.Part] = []
+
+  /// The change given from the CASH tender.
+  package var change: Int64 = 0
+
+  /// The amount for each reason for a discount.
+  package var discounts: [ProtoReceipt.Part] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated struct Part: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    package var label: String = String()
+
+    package var amount: Int64 = 0
+
+    package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    package init() {}
+  }
+
+  package init() {}
+}
+
+/// A return that has an id or a refund, as its sale or order lists it.
+package nonisolated struct ProtoRefund: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// Empty if the return had no id.
+  package var returnID: String = String()
+
+  /// Absent if no money was paid back.
+  package var receipt: ProtoReceipt {
+    get {_receipt ?? ProtoReceipt()}
+    set {_receipt = newValue}
+  }
+  /// Returns true if `receipt` has been explicitly set.
+  package var hasReceipt: Bool {self._receipt != nil}
+  /// Clears the value of `receipt`. Subsequent reads from it will return its default value.
+  package mutating func clearReceipt() {self._receipt = nil}
+
+  /// The version of the sale or order after this return.
+  package var version: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _receipt: ProtoReceipt? = nil
+}
+
+/// The unit price of an item at a location.
+package nonisolated struct ProtoLinePrice: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var sku: String = String()
+
+  package var locationID: String = String()
+
+  /// Absent if the item has no price.
+  package var price: ProtoMoney {
+    get {_price ?? ProtoMoney()}
+    set {_price = newValue}
+  }
+  /// Returns true if `price` has been explicitly set.
+  package var hasPrice: Bool {self._price != nil}
+  /// Clears the value of `price`. Subsequent reads from it will return its default value.
+  package mutating func clearPrice() {self._price = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _price: ProtoMoney? = nil
 }
 
 /// The record that an order was paid; the ledger itself takes no money.
@@ -478,7 +693,8 @@ package nonisolated struct ProtoOrderPayment: Sendable {
   package init() {}
 }
 
-/// The person who receives an order.
+/// The person who receives an order. The name, contact and address are all empty if they were erased, or if the caller
+/// may not see them.
 package nonisolated struct ProtoRecipient: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -491,6 +707,9 @@ package nonisolated struct ProtoRecipient: Sendable {
 
   /// The delivery address; empty if the order is picked up.
   package var address: String = String()
+
+  /// Whether the order is delivered, which remains known after an erasure. Set by the server.
+  package var delivery: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -561,9 +780,21 @@ package nonisolated struct ProtoSaleLine: Sendable {
   /// The sold units that were later returned.
   package var returned: Int64 = 0
 
+  /// The unit price; absent unless a store's agent reported the sale with prices.
+  package var price: ProtoMoney {
+    get {_price ?? ProtoMoney()}
+    set {_price = newValue}
+  }
+  /// Returns true if `price` has been explicitly set.
+  package var hasPrice: Bool {self._price != nil}
+  /// Clears the value of `price`. Subsequent reads from it will return its default value.
+  package mutating func clearPrice() {self._price = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _price: ProtoMoney? = nil
 }
 
 /// The record of one Sell command.
@@ -578,9 +809,23 @@ package nonisolated struct ProtoSale: Sendable {
 
   package var version: UInt64 = 0
 
+  /// Absent unless a store's agent reported the sale with a payment.
+  package var receipt: ProtoReceipt {
+    get {_receipt ?? ProtoReceipt()}
+    set {_receipt = newValue}
+  }
+  /// Returns true if `receipt` has been explicitly set.
+  package var hasReceipt: Bool {self._receipt != nil}
+  /// Clears the value of `receipt`. Subsequent reads from it will return its default value.
+  package mutating func clearReceipt() {self._receipt = nil}
+
+  package var refunds: [ProtoRefund] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _receipt: ProtoReceipt? = nil
 }
 
 /// One item of a transfer. The quantity in transit is shipped − received − rejected − lost.
@@ -766,7 +1011,7 @@ nonisolated extension ProtoItem.State: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Location"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{1}version\0\u{3}quantity_bound\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{1}version\0\u{3}quantity_bound\0\u{1}address\0\u{1}coordinates\0\u{3}time_zone\0\u{3}opening_hours\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -782,6 +1027,10 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 6: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 8: try { try decoder.decodeSingularInt32Field(value: &self.quantityBound) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.address) }()
+      case 10: try { try decoder.decodeSingularStringField(value: &self.coordinates) }()
+      case 11: try { try decoder.decodeSingularStringField(value: &self.timeZone) }()
+      case 12: try { try decoder.decodeSingularStringField(value: &self.openingHours) }()
       default: break
       }
     }
@@ -812,6 +1061,18 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.quantityBound != 0 {
       try visitor.visitSingularInt32Field(value: self.quantityBound, fieldNumber: 8)
     }
+    if !self.address.isEmpty {
+      try visitor.visitSingularStringField(value: self.address, fieldNumber: 9)
+    }
+    if !self.coordinates.isEmpty {
+      try visitor.visitSingularStringField(value: self.coordinates, fieldNumber: 10)
+    }
+    if !self.timeZone.isEmpty {
+      try visitor.visitSingularStringField(value: self.timeZone, fieldNumber: 11)
+    }
+    if !self.openingHours.isEmpty {
+      try visitor.visitSingularStringField(value: self.openingHours, fieldNumber: 12)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -824,6 +1085,10 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.state != rhs.state {return false}
     if lhs.version != rhs.version {return false}
     if lhs.quantityBound != rhs.quantityBound {return false}
+    if lhs.address != rhs.address {return false}
+    if lhs.coordinates != rhs.coordinates {return false}
+    if lhs.timeZone != rhs.timeZone {return false}
+    if lhs.openingHours != rhs.openingHours {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1003,7 +1268,7 @@ nonisolated extension ProtoOwner.Kind: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReservationLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}fulfilled\0\u{1}released\0\u{1}returned\0\u{1}price\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1017,12 +1282,17 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.fulfilled) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.released) }()
       case 6: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
+      case 7: try { try decoder.decodeSingularMessageField(value: &self._price) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.sku.isEmpty {
       try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
     }
@@ -1041,6 +1311,9 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     if self.returned != 0 {
       try visitor.visitSingularInt64Field(value: self.returned, fieldNumber: 6)
     }
+    try { if let v = self._price {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1051,6 +1324,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.fulfilled != rhs.fulfilled {return false}
     if lhs.released != rhs.released {return false}
     if lhs.returned != rhs.returned {return false}
+    if lhs._price != rhs._price {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1058,7 +1332,165 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Reservation"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0\u{1}payment\0\u{1}terms\0\u{3}till_payments\0\u{1}refunds\0")
+
+  fileprivate class _StorageClass {
+    var _reservationID: String = String()
+    var _owner: ProtoOwner? = nil
+    var _state: ProtoReservation.State = .unspecified
+    var _lines: [ProtoReservationLine] = []
+    var _expireTimeUs: UInt64 = 0
+    var _maxExpireTimeUs: UInt64 = 0
+    var _orderReference: String = String()
+    var _version: UInt64 = 0
+    var _recipient: ProtoRecipient? = nil
+    var _payment: ProtoOrderPayment? = nil
+    var _terms: ProtoOrderTerms? = nil
+    var _tillPayments: [ProtoTillPayment] = []
+    var _refunds: [ProtoRefund] = []
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _reservationID = source._reservationID
+      _owner = source._owner
+      _state = source._state
+      _lines = source._lines
+      _expireTimeUs = source._expireTimeUs
+      _maxExpireTimeUs = source._maxExpireTimeUs
+      _orderReference = source._orderReference
+      _version = source._version
+      _recipient = source._recipient
+      _payment = source._payment
+      _terms = source._terms
+      _tillPayments = source._tillPayments
+      _refunds = source._refunds
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularStringField(value: &_storage._reservationID) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._owner) }()
+        case 3: try { try decoder.decodeSingularEnumField(value: &_storage._state) }()
+        case 4: try { try decoder.decodeRepeatedMessageField(value: &_storage._lines) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._expireTimeUs) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._maxExpireTimeUs) }()
+        case 7: try { try decoder.decodeSingularStringField(value: &_storage._orderReference) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._version) }()
+        case 9: try { try decoder.decodeSingularMessageField(value: &_storage._recipient) }()
+        case 10: try { try decoder.decodeSingularMessageField(value: &_storage._payment) }()
+        case 11: try { try decoder.decodeSingularMessageField(value: &_storage._terms) }()
+        case 12: try { try decoder.decodeRepeatedMessageField(value: &_storage._tillPayments) }()
+        case 13: try { try decoder.decodeRepeatedMessageField(value: &_storage._refunds) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._reservationID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._reservationID, fieldNumber: 1)
+      }
+      try { if let v = _storage._owner {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+      if _storage._state != .unspecified {
+        try visitor.visitSingularEnumField(value: _storage._state, fieldNumber: 3)
+      }
+      if !_storage._lines.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._lines, fieldNumber: 4)
+      }
+      if _storage._expireTimeUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._expireTimeUs, fieldNumber: 5)
+      }
+      if _storage._maxExpireTimeUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._maxExpireTimeUs, fieldNumber: 6)
+      }
+      if !_storage._orderReference.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._orderReference, fieldNumber: 7)
+      }
+      if _storage._version != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._version, fieldNumber: 8)
+      }
+      try { if let v = _storage._recipient {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      } }()
+      try { if let v = _storage._payment {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+      } }()
+      try { if let v = _storage._terms {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
+      } }()
+      if !_storage._tillPayments.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._tillPayments, fieldNumber: 12)
+      }
+      if !_storage._refunds.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._refunds, fieldNumber: 13)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReservation, rhs: ProtoReservation) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._reservationID != rhs_storage._reservationID {return false}
+        if _storage._owner != rhs_storage._owner {return false}
+        if _storage._state != rhs_storage._state {return false}
+        if _storage._lines != rhs_storage._lines {return false}
+        if _storage._expireTimeUs != rhs_storage._expireTimeUs {return false}
+        if _storage._maxExpireTimeUs != rhs_storage._maxExpireTimeUs {return false}
+        if _storage._orderReference != rhs_storage._orderReference {return false}
+        if _storage._version != rhs_storage._version {return false}
+        if _storage._recipient != rhs_storage._recipient {return false}
+        if _storage._payment != rhs_storage._payment {return false}
+        if _storage._terms != rhs_storage._terms {return false}
+        if _storage._tillPayments != rhs_storage._tillPayments {return false}
+        if _storage._refunds != rhs_storage._refunds {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReservation.State: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0")
+}
+
+nonisolated extension ProtoOrderTerms: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OrderTerms"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}total\0\u{3}pay_by_us\0\u{3}current_total\0\u{3}amount_due\0\u{1}expired\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1066,16 +1498,59 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
-      case 2: try { try decoder.decodeSingularMessageField(value: &self._owner) }()
-      case 3: try { try decoder.decodeSingularEnumField(value: &self.state) }()
-      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
-      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.expireTimeUs) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.maxExpireTimeUs) }()
-      case 7: try { try decoder.decodeSingularStringField(value: &self.orderReference) }()
-      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
-      case 9: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
-      case 10: try { try decoder.decodeSingularMessageField(value: &self._payment) }()
+      case 1: try { try decoder.decodeRepeatedMessageField(value: &self.total) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.payByUs) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.currentTotal) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.amountDue) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.expired) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.total.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.total, fieldNumber: 1)
+    }
+    if self.payByUs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.payByUs, fieldNumber: 2)
+    }
+    if !self.currentTotal.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.currentTotal, fieldNumber: 3)
+    }
+    if !self.amountDue.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.amountDue, fieldNumber: 4)
+    }
+    if self.expired != false {
+      try visitor.visitSingularBoolField(value: self.expired, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOrderTerms, rhs: ProtoOrderTerms) -> Bool {
+    if lhs.total != rhs.total {return false}
+    if lhs.payByUs != rhs.payByUs {return false}
+    if lhs.currentTotal != rhs.currentTotal {return false}
+    if lhs.amountDue != rhs.amountDue {return false}
+    if lhs.expired != rhs.expired {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoTillPayment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".TillPayment"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}receipt\0\u{1}amount\0\u{3}list_amount\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.receipt) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._amount) }()
+      case 3: try { try decoder.decodeSingularInt64Field(value: &self.listAmount) }()
       default: break
       }
     }
@@ -1086,57 +1561,198 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
     // allocates stack space for every if/case branch local when no optimizations
     // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
     // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.reservationID.isEmpty {
-      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 1)
+    if !self.receipt.isEmpty {
+      try visitor.visitSingularStringField(value: self.receipt, fieldNumber: 1)
     }
-    try { if let v = self._owner {
+    try { if let v = self._amount {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
-    if self.state != .unspecified {
-      try visitor.visitSingularEnumField(value: self.state, fieldNumber: 3)
+    if self.listAmount != 0 {
+      try visitor.visitSingularInt64Field(value: self.listAmount, fieldNumber: 3)
     }
-    if !self.lines.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.lines, fieldNumber: 4)
-    }
-    if self.expireTimeUs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.expireTimeUs, fieldNumber: 5)
-    }
-    if self.maxExpireTimeUs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.maxExpireTimeUs, fieldNumber: 6)
-    }
-    if !self.orderReference.isEmpty {
-      try visitor.visitSingularStringField(value: self.orderReference, fieldNumber: 7)
-    }
-    if self.version != 0 {
-      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 8)
-    }
-    try { if let v = self._recipient {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
-    } }()
-    try { if let v = self._payment {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  package static func ==(lhs: ProtoReservation, rhs: ProtoReservation) -> Bool {
-    if lhs.reservationID != rhs.reservationID {return false}
-    if lhs._owner != rhs._owner {return false}
-    if lhs.state != rhs.state {return false}
-    if lhs.lines != rhs.lines {return false}
-    if lhs.expireTimeUs != rhs.expireTimeUs {return false}
-    if lhs.maxExpireTimeUs != rhs.maxExpireTimeUs {return false}
-    if lhs.orderReference != rhs.orderReference {return false}
-    if lhs.version != rhs.version {return false}
-    if lhs._recipient != rhs._recipient {return false}
-    if lhs._payment != rhs._payment {return false}
+  package static func ==(lhs: ProtoTillPayment, rhs: ProtoTillPayment) -> Bool {
+    if lhs.receipt != rhs.receipt {return false}
+    if lhs._amount != rhs._amount {return false}
+    if lhs.listAmount != rhs.listAmount {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
 }
 
-nonisolated extension ProtoReservation.State: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0")
+nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Receipt"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}currency\0\u{1}tenders\0\u{1}change\0\u{1}discounts\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.currency) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.tenders) }()
+      case 4: try { try decoder.decodeSingularInt64Field(value: &self.change) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.discounts) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.number.isEmpty {
+      try visitor.visitSingularStringField(value: self.number, fieldNumber: 1)
+    }
+    if !self.currency.isEmpty {
+      try visitor.visitSingularStringField(value: self.currency, fieldNumber: 2)
+    }
+    if !self.tenders.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.tenders, fieldNumber: 3)
+    }
+    if self.change != 0 {
+      try visitor.visitSingularInt64Field(value: self.change, fieldNumber: 4)
+    }
+    if !self.discounts.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.discounts, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReceipt, rhs: ProtoReceipt) -> Bool {
+    if lhs.number != rhs.number {return false}
+    if lhs.currency != rhs.currency {return false}
+    if lhs.tenders != rhs.tenders {return false}
+    if lhs.change != rhs.change {return false}
+    if lhs.discounts != rhs.discounts {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReceipt.Part: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = ProtoReceipt.protoMessageName + ".Part"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}label\0\u{1}amount\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.label) }()
+      case 2: try { try decoder.decodeSingularInt64Field(value: &self.amount) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.label.isEmpty {
+      try visitor.visitSingularStringField(value: self.label, fieldNumber: 1)
+    }
+    if self.amount != 0 {
+      try visitor.visitSingularInt64Field(value: self.amount, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReceipt.Part, rhs: ProtoReceipt.Part) -> Bool {
+    if lhs.label != rhs.label {return false}
+    if lhs.amount != rhs.amount {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRefund: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Refund"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}return_id\0\u{1}receipt\0\u{1}version\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.returnID) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._receipt) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.returnID.isEmpty {
+      try visitor.visitSingularStringField(value: self.returnID, fieldNumber: 1)
+    }
+    try { if let v = self._receipt {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRefund, rhs: ProtoRefund) -> Bool {
+    if lhs.returnID != rhs.returnID {return false}
+    if lhs._receipt != rhs._receipt {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoLinePrice: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".LinePrice"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}price\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.sku) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._price) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.sku.isEmpty {
+      try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
+    }
+    if !self.locationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.locationID, fieldNumber: 2)
+    }
+    try { if let v = self._price {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoLinePrice, rhs: ProtoLinePrice) -> Bool {
+    if lhs.sku != rhs.sku {return false}
+    if lhs.locationID != rhs.locationID {return false}
+    if lhs._price != rhs._price {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension ProtoOrderPayment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -1176,7 +1792,7 @@ nonisolated extension ProtoOrderPayment: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoRecipient: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Recipient"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}contact\0\u{1}address\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}contact\0\u{1}address\0\u{1}delivery\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1187,6 +1803,7 @@ nonisolated extension ProtoRecipient: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.contact) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.address) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.delivery) }()
       default: break
       }
     }
@@ -1202,6 +1819,9 @@ nonisolated extension ProtoRecipient: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if !self.address.isEmpty {
       try visitor.visitSingularStringField(value: self.address, fieldNumber: 3)
     }
+    if self.delivery != false {
+      try visitor.visitSingularBoolField(value: self.delivery, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1209,6 +1829,7 @@ nonisolated extension ProtoRecipient: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.name != rhs.name {return false}
     if lhs.contact != rhs.contact {return false}
     if lhs.address != rhs.address {return false}
+    if lhs.delivery != rhs.delivery {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1305,7 +1926,7 @@ nonisolated extension ProtoOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SaleLine"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}sold\0\u{1}returned\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}sold\0\u{1}returned\0\u{1}price\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1317,12 +1938,17 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 2: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
       case 3: try { try decoder.decodeSingularInt64Field(value: &self.sold) }()
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.returned) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._price) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.sku.isEmpty {
       try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
     }
@@ -1335,6 +1961,9 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.returned != 0 {
       try visitor.visitSingularInt64Field(value: self.returned, fieldNumber: 4)
     }
+    try { if let v = self._price {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1343,6 +1972,7 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.locationID != rhs.locationID {return false}
     if lhs.sold != rhs.sold {return false}
     if lhs.returned != rhs.returned {return false}
+    if lhs._price != rhs._price {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1350,7 +1980,7 @@ nonisolated extension ProtoSaleLine: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ProtoSale: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Sale"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}sale_id\0\u{1}lines\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}sale_id\0\u{1}lines\0\u{1}version\0\u{1}receipt\0\u{1}refunds\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1361,12 +1991,18 @@ nonisolated extension ProtoSale: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 1: try { try decoder.decodeSingularStringField(value: &self.saleID) }()
       case 2: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._receipt) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.refunds) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.saleID.isEmpty {
       try visitor.visitSingularStringField(value: self.saleID, fieldNumber: 1)
     }
@@ -1376,6 +2012,12 @@ nonisolated extension ProtoSale: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 3)
     }
+    try { if let v = self._receipt {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
+    if !self.refunds.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.refunds, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1383,6 +2025,8 @@ nonisolated extension ProtoSale: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.saleID != rhs.saleID {return false}
     if lhs.lines != rhs.lines {return false}
     if lhs.version != rhs.version {return false}
+    if lhs._receipt != rhs._receipt {return false}
+    if lhs.refunds != rhs.refunds {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

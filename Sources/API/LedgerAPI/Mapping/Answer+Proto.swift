@@ -51,6 +51,10 @@ extension ProtoAnswer {
             allotments.epoch = epoch
             allotments.allotments = views.map(ProtoAllotment.init)
         case .done: done = ProtoDone()
+        case .erased(let orders):
+            // Clients of 0.2.0 can't read a journal row whose result is unknown, so the result is `done`.
+            done = ProtoDone()
+            erasedOrders = orders.map(\.text)
         case .batch(let outcomes):
             batch.answers = outcomes.map { ProtoAnswer(answer.part($0)) }
         case .refused: preconditionFailure("a refusal must be encoded as a ProtoRefusal")
@@ -72,7 +76,11 @@ extension ProtoRefusal {
 extension Answer {
     /// Returns nil if the message has no result or an invalid one.
     package init?(_ proto: ProtoAnswer) {
-        guard let outcome = proto.result.flatMap(Outcome.init) else { return nil }
+        let outcome =
+            proto.erasedOrders.isEmpty
+            ? proto.result.flatMap(Outcome.init)
+            : proto.erasedOrders.mapAll { ReservationID($0) }.map(Outcome.erased)
+        guard let outcome else { return nil }
         self.init(
             position: Position(proto.position),
             logTime: LogTime(microseconds: proto.logTimeUs),

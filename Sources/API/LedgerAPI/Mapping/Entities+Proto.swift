@@ -50,12 +50,8 @@ extension Reservation {
             version: proto.version
         )
         if proto.hasRecipient { recipient = proto.recipient.value }
-        guard proto.hasPayment else { return }
-        guard let reference = Reference(proto.payment.reference) else { return nil }
-        payment = OrderPayment(
-            reference: reference,
-            time: LogTime(microseconds: proto.payment.timeUs)
-        )
+        guard let whole = withAmounts(of: proto) else { return nil }
+        self = whole
     }
 }
 
@@ -98,8 +94,16 @@ extension Sale {
             }
             return SaleLine(sku: sku, location: location, sold: line.sold, returned: line.returned)
         }
-        guard let id = SaleID(proto.saleID), let lines else { return nil }
+        let payment = Payment(proto.receipt)
+        guard let id = SaleID(proto.saleID), let lines, payment != nil || !proto.hasReceipt,
+            let refunds = proto.refunds.mapAll(Refund.init)
+        else { return nil }
         self.init(id: id, lines: lines, version: proto.version)
+        self.refunds = refunds
+        let prices = proto.lines.mapAll { $0.hasPrice ? Money($0.price) : nil } ?? []
+        if payment != nil || !prices.isEmpty {
+            receipt = SaleReceipt(prices: prices, payment: payment)
+        }
     }
 }
 

@@ -2,7 +2,7 @@ import Ledger
 import SwiftProtobuf
 
 /// The set of fields that an edit can name in its `update_mask`.
-protocol MaskedFields: OptionSet {
+protocol MaskedFields: FieldSet {
     associatedtype Values: FieldOwner where Values.Mask == Self
 }
 

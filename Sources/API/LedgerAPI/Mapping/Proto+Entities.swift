@@ -55,10 +55,7 @@ extension ProtoReservation {
         maxExpireTimeUs = reservation.maxExpireTime.microseconds
         orderReference = reservation.orderReference?.text ?? ""
         version = reservation.version
-        if let paid = reservation.payment {
-            payment.reference = paid.reference.text
-            payment.timeUs = paid.time.microseconds
-        }
+        setAmounts(of: reservation)
     }
 }
 
@@ -105,7 +102,12 @@ extension ProtoSale {
             proto.returned = line.returned
             return proto
         }
+        for (index, price) in zip(lines.indices, sale.receipt?.prices ?? []) {
+            lines[index].price = ProtoMoney(price)
+        }
         version = sale.version
+        if let payment = sale.receipt?.payment { receipt = ProtoReceipt(payment) }
+        refunds = sale.refunds.map(ProtoRefund.init)
     }
 }
 

@@ -10,6 +10,10 @@ private protocol LocationMessage {
     var sellsOnline: Bool { get set }
     var quantityBound: Int32 { get set }
     var state: ProtoLocation.State { get set }
+    var address: String { get set }
+    var coordinates: String { get set }
+    var timeZone: String { get set }
+    var openingHours: String { get set }
 }
 
 extension LocationMessage {
@@ -21,6 +25,10 @@ extension LocationMessage {
         sellsOnline = location.sellsOnline
         quantityBound = location.quantityBound
         state = .init(matching: location.state)
+        address = location.address
+        coordinates = location.coordinates
+        timeZone = location.timeZone
+        openingHours = location.openingHours
     }
 
     /// Parses the location; its kind and state are required only if `fields` includes them.
@@ -33,6 +41,10 @@ extension LocationMessage {
         location.priority = priority
         location.sellsOnline = sellsOnline
         location.quantityBound = quantityBound
+        location.address = address
+        location.coordinates = coordinates
+        location.timeZone = timeZone
+        location.openingHours = openingHours
         if fields.contains(.kind) {
             location.kind = reader.choice(kind.rawValue, "kind", else: .store)
         }

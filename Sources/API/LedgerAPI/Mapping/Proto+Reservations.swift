@@ -63,7 +63,10 @@ extension ProtoConfirmRequest: CommandMessage {
         Confirm(
             reservation: reader.identifier(reservationID, "reservation_id"),
             order: reader.optionalIdentifier(orderReference, "order_reference"),
-            recipient: hasRecipient ? recipient.value : nil
+            recipient: hasRecipient ? recipient.value : nil,
+            expectedPrices: expectedPrices.enumerated().map { index, price in
+                price.value(&reader, "expected_prices[\(index)]")
+            }
         )
     }
 
@@ -72,6 +75,7 @@ extension ProtoConfirmRequest: CommandMessage {
         reservationID = command.reservation.text
         orderReference = command.order?.text ?? ""
         if let value = command.recipient { recipient = ProtoRecipient(value) }
+        expectedPrices = command.expectedPrices.map(ProtoLinePrice.init)
     }
 }
 
@@ -79,7 +83,8 @@ extension ProtoFulfillRequest: CommandMessage {
     func payload(_ reader: inout FieldReader) -> Fulfill {
         Fulfill(
             reservation: reader.identifier(reservationID, "reservation_id"),
-            lines: reader.lines(lines)
+            lines: reader.lines(lines),
+            releasesRest: releasesRest
         )
     }
 
@@ -87,6 +92,7 @@ extension ProtoFulfillRequest: CommandMessage {
         self.init()
         reservationID = command.reservation.text
         lines = command.lines.map(ProtoStockLine.init)
+        releasesRest = command.releasesRest
     }
 }
 
@@ -95,7 +101,8 @@ extension ProtoReleaseRequest: CommandMessage {
         Release(
             reservation: reader.identifier(reservationID, "reservation_id"),
             lines: reader.lines(lines),
-            reason: reader.optionalIdentifier(reason, "reason")
+            reason: reader.optionalIdentifier(reason, "reason"),
+            ifOverdue: ifOverdue
         )
     }
 
@@ -104,6 +111,7 @@ extension ProtoReleaseRequest: CommandMessage {
         reservationID = command.reservation.text
         lines = command.lines.map(ProtoStockLine.init)
         reason = command.reason?.text ?? ""
+        ifOverdue = command.ifOverdue
     }
 }
 

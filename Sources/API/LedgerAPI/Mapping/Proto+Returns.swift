@@ -32,7 +32,9 @@ extension ProtoReturnRequest: CommandMessage {
                 else: .restock
             ),
             reason: reader.optionalIdentifier(reason, "reason"),
-            document: reader.optionalIdentifier(document, "document")
+            document: reader.optionalIdentifier(document, "document"),
+            returnID: reader.optionalIdentifier(returnID, "return_id"),
+            refund: hasRefund ? refund.value(&reader, "refund") : nil
         )
     }
 
@@ -53,6 +55,8 @@ extension ProtoReturnRequest: CommandMessage {
         disposition = .init(matching: command.disposition)
         reason = command.reason?.text ?? ""
         document = command.document?.text ?? ""
+        returnID = command.returnID?.text ?? ""
+        if let payment = command.refund { refund = ProtoPayment(payment) }
     }
 }
 

@@ -21,9 +21,9 @@ extension Answer {
     var isPlain: Bool {
         switch outcome {
         case .version, .levels, .facts: !validated
-        case .reservation(let reservation): !validated && reservation.payment == nil
+        case .reservation(let reservation): !validated && !reservation.hasAmounts
         case .batch(let outcomes): !validated && outcomes.allSatisfy { part($0).isPlain }
-        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .refused:
             false
         }
     }
@@ -56,7 +56,7 @@ extension Answer {
             bytes.append(field: 11) { bytes in
                 for outcome in outcomes { bytes.append(field: 1) { part(outcome).write(to: &$0) } }
             }
-        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .refused:
             preconditionFailure("only the generated messages can encode an answer that isn't plain")
         }
     }
@@ -71,7 +71,7 @@ extension Answer {
             case .facts(let receipt): FieldBytes.message + receipt.bytesMax
             case .batch(let outcomes):
                 outcomes.reduce(FieldBytes.message) { $0 + FieldBytes.message + part($1).bytesMax }
-            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
+            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .erased, .refused:
                 0
             }
         return 3 * FieldBytes.number + outcomeMax

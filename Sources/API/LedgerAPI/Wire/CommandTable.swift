@@ -36,6 +36,9 @@ extension CommandMethod.Declaration {
         case .setAccess: Self(29, ProtoSetAccessRequest.self, ServicePath.access)
         case .setRetention: Self(30, ProtoSetRetentionRequest.self, ServicePath.book)
         case .markPaid: Self(31, member: Member.markPaid)
+        case .bookPaidOrder: Self(32, ProtoBookPaidOrderRequest.self, ServicePath.order)
+        case .setOrderPolicy: Self(33, ProtoSetOrderPolicyRequest.self, ServicePath.order)
+        case .eraseRecipients: Self(34, ProtoEraseRecipientsRequest.self, ServicePath.order)
         case .expire, .returnAllotment, .setAsideFact, .reopen, .disconnectStore: nil
         }
     }

@@ -20,6 +20,10 @@ package enum ServicePath {
     package static let backup = book("Backup")
     package static let readVolume = book("ReadVolume")
     package static let getRetention = book("GetRetention")
+    package static let findSale = order("FindSale")
+    package static let getOrderPolicy = order("GetOrderPolicy")
+    package static let exportCustomer = order("ExportCustomer")
+    package static let eraseCustomer = order("EraseCustomer")
     package static let listStores = store("ListStores")
     package static let listConflicts = store("ListConflicts")
     package static let listQuarantined = store("ListQuarantined")
@@ -39,6 +43,7 @@ package enum ServicePath {
     static func ledger(_ method: String) -> String { "/estoque.v1.LedgerService/\(method)" }
     static func stock(_ method: String) -> String { "/estoque.v1.StockService/\(method)" }
     static func book(_ method: String) -> String { "/estoque.v1.BookService/\(method)" }
+    static func order(_ method: String) -> String { "/estoque.v1.OrderService/\(method)" }
     static func store(_ method: String) -> String { "/estoque.v1.StoreService/\(method)" }
     static func access(_ method: String) -> String { "/estoque.v1.AccessService/\(method)" }
     static func cluster(_ method: String) -> String { "/estoque.v1.ClusterService/\(method)" }

@@ -25,6 +25,8 @@ public struct JournalEntry: Equatable, Sendable {
         public var change: Buckets
         /// The quantities after the change.
         public var balance: Buckets
+        /// The level's safety stock after the change; nodes of 0.2.0 report 0.
+        public var safetyStock: Quantity = 0
     }
 
     /// The five quantities that make up a stock level.
@@ -67,6 +69,25 @@ public struct JournalEntry: Equatable, Sendable {
     public var movements: [Movement]
     /// The result of the command or event.
     public var result: Result
+
+    /// The orders whose recipients the entry erased.
+    public var erasedOrders: [ReservationID] {
+        if case .done(.erased(let orders)) = result { orders } else { [] }
+    }
+
+    /// The money that was paid back, if the entry records a return with a refund.
+    public var refund: Payment? {
+        guard kind == JournalRow.Kind.returnGoods.word else { return nil }
+        if let fact { return fact.payment }
+        // A document lists all of its refunds, each with the version that it produced.
+        switch result {
+        case .done(.sale(let sale)):
+            return sale.refunds.last { $0.version == sale.version }?.payment
+        case .done(.reservation(let order)):
+            return order.refunds.last { $0.version == order.version }?.payment
+        default: return nil
+        }
+    }
 }
 
 extension JournalEntry {
@@ -119,7 +140,8 @@ extension JournalEntry.Movement {
             sku: sku,
             location: location,
             change: JournalEntry.Buckets(proto.change),
-            balance: JournalEntry.Buckets(proto.balance)
+            balance: JournalEntry.Buckets(proto.balance),
+            safetyStock: proto.safetyStock
         )
     }
 }

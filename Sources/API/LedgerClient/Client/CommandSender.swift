@@ -133,7 +133,7 @@ extension CommandSender {
         return Applied(levels, answer)
     }
 
-    private func reservation(
+    func reservation(
         _ command: Command,
         _ id: RequestID
     ) async throws(EstoqueError) -> Applied<Reservation> {

@@ -38,6 +38,27 @@ public struct ReadResult<Value: Sendable>: Sendable {
 
 extension ReadResult: Equatable where Value: Equatable {}
 
+extension ReadResult {
+    /// Returns the same read with its value converted.
+    package func map<Other>(_ convert: (Value) -> Other) -> ReadResult<Other> {
+        let role: ReadResult<Other>.Role =
+            switch role {
+            case .leader: .leader
+            case .follower: .follower
+            case .candidate: .candidate
+            case .learner: .learner
+            case .other: .other
+            }
+        return ReadResult<Other>(
+            value: convert(value),
+            position: position,
+            staleness: staleness,
+            node: node,
+            role: role
+        )
+    }
+}
+
 /// An item with its stock at every location.
 public struct StockedItem: Equatable, Sendable {
     /// The item.

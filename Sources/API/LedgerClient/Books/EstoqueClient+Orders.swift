@@ -1,0 +1,130 @@
+public import Ledger
+import LedgerAPI
+
+/// Orders and receipts by their numbers, the order policy, and the personal data of customers.
+extension EstoqueClient {
+    /// Finds a sale or an order by a receipt's number, a sale's id, an order's number or a reservation's id.
+    ///
+    /// An unknown number throws `SALE_NOT_FOUND`.
+    public func findSale(
+        _ number: Reference,
+        _ consistency: ReadConsistency = .stale,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<SaleOrOrder> {
+        var query = ProtoFindSaleRequest()
+        query.number = number.text
+        query.consistency = ProtoConsistency(consistency)
+        let answer: ProtoFindSaleResponse =
+            try await ask(ServicePath.findSale, query, timeout: timeout)
+        let found: SaleOrOrder? =
+            switch answer.found {
+            case .sale(let sale)?: Sale(sale).map(SaleOrOrder.sale)
+            case .order(let order)?: Reservation(order).map(SaleOrOrder.order)
+            case nil: nil
+            }
+        return ReadResult(try readable(found), answer.stamp)
+    }
+
+    /// Books an order that was paid elsewhere, even if the stock is missing.
+    public func bookPaidOrder(
+        _ command: BookPaidOrder,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.bookPaidOrder(command), id)
+    }
+
+    /// Sets when unpaid orders are released, and when the recipients of closed orders are erased.
+    public func setOrderPolicy(
+        _ policy: OrderPolicy,
+        id: RequestID = .mint(),
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> Answer {
+        let command = SetOrderPolicy(
+            unpaidMinutes: policy.unpaidMinutes,
+            recipientDays: policy.recipientDays
+        )
+        return try await send(.setOrderPolicy(command), id: id, timeout: timeout)
+    }
+
+    /// Returns the order policy, whose values are 0 until it is set.
+    public func orderPolicy(
+        _ consistency: ReadConsistency = .stale,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<OrderPolicy> {
+        var query = ProtoGetOrderPolicyRequest()
+        query.consistency = ProtoConsistency(consistency)
+        let answer: ProtoGetOrderPolicyResponse =
+            try await ask(ServicePath.getOrderPolicy, query, timeout: timeout)
+        let policy = OrderPolicy(
+            unpaidMinutes: answer.unpaidMinutes,
+            recipientDays: answer.recipientDays
+        )
+        return ReadResult(policy, answer.stamp)
+    }
+
+    /// Returns a customer's orders with their recipients, oldest first, by a linearizable read.
+    public func orders(
+        of customer: Customer,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<[Reservation]> {
+        var query = ProtoExportCustomerRequest()
+        query.customer = ProtoCustomer(customer)
+        let answer: ProtoExportCustomerResponse =
+            try await ask(ServicePath.exportCustomer, query, timeout: timeout)
+        return ReadResult(try readable(answer.orders.mapAll(Reservation.init)), answer.stamp)
+    }
+
+    /// Erases the recipients of a customer's orders on every node and agent, and keeps the orders.
+    ///
+    /// The call is safe to repeat. A repeat, including the client's own retry, doesn't list what is already erased.
+    public func erase(
+        _ customer: Customer,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ErasedOrders {
+        var request = ProtoEraseCustomerRequest()
+        request.actor = actor.text
+        request.customer = ProtoCustomer(customer)
+        let answer: ProtoEraseCustomerResponse
+        do throws(Failover.Failure) {
+            answer = try await call(ServicePath.eraseCustomer, request, timeout: timeout)
+        } catch {
+            throw EstoqueError(error.problem, isOutcomeUnknown: error.isOutcomeUnknown)
+        }
+        return ErasedOrders(
+            orders: try readable(answer.orders.mapAll { ReservationID($0) }),
+            position: Position(answer.position)
+        )
+    }
+}
+
+/// The document that a customer's number stands for.
+public enum SaleOrOrder: Equatable, Sendable {
+    case sale(Sale)
+    case order(Reservation)
+}
+
+/// Selects the orders of one customer.
+public enum Customer: Equatable, Sendable {
+    /// One order, by its number or its reservation id.
+    case order(Reference)
+    /// All orders with this e-mail address or telephone number, ignoring case and a number's punctuation.
+    case contact(String)
+}
+
+/// The result of erasing a customer.
+public struct ErasedOrders: Equatable, Sendable {
+    /// The orders whose recipients were erased, which is empty if none was found.
+    public var orders: [ReservationID]
+    /// A read at or after this position shows none of these recipients.
+    public var position: Position
+}
+
+extension ProtoCustomer {
+    fileprivate init(_ customer: Customer) {
+        self.init()
+        switch customer {
+        case .order(let number): order = number.text
+        case .contact(let text): contact = text
+        }
+    }
+}
