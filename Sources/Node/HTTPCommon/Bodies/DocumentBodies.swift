@@ -7,42 +7,6 @@ import NIOCore
 
 /// Writes documents as JSON objects, without a final newline because history entries embed them.
 extension ByteBuffer {
-    /// Writes a reservation; only tills set `namesRecipient`, because a node's HTTP port may be public.
-    package mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false)
-    {
-        writeText("{\"reservation\":", reservation.id.text)
-        writeText(",\"owner\":{\"kind\":", reservation.owner.kind.word)
-        writeText(",\"reference\":", reservation.owner.reference.text)
-        writeText("},\"state\":", reservation.state.word)
-        writeList(",\"lines\":", reservation.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
-            body.writeText(",\"location\":", line.location.text)
-            body.writeNumber("requested", line.requested)
-            body.writeNumber("fulfilled", line.fulfilled)
-            body.writeNumber("released", line.released)
-            body.writeNumber("returned", line.returned)
-            body.writeStaticString("}")
-        }
-        writeText(",\"expireTime\":", reservation.expireTime.rfc3339)
-        writeText(",\"maxExpireTime\":", reservation.maxExpireTime.rfc3339)
-        writeText(",\"order\":", reservation.orderReference?.text)
-        if let recipient = reservation.recipient {
-            writeText(",\"handover\":", recipient.address.isEmpty ? "PICKUP" : "DELIVERY")
-            if namesRecipient {
-                writeText(",\"recipient\":{\"name\":", recipient.name)
-                writeText(",\"contact\":", recipient.contact)
-                writeText(",\"address\":", recipient.address)
-                writeStaticString("}")
-            }
-        }
-        if let payment = reservation.payment {
-            writeText(",\"payment\":{\"reference\":", payment.reference.text)
-            writeText(",\"time\":", payment.time.rfc3339)
-            writeStaticString("}")
-        }
-        writeVersion(reservation.version)
-    }
-
     package mutating func writeTransfer(_ transfer: Transfer) {
         writeText("{\"transfer\":", transfer.id.text)
         writeText(",\"from\":", transfer.from.text)
@@ -60,18 +24,6 @@ extension ByteBuffer {
         }
         writeText(",\"document\":", transfer.document?.text)
         writeVersion(transfer.version)
-    }
-
-    package mutating func writeSale(_ sale: Sale) {
-        writeText("{\"sale\":", sale.id.text)
-        writeList(",\"lines\":", sale.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
-            body.writeText(",\"location\":", line.location.text)
-            body.writeNumber("sold", line.sold)
-            body.writeNumber("returned", line.returned)
-            body.writeStaticString("}")
-        }
-        writeVersion(sale.version)
     }
 
     package mutating func writeOffer(_ offer: Offer) {

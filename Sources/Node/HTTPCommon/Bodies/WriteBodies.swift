@@ -27,7 +27,8 @@ extension ByteBuffer {
             writeStaticString(",\"offer\":")
             writeOffer(offer)
         case .version(let version): writeNumber("version", Int64(clamping: version))
-        case .store, .facts, .allotments, .done, .batch, .refused:
+        case .done: break
+        case .store, .facts, .allotments, .erased, .batch, .refused:
             preconditionFailure("no HTTP write has this kind of outcome")
         }
         writeStaticString("}\n")

@@ -6,6 +6,9 @@ package import LedgerAPI
 extension HTTPProblem {
     package init(_ refusal: Refusal) {
         self.init(LedgerAPI.Problem(refusal))
+        if case .priceChanged(_, let current) = refusal {
+            members.append(Member(name: "prices", value: .list(current.map(Self.price))))
+        }
     }
 
     package init(_ invalid: InvalidRequest) {
@@ -74,6 +77,18 @@ extension HTTPProblem {
                 ? [Member(name: "unreachable", value: .number(UInt64(shortage.unreachable)))] : [])
     }
 
+    private static func price(_ line: LinePrice) -> [Member] {
+        [
+            Member(name: "sku", value: .text(line.sku.text)),
+            Member(name: "location", value: .text(line.location.text)),
+            Member(
+                name: "amount",
+                value: line.price.map { .number(UInt64(clamping: $0.amount)) } ?? .unknown
+            ),
+            Member(name: "currency", value: line.price.map { .text($0.currency) } ?? .unknown),
+        ]
+    }
+
     private static func text(_ violations: [FieldViolation]) -> String {
         let first = violations.first.map { "\(member($0.field)) \($0.description)" } ?? ""
         return violations.count > 1 ? "\(first) (and \(violations.count - 1) more)" : first
@@ -90,9 +105,14 @@ extension HTTPProblem {
     private static func member(_ path: String) -> String {
         let names = [
             "request_id": "requestId", "reservation_id": "reservation", "replaces_id": "replaces",
-            "order_reference": "order", "ttl_ms": "ttlMs",
+            "order_reference": "order", "ttl_ms": "ttlMs", "return_id": "returnId",
+            "releases_rest": "releasesRest",
+            "unpaid_minutes": "unpaidMinutes", "recipient_days": "recipientDays",
         ]
         if let name = names[path] { return name }
+        let expected = "expected_prices"
+        let path =
+            path.hasPrefix(expected) ? "expectedPrices" + path.dropFirst(expected.count) : path
         let suffix = ".location_id"
         return path.hasSuffix(suffix) ? path.dropLast(suffix.count) + ".location" : path
     }

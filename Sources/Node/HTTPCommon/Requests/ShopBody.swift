@@ -16,7 +16,7 @@ package struct ShopBody {
         _ value: BodyValue,
         at store: LocationID? = nil
     ) throws(HTTPProblem) {
-        let more = store != nil ? write.tillMembers : write.hasLocation ? ["location"] : []
+        let more = store != nil ? write.tillMembers : write.nodeMembers
         members = try BodyMembers(value, allowing: write.members.union(more))
         self.store = store
     }
@@ -80,7 +80,13 @@ package struct ShopBody {
                 )
             )
         case .pickUp(let id):
-            .fulfill(Fulfill(reservation: id, lines: try pickedUp()))
+            .fulfill(
+                Fulfill(
+                    reservation: id,
+                    lines: try pickedUp(),
+                    releasesRest: try members.flag("releasesRest")
+                )
+            )
         case .transfer: .createTransfer(try newTransfer())
         case .ship(let id):
             .shipTransfer(
@@ -180,7 +186,9 @@ package struct ShopBody {
             lines: lines,
             disposition: try disposition(),
             reason: try members.identifier(ifAny: "reason"),
-            document: try document()
+            document: try document(),
+            returnID: try members.identifier(ifAny: "returnId"),
+            refund: try members.payment(ifAny: "refund")
         )
     }
 
@@ -278,22 +286,5 @@ package struct ShopBody {
 
     private func document() throws(HTTPProblem) -> Reference? {
         try members.identifier(ifAny: "document")
-    }
-}
-
-extension BodyMembers {
-    /// Parses `"price":{"amount":…,"currency":…}`, or returns nil if the member is null or absent.
-    package func price() throws(HTTPProblem) -> Money? {
-        guard let price = try object(ifAny: "price", allowing: ["amount", "currency"])
-        else { return nil }
-        let amount = try price.integer("amount")
-        guard (0...LedgerLimits.priceMax).contains(amount) else {
-            throw price.problem("amount", "must be 0 to \(LedgerLimits.priceMax)")
-        }
-        let currency = try price.text("currency")
-        guard currency.utf8.count == 3,
-            currency.utf8.allSatisfy({ (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) })
-        else { throw price.problem("currency", "must be three capital letters") }
-        return Money(amount: amount, currency: currency)
     }
 }

@@ -21,10 +21,11 @@ package enum ShopWrite: Equatable {
         switch self {
         case .sale: ["lines", "document", "sale"]
         case .receipt, .count: ["lines", "document", "really"]
-        case .returnGoods: ["sale", "reservation", "lines", "disposition", "reason", "document"]
+        case .returnGoods:
+            ["sale", "reservation", "lines", "disposition", "reason", "document", "returnId"]
         case .damage, .writeOff: ["lines", "reason", "document"]
         case .adjustment: ["lines", "reason", "document", "really"]
-        case .pickUp: ["lines"]
+        case .pickUp: ["lines", "releasesRest"]
         case .transfer: ["transfer", "from", "to", "lines", "document"]
         case .ship, .arrive: ["lines", "document"]
         case .price: ["sku", "price"]
@@ -42,11 +43,12 @@ package enum ShopWrite: Equatable {
         }
     }
 
-    /// Whether the write happens at a single `location`; a transfer has its own source and destination.
-    var hasLocation: Bool {
+    /// The further JSON members that only a node accepts; a transfer has its own source and destination.
+    var nodeMembers: Set<String> {
         switch self {
-        case .transfer, .ship, .arrive: false
-        default: true
+        case .transfer, .ship, .arrive: []
+        case .returnGoods: ["location", "refund"]
+        default: ["location"]
         }
     }
 }

@@ -1,0 +1,101 @@
+import HTTPSupport
+package import Ledger
+import LedgerAPI
+import NIOCore
+
+/// Writes reservations and sales, with their prices, payments and refunds, as JSON objects without a final newline.
+extension ByteBuffer {
+    /// Writes a reservation; set `namesRecipient` only for a caller who may see personal data.
+    package mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false)
+    {
+        writeText("{\"reservation\":", reservation.id.text)
+        writeText(",\"owner\":{\"kind\":", reservation.owner.kind.word)
+        writeText(",\"reference\":", reservation.owner.reference.text)
+        writeText("},\"state\":", reservation.state.word)
+        var prices = (reservation.terms?.prices ?? [])[...]
+        writeList(",\"lines\":", reservation.lines) { body, line in
+            body.writeText("{\"sku\":", line.sku.text)
+            body.writeText(",\"location\":", line.location.text)
+            body.writeNumber("requested", line.requested)
+            body.writeNumber("fulfilled", line.fulfilled)
+            body.writeNumber("released", line.released)
+            body.writeNumber("returned", line.returned)
+            if let price = prices.popFirst() { body.writeLinePrice(price) }
+            body.writeStaticString("}")
+        }
+        writeText(",\"expireTime\":", reservation.expireTime.rfc3339)
+        writeText(",\"maxExpireTime\":", reservation.maxExpireTime.rfc3339)
+        writeText(",\"order\":", reservation.orderReference?.text)
+        if let recipient = reservation.recipient {
+            writeText(",\"handover\":", recipient.isDelivery ? "DELIVERY" : "PICKUP")
+            if namesRecipient, !recipient.isRedacted {
+                writeText(",\"recipient\":{\"name\":", recipient.name)
+                writeText(",\"contact\":", recipient.contact)
+                writeText(",\"address\":", recipient.address)
+                writeStaticString("}")
+            }
+        }
+        writeTerms(of: reservation)
+        writePayments(of: reservation)
+        writeRefunds(reservation.refunds)
+        writeVersion(reservation.version)
+    }
+
+    package mutating func writeSale(_ sale: Sale) {
+        writeText("{\"sale\":", sale.id.text)
+        var prices = (sale.receipt?.prices ?? [])[...]
+        writeList(",\"lines\":", sale.lines) { body, line in
+            body.writeText("{\"sku\":", line.sku.text)
+            body.writeText(",\"location\":", line.location.text)
+            body.writeNumber("sold", line.sold)
+            body.writeNumber("returned", line.returned)
+            if let price = prices.popFirst() { body.writeLinePrice(price) }
+            body.writeStaticString("}")
+        }
+        writePayment(ifAny: sale.receipt?.payment)
+        writeRefunds(sale.refunds)
+        writeVersion(sale.version)
+    }
+
+    package mutating func writeRefund(_ refund: Refund) {
+        writeText("{\"id\":", refund.id?.text)
+        writeText(",\"receipt\":", refund.receipt?.text)
+        writeStaticString(",\"amount\":")
+        writePrice(refund.amount)
+        writeStaticString("}")
+    }
+
+    private mutating func writeLinePrice(_ price: Money?) {
+        writeStaticString(",\"price\":")
+        writePrice(price)
+    }
+
+    private mutating func writeTerms(of order: Reservation) {
+        guard let terms = order.terms else { return }
+        writeList(",\"agreedTotal\":", order.agreedTotal) { $0.writePrice($1) }
+        writeList(",\"currentTotal\":", order.currentTotal) { $0.writePrice($1) }
+        writeList(",\"amountDue\":", order.amountDue) { $0.writePrice($1) }
+        if let payBy = terms.payBy { writeText(",\"payBy\":", payBy.rfc3339) }
+        if terms.isExpired { writeStaticString(",\"expired\":true") }
+    }
+
+    private mutating func writePayments(of order: Reservation) {
+        if let payment = order.payment {
+            writeText(",\"payment\":{\"reference\":", payment.reference.text)
+            writeText(",\"time\":", payment.time.rfc3339)
+            writeStaticString("}")
+        }
+        guard !order.tillPayments.isEmpty else { return }
+        writeList(",\"tillPayments\":", order.tillPayments) { body, payment in
+            body.writeText("{\"receipt\":", payment.receipt.text)
+            body.writeStaticString(",\"amount\":")
+            body.writePrice(payment.amount)
+            body.writeStaticString("}")
+        }
+    }
+
+    private mutating func writeRefunds(_ refunds: [Refund]) {
+        guard !refunds.isEmpty else { return }
+        writeList(",\"refunds\":", refunds) { $0.writeRefund($1) }
+    }
+}
