@@ -51,6 +51,16 @@ extension LedgerServices {
         }
     }
 
+    /// Returns the grant that decides what an admitted caller sees, or nil if access control is off.
+    ///
+    /// A caller whose grant was revoked after its admission counts as a visitor. Call this on the call's event loop.
+    func viewer(of call: GRPCServerCall) -> AccessGrant? {
+        authorizer.map {
+            $0.grant(on: call.channel, token: call.token)
+                ?? AccessGrant(name: .anonymous, role: .reader, locations: [], tokens: [])
+        }
+    }
+
     /// The sender of a message with commands.
     struct Requester: Sendable {
         /// The sender's grant, or the reason why it may not send commands; nil if access control is off.

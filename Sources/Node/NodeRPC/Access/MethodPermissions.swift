@@ -26,6 +26,9 @@ enum MethodPermissions {
             // The list of locations is public, as over HTTP. The handler requires `.books` for the other tables.
             ServicePath.listTable: .goods,
             ServicePath.watchChanges: .books,
+            ServicePath.findSale: .books,
+            ServicePath.getOrderPolicy: .books,
+            ServicePath.exportCustomer: .operations,
             ServicePath.listStores: .books,
             ServicePath.listConflicts: .books,
             ServicePath.listQuarantined: .books,

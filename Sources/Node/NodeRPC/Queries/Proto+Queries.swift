@@ -142,5 +142,6 @@ extension ProtoMovement {
         balance.unavailable = movement.after.unavailable
         balance.incoming = movement.after.incoming
         version = movement.after.version
+        safetyStock = movement.after.safetyStock
     }
 }

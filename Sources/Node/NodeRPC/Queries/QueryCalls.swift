@@ -14,6 +14,7 @@ extension LedgerServices {
         registerHistory(of: queries, in: &router)
         registerTables(of: queries, in: &router)
         registerRetention(of: queries, in: &router)
+        registerOrders(of: queries, in: &router)
         registerWatch(queries, in: &router)
         registerVerify(queries, in: &router)
         registerBackup(queries, in: &router)
@@ -24,6 +25,7 @@ extension LedgerServices {
     private func registerHistory(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         register(ServicePath.listHistory, ProtoListHistoryRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
+            let viewer = viewer(of: call)
             queries.history(
                 try HistoryQuery(request),
                 minPosition: Position(optional: request.minPosition),
@@ -31,7 +33,7 @@ extension LedgerServices {
                 completion: reply(to: call) {
                     (read: Stamped<HistoryPage>) -> ProtoListHistoryResponse in
                     var response = ProtoListHistoryResponse()
-                    response.entries = read.value.entries.map(ProtoJournalEntry.init)
+                    response.entries = read.value.shown(to: viewer).entries.map(ProtoJournalEntry.init)
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
                     return response
@@ -86,6 +88,7 @@ extension LedgerServices {
             if table != .locations, let refusal = admit(call, to: .books) {
                 return call.fail(refusal)
             }
+            let viewer = viewer(of: call)
             queries.list(
                 table,
                 pageSize: request.pageSize == 0
@@ -95,7 +98,7 @@ extension LedgerServices {
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
                     (read: Stamped<LedgerTablePage>) -> ProtoListTableResponse in
-                    var response = ProtoListTableResponse(read.value.rows)
+                    var response = ProtoListTableResponse(read.value.rows.shown(to: viewer))
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
                     return response

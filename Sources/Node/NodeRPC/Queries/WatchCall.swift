@@ -79,6 +79,7 @@ private final class WatchCall {
         guard !isOver, !isRequestInFlight, call.isWritable else { return }
         isRequestInFlight = true
         let bound = NIOLoopBound(self, eventLoop: handle.eventLoop)
+        let viewer = services.viewer(of: call)
         queries.changes(
             after: cursor,
             of: location,
@@ -87,7 +88,11 @@ private final class WatchCall {
         ) { [handle, services] result in
             // Encode here, on the reader thread, to spare the event loop.
             let message = result.mapError(services.problem).map {
-                Message(bytes: $0.wireBytes(at: services.node), next: $0.next)
+                Message(
+                    bytes: $0.shown(to: viewer).wireBytes(at: services.node),
+                    next: $0.next,
+                    viewer: viewer
+                )
             }
             let deliver: @Sendable () -> Void = { handle.run { _ in bound.value.take(message) } }
             // One item edit goes to every store, so deliver changes in the background. An empty batch carries a
@@ -102,6 +107,8 @@ private final class WatchCall {
     private struct Message: Sendable {
         let bytes: ByteBuffer
         let next: UInt64
+        /// The grant that decided which recipients the message shows.
+        let viewer: AccessGrant?
     }
 
     private func take(_ result: Result<Message, Problem>) {
@@ -118,6 +125,8 @@ private final class WatchCall {
                 call.fail(refusal)
                 return
             }
+            // If the grant changed during the wait, the message may show recipients that the caller can't see now.
+            guard message.viewer == services.viewer(of: call) else { return requestChanges() }
             cursor = .sequence(message.next)
             call.send(message.bytes)
             requestChanges()

@@ -46,10 +46,13 @@ extension LedgerServices {
         register(ServicePath.getReservation, ProtoGetReservationRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: ReservationID = try identifier(request.reservationID, "reservation_id")
+            let isVisitor = viewer(of: call)?.name == .anonymous
             try find(
                 .anyReservation(id),
                 request.consistency,
                 for: call,
+                // A cart's ids are random, but the id of an order that was paid elsewhere can be guessed.
+                where: { !isVisitor || !$0.isBookedElsewhere },
                 missing: Problem(.reservationNotFound(id))
             ) { reservation, stamp in
                 ProtoGetReservationResponse.with {
@@ -97,6 +100,7 @@ extension LedgerServices {
         _ lookup: Lookup<Row>,
         _ consistency: ProtoConsistency,
         for call: GRPCServerCall,
+        where isVisible: @escaping @Sendable (Row) -> Bool = { _ in true },
         missing: @autoclosure @escaping @Sendable () -> Problem,
         _ respond: @escaping @Sendable (Row, ProtoReadStamp) -> Response
     ) throws(InvalidRequest) {
@@ -105,7 +109,7 @@ extension LedgerServices {
             consistency: try Consistency(consistency),
             deadline: deadline(of: call),
             completion: reply(to: call) { (read) -> Result<Response, Problem> in
-                guard let row = read.value else { return .failure(missing()) }
+                guard let row = read.value, isVisible(row) else { return .failure(missing()) }
                 return .success(respond(row, ProtoReadStamp(read.stamp)))
             }
         )

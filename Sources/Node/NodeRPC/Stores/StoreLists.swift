@@ -91,6 +91,7 @@ extension LedgerServices {
         respond: @escaping @Sendable (StoreRows, _ token: String, ProtoReadStamp) -> Response
     ) {
         register(path, Request.self, in: &router) { (request, call) throws(InvalidRequest) in
+            let viewer = viewer(of: call)
             queries.list(
                 try table(request),
                 pageSize: request.pageSize == 0
@@ -100,7 +101,7 @@ extension LedgerServices {
                 deadline: deadline(of: call),
                 completion: reply(to: call) { (read: Stamped<StoreList>) -> Response in
                     respond(
-                        read.value.rows,
+                        read.value.shown(to: viewer).rows,
                         read.value.nextPageToken ?? "",
                         ProtoReadStamp(read.stamp)
                     )

@@ -1,0 +1,122 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import LedgerQueries
+import NIOCore
+import NodeInterface
+import SwiftProtobuf
+
+/// The methods of the OrderService that are not plain commands.
+extension LedgerServices {
+    func registerOrders(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
+        register(ServicePath.findSale, ProtoFindSaleRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            try findSale(request, queries, for: call)
+        }
+        register(ServicePath.getOrderPolicy, ProtoGetOrderPolicyRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            node.find(
+                .orderPolicy,
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<OrderPolicy?>) -> Result<ProtoGetOrderPolicyResponse, Problem> in
+                    var response = ProtoGetOrderPolicyResponse()
+                    response.unpaidMinutes = read.value?.unpaidMinutes ?? 0
+                    response.recipientDays = read.value?.recipientDays ?? 0
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
+                }
+            )
+        }
+        register(ServicePath.exportCustomer, ProtoExportCustomerRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            let audit = auditor(of: call)
+            queries.orders(
+                of: try CustomerKey(request.customer),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<[Reservation]>) -> ProtoExportCustomerResponse in
+                    audit("customer exported", ["orders": "\(read.value.count)"])
+                    var response = ProtoExportCustomerResponse()
+                    response.orders = read.value.map(ProtoReservation.withRecipient)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+        register(ServicePath.eraseCustomer, ProtoEraseCustomerRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            try eraseCustomer(request, queries, for: call)
+        }
+    }
+
+    private func findSale(
+        _ request: ProtoFindSaleRequest,
+        _ queries: any LedgerQueryService,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        let number: Reference = try identifier(request.number, "number")
+        let (viewer, handle) = (viewer(of: call), call.handle)
+        let respond = reply(to: call) { (read: Stamped<FoundSale?>) -> ProtoFindSaleResponse in
+            var response = ProtoFindSaleResponse()
+            switch read.value?.shown(to: viewer) {
+            case .sale(let sale)?: response.sale = ProtoSale(sale)
+            case .order(let order)?: response.order = .withRecipient(order)
+            case nil: break
+            }
+            response.stamp = ProtoReadStamp(read.stamp)
+            return response
+        }
+        queries.findSale(
+            number.text,
+            consistency: try Consistency(request.consistency),
+            deadline: deadline(of: call)
+        ) { result in
+            if case .success(let read) = result, read.value == nil {
+                handle.fail(GRPCStatus(.unknownNumber(number.text)))
+            } else {
+                respond(result)
+            }
+        }
+    }
+
+    private func eraseCustomer(
+        _ request: ProtoEraseCustomerRequest,
+        _ queries: any LedgerQueryService,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        let customer = try CustomerKey(request.customer)
+        let claimed: Ledger.Actor = try identifier(request.actor, "actor")
+        let erasure = Request(id: .random(), actor: claimed, command: .eraseRecipients(.init(orders: [])))
+        let actor = viewer(of: call).map { erasure.asked(by: $0).actor } ?? claimed
+        let (audit, deadline, handle) = (auditor(of: call), deadline(of: call), call.handle)
+        Task {
+            switch await node.eraseCustomer(customer, by: actor, using: queries, deadline) {
+            case .success(let erasure):
+                var response = ProtoEraseCustomerResponse()
+                response.orders = erasure.orders.map(\.text)
+                response.position = erasure.position.rawValue
+                audit(
+                    "customer erased",
+                    ["orders": "\(erasure.orders.count)", "position": "\(response.position)"]
+                )
+                handle.run { [bytes = response.wireBytes] in $0.respond(bytes) }
+            case .failure(.query(let failure)):
+                handle.fail(GRPCStatus(problem(failure)))
+            case .failure(.write(let submitted)):
+                handle.run { [failure = result(submitted)] in $0.end(with: failure, \.messageBytes) }
+            }
+        }
+    }
+}
+
+extension CustomerKey {
+    fileprivate init(_ proto: ProtoCustomer) throws(InvalidRequest) {
+        switch proto.key {
+        case .order(let number)?: self = .order(number)
+        case .contact(let contact)?: self = .contact(contact)
+        case nil: throw InvalidRequest(field: "customer", "must have an order or a contact")
+        }
+    }
+}
