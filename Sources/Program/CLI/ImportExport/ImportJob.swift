@@ -79,6 +79,11 @@ struct ImportJob {
             // The first request uses the ordinary short timeout, so that an unreachable cluster fails quickly.
             let position = try await client.position(within: options.connection.timeout)
             let locationNames = LocationNames(try await client.locations(from: position))
+            var analysis = analysis
+            if analysis.hasTentativeColumns, try await client.hasOlderMember() {
+                analysis.dropTentativeColumns(because: "all nodes must be upgraded first")
+                understood = analysis.understood
+            }
             let entries = try FileEntries(
                 file.input,
                 analysis,

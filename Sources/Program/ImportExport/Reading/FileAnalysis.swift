@@ -5,7 +5,7 @@ package import Tabular
 
 /// The result of a first pass over a file: its format, and the rows that contradict each other.
 package struct FileAnalysis<Rows: RowMapping>: Sendable {
-    private let found: HeaderSearch.Found
+    private var found: HeaderSearch.Found
     private let encoding: TextEncoding
     /// The file's format, from the user's options and from detection.
     ///
@@ -31,6 +31,7 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
         _ options: FileOptions = FileOptions()
     ) throws {
         found = try HeaderSearch.find(in: input, of: rows, map: options.columns)
+        try found.dropInvalidColumns(of: input)
         let ignored = Rows.columns.filter { !$0.isRead }.map(\.name)
         readColumns = found.header.names.enumerated().compactMap { index, name in
             name.flatMap { ignored.contains($0) ? nil : index }
@@ -78,6 +79,14 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
 
     /// The column names as the file writes them.
     package var columnTexts: [String] { found.header.texts }
+
+    /// Whether the import reads a column that 0.2.0 ignored, and that the user did not ask for.
+    package var hasTentativeColumns: Bool { !found.header.tentative.isEmpty }
+
+    /// Leaves out the columns that 0.2.0 ignored, unless the user asked for them.
+    package mutating func dropTentativeColumns(because reason: String) {
+        for column in found.header.tentative { found.header.leaveOut(column.index, because: reason) }
+    }
 
     /// The line number of the header row.
     var headerLine: Int { found.line }

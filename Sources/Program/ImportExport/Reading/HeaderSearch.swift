@@ -64,3 +64,21 @@ enum HeaderSearch {
         }
     }
 }
+
+extension HeaderSearch.Found {
+    /// Reads the file, and leaves out each tentative column that has a cell which the import would refuse.
+    mutating func dropInvalidColumns(of input: some TableInput) throws {
+        guard !header.tentative.isEmpty else { return }
+        var reader = try input.reader(separator: separator, encoding: nil)
+        var row = TableRow()
+        while !header.tentative.isEmpty, try reader.next(&row) {
+            guard row.line > line, row.problem == nil else { continue }
+            for (index, check) in header.tentative {
+                let text = FieldText.oneLine(row.trimmed(index))
+                let problem = row.cellProblem(index) == nil ? check(text) : "has no usable value"
+                guard let problem else { continue }
+                header.leaveOut(index, because: "line \(row.line) \(problem)")
+            }
+        }
+    }
+}

@@ -54,12 +54,7 @@ extension RowMapping {
     /// Returns the row's command, after validating it as the ledger would.
     func checkedCommand(of row: TableRow) throws(Rejection) -> Command {
         let command = try command(of: row)
-        let request = Request(
-            id: RequestID(unchecked: "-"),
-            actor: Ledger.Actor(unchecked: "-"),
-            command: command
-        )
-        if let violation = request.validate().first {
+        if let violation = command.firstViolation {
             throw Rejection(.malformed, "\(violation.field) \(violation.description)")
         }
         return command
@@ -79,5 +74,13 @@ extension RowMapping {
                 "\(row.count) fields where the header has \(columnCount)"
             )
         }
+    }
+}
+
+extension Command {
+    /// The first reason for which the ledger would refuse the command as malformed.
+    var firstViolation: FieldViolation? {
+        Request(id: RequestID(unchecked: "-"), actor: Ledger.Actor(unchecked: "-"), command: self)
+            .validate().first
     }
 }

@@ -5,9 +5,13 @@ import Tabular
 /// A file's header row, with each of its columns matched to a standard column.
 package struct TableHeader: Sendable {
     /// The standard name of each column, or nil for a column that isn't recognized.
-    let names: [String?]
+    private(set) var names: [String?]
     /// The column names as the file writes them.
     let texts: [String]
+    /// The columns that are left out if they can't be used; see ``TableColumn/tentativeCheck``.
+    private(set) var tentative: [(index: Int, check: @Sendable (String) -> String?)] = []
+    /// The reason for each column that was recognized but is left out, by its index.
+    private var reasons: [Int: String] = [:]
 
     /// Matches each column by the user's mapping, or else by its standard name, or else by a synonym.
     init<Rows: RowMapping>(
@@ -20,6 +24,15 @@ package struct TableHeader: Sendable {
         }
         texts = (0..<row.count).map(row.trimmed)
         names = try Self.names(texts, of: rows, map)
+        // A file with nothing else to import was refused by 0.2.0, and a mapped column is wanted in any case.
+        if rows.columns.contains(where: { !$0.isRequired && $0.tentativeCheck == nil && names.contains($0.name) }) {
+            for column in rows.columns {
+                guard let check = column.tentativeCheck, let index = index(of: column.name),
+                    map.meaning(of: texts[index]) == nil
+                else { continue }
+                tentative.append((index, check))
+            }
+        }
         for column in rows.columns where column.isRequired && !names.contains(column.name) {
             // Users follow the hint blindly, so name a column only if exactly one resembles the missing one.
             let alike = unused.filter {
@@ -39,6 +52,13 @@ package struct TableHeader: Sendable {
 
     /// Returns the index of a column, or nil if the file doesn't have it.
     package func index(of name: String) -> Int? { names.firstIndex(of: name) }
+
+    /// Leaves out a tentative column, which `unused` then lists with the reason.
+    mutating func leaveOut(_ index: Int, because reason: String) {
+        names[index] = nil
+        reasons[index] = reason
+        tentative.removeAll { $0.index == index }
+    }
 
     /// Returns the index of a required column, whose presence the initializer has checked.
     package func required(_ name: String) -> Int {
@@ -64,9 +84,11 @@ package struct TableHeader: Sendable {
         }
     }
 
-    /// The names of the file's columns that weren't recognized.
+    /// The names of the file's columns that weren't recognized, or are left out.
     var unused: [String] {
-        zip(texts, names).filter { $0.1 == nil && !$0.0.isEmpty }.map(\.0)
+        texts.indices.filter { names[$0] == nil && !texts[$0].isEmpty }.map { index in
+            texts[index] + (reasons[index].map { " (\($0))" } ?? "")
+        }
     }
 
     // MARK: - Matching
@@ -93,6 +115,7 @@ package struct TableHeader: Sendable {
                     names.indices.filter { names[$0] == nil && simple[$0] == way }
                 }.first { !$0.isEmpty } ?? [] : own
             guard found.count < 2 else {
+                if own.isEmpty, column.tentativeCheck != nil { continue }
                 throw FileError(
                     "the column \(column.name) appears twice: \(list(found.map { texts[$0] }))"
                 )

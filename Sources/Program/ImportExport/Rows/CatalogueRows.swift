@@ -8,6 +8,8 @@ package protocol Importable: Entity {
     /// The synonyms for each standard column name; see ``TableColumn/alsoCalled``.
     static var otherNames: [String: [String]] { get }
     static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> Identity
+    /// Returns the ``TableColumn/tentativeCheck`` of a standard column, or nil if the column is always read.
+    static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)?
 }
 
 extension Item: Importable {
@@ -31,6 +33,8 @@ extension Item: Importable {
     package static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> SKU {
         try FieldText.sku(text)
     }
+
+    package static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? { nil }
 }
 
 extension Location: Importable {
@@ -40,6 +44,10 @@ extension Location: Importable {
         "kind": ["tipo", "type"],
         "priority": ["prioridade"],
         "sells_online": ["vendeonline", "vendaonline", "online"],
+        "address": ["endereco", "morada"],
+        "coordinates": ["coordenadas"],
+        "time_zone": ["fusohorario"],
+        "opening_hours": ["horario", "horariodefuncionamento"],
     ]
 
     package static func identity(
@@ -48,6 +56,17 @@ extension Location: Importable {
     ) throws(Rejection) -> LocationID {
         if let known = format.locationNames.withZeros(text) { return known }
         return try FieldText.identifier(text, "location", else: .invalidLocation)
+    }
+
+    package static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
+        guard let field = fields.first(where: { $0.column == column }), field.level == .storeLinks,
+            case .text(let path) = field.shape
+        else { return nil }
+        return { text in
+            var edit = UpsertLocation(id: LocationID(unchecked: "-"), name: "-")
+            edit.values[path] = text
+            return edit.command.firstViolation?.description
+        }
     }
 }
 
@@ -66,7 +85,8 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
             TableColumn(
                 name: $0,
                 isRequired: $0 == identity,
-                alsoCalled: Thing.otherNames[$0] ?? []
+                alsoCalled: Thing.otherNames[$0] ?? [],
+                tentativeCheck: Thing.tentativeCheck(of: $0)
             )
         }
     }
