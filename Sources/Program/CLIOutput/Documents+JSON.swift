@@ -6,20 +6,22 @@ import LedgerClient
 /// JSON output for sales, transfers and journal rows, with the same keys as the HTTP API.
 extension Sale {
     package var json: JSONValue {
-        [
-            "id": .string(id.text),
-            "lines": .array(
-                lines.map { line in
-                    [
-                        "sku": .string(line.sku.text),
-                        "location": .string(line.location.text),
-                        "sold": .integer(line.sold),
-                        "returned": .integer(line.returned),
-                    ]
-                }
-            ),
-            "version": .number(version),
+        let lines = lines.enumerated().map { index, line -> JSONValue in
+            let json: JSONValue = [
+                "sku": .string(line.sku.text),
+                "location": .string(line.location.text),
+                "sold": .integer(line.sold),
+                "returned": .integer(line.returned),
+            ]
+            return price(at: index).map { json + ["price": $0.json] } ?? json
+        }
+        var json: JSONValue = [
+            "id": .string(id.text), "lines": .array(lines), "version": .number(version),
         ]
+        if let payment = receipt?.payment {
+            json = json + ["payment": payment.json, "paid": payment.amount.json]
+        }
+        return json + refunds.json
     }
 }
 

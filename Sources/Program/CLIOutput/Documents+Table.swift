@@ -4,17 +4,6 @@ package import LedgerClient
 
 /// Table output for sales, transfers and journal rows.
 extension Table {
-    package static func sale(_ sale: Sale) -> Table {
-        Table(
-            of: sale.lines,
-            .left("SALE") { _ in Cell(sale.id.text) },
-            .left("SKU") { Cell($0.sku.text) },
-            .left("LOCATION") { Cell($0.location.text) },
-            .right("SOLD") { "\($0.sold)" },
-            .right("RETURNED") { "\($0.returned)" }
-        )
-    }
-
     package static func transfers(_ transfers: [Transfer]) -> Table {
         Table(
             of: transfers,
@@ -40,9 +29,19 @@ extension Table {
         )
     }
 
-    /// Returns a table with one line for each stock movement, and one for each journal row without movements.
-    package static func journal(_ entries: [JournalEntry]) -> Table {
-        let changes = entries.flatMap(\.movements).map(\.change)
+    /// Returns a table with one line for each stock movement that `isShown`, and one for each row without movements.
+    ///
+    /// If no movement of a row is shown, all are.
+    package static func journal(
+        _ entries: [JournalEntry],
+        isShown: (JournalEntry.Movement) -> Bool = { _ in true }
+    ) -> Table {
+        let lines = entries.map { entry in
+            let all = entry.lines
+            let shown = all.filter { $0.movement.map(isShown) ?? true }
+            return shown.isEmpty ? all : shown
+        }
+        let changes = lines.joined().compactMap(\.movement?.change)
         let optional: [(title: String, units: KeyPath<JournalEntry.Buckets, Quantity>)] = [
             ("ALLOTTED", \.allotted), ("UNAVAILABLE", \.unavailable), ("INCOMING", \.incoming),
         ]
@@ -53,22 +52,20 @@ extension Table {
             ("TIME", .left), ("POSITION", .right), ("WHAT", .left), ("SKU", .left),
             ("LOCATION", .left),
         ]
-        columns += buckets.map { ($0.title, .right) } + [("WHO", .left), ("WHY", .left)]
-        var table = Table(columns: columns)
-        for entry in entries {
-            let head: [Cell] = [
-                Cell(entry.logTime.text), Cell("\(entry.position.rawValue)"), entry.whatCell,
-            ]
-            let tail: [Cell] = [Cell(entry.actor?.text ?? ""), Cell(entry.why)]
-            for movement in entry.movements {
-                let units = buckets.map { Cell(signed(movement.change[keyPath: $0.units])) }
-                table.add(
-                    row: head + [Cell(movement.sku.text), Cell(movement.location.text)] + units
-                        + tail
-                )
-            }
-            if entry.movements.isEmpty {
-                table.add(row: head + [Cell](repeating: "", count: 2 + buckets.count) + tail)
+        columns += buckets.map { ($0.title, .right) }
+        let hasMoney = lines.joined().contains { $0.price != nil || $0.paid != nil }
+        if hasMoney { columns += [("PRICE", .right), ("PAID", .right)] }
+        var table = Table(columns: columns + [("WHO", .left), ("WHY", .left)])
+        for (entry, lines) in zip(entries, lines) {
+            for line in lines {
+                let movement = line.movement
+                var row: [Cell] = [
+                    Cell(entry.logTime.text), Cell("\(entry.position.rawValue)"), entry.whatCell,
+                    Cell(movement?.sku.text ?? ""), Cell(movement?.location.text ?? ""),
+                ]
+                row += buckets.map { Cell(signed(movement?.change[keyPath: $0.units] ?? 0)) }
+                if hasMoney { row += [line.price, line.paid].map { Cell($0?.text ?? "") } }
+                table.add(row: row + [Cell(entry.actor?.text ?? ""), Cell(entry.why)])
             }
         }
         return table
@@ -89,9 +86,12 @@ extension JournalEntry {
         }
     }
 
-    /// The text of the WHY column: the row's reason, document, store fact and request id.
+    /// The text of the WHY column: the row's reason, document, order number, receipt, store fact and request id.
     fileprivate var why: String {
         var words = [reason?.text, document?.text].compactMap { $0 }
+        for number in [order?.orderReference, payment?.receipt] {
+            if let number, !words.contains(number.text) { words.append(number.text) }
+        }
         if let fact {
             words.append("fact \(fact.mark.epoch).\(fact.mark.sequence)")
             words += fact.fate.words

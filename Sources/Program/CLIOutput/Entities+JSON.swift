@@ -26,30 +26,20 @@ extension LevelView {
 
 extension Reservation {
     package var json: JSONValue {
-        var json: JSONValue = [
+        let lines = lines.enumerated().map { index, line in
+            terms == nil ? line.json : line.json + ["price": price(at: index)?.json ?? .null]
+        }
+        let json: JSONValue = [
             "id": .string(id.text),
             "owner": .string("\(owner.kind.word.lowercased()):\(owner.reference)"),
             "state": .string(state.word),
             "expireTime": state == .held ? .string(expireTime.text) : .null,
             "maxExpireTime": .string(maxExpireTime.text),
             "orderReference": .text(orderReference?.text),
-            "lines": .array(lines.map(\.json)),
+            "lines": .array(lines),
             "version": .number(version),
         ]
-        if let recipient {
-            let value: JSONValue = [
-                "name": .string(recipient.name), "contact": .string(recipient.contact),
-                "address": .string(recipient.address),
-            ]
-            json = json + ["recipient": value]
-        }
-        if let payment {
-            let value: JSONValue = [
-                "reference": .string(payment.reference.text), "time": .string(payment.time.text),
-            ]
-            json = json + ["payment": value]
-        }
-        return json
+        return json + orderJSON
     }
 }
 

@@ -29,10 +29,6 @@ extension Table {
         return Table(of: levels, columns: columns)
     }
 
-    package static func reservation(_ reservation: Reservation) -> Table {
-        reservations([reservation])
-    }
-
     /// Returns a table of reservations.
     ///
     /// The payment columns appear only if a reservation has been paid.
@@ -50,19 +46,6 @@ extension Table {
             columns.append(.left("PAYMENT") { Cell($0.payment?.reference.text ?? "") })
         }
         return Table(of: reservations, columns: columns)
-    }
-
-    package static func lines(_ lines: [ReservationLine]) -> Table {
-        Table(
-            of: lines,
-            .left("SKU") { Cell($0.sku.text) },
-            .left("LOCATION") { Cell($0.location.text) },
-            .right("REQUESTED") { "\($0.requested)" },
-            .right("OPEN") { "\($0.open)" },
-            .right("FULFILLED") { "\($0.fulfilled)" },
-            .right("RELEASED") { "\($0.released)" },
-            .right("RETURNED") { Cell("\($0.returned)", $0.returned > 0 ? .warning : .plain) }
-        )
     }
 
     /// Returns a table of item availability.

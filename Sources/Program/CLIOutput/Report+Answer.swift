@@ -58,6 +58,7 @@ extension Outcome {
         case .allotments(let epoch, let views):
             ["epoch": .number(UInt64(epoch)), "allotments": .array(views.map(\.json))]
         case .done: ["done": .bool(true)]
+        case .erased(let orders): ["erased": .array(orders.map { .string($0.text) })]
         case .batch(let outcomes): ["outcomes": .array(outcomes.map(\.json))]
         case .refused(let refusal):
             ["refused": .string(Problem(refusal).reason.rawValue)]
@@ -71,17 +72,16 @@ extension Table {
         switch outcome {
         case .version(let version): [.version(version, of: command)]
         case .levels(let levels): [.levels(levels)]
-        case .reservation(let reservation):
-            [.reservation(reservation), .lines(reservation.lines)]
+        case .reservation(let reservation): details(reservation)
         case .counted(let applied, let outdated):
             [.counted(applied, outdated)]
-        case .sale(let sale): [.sale(sale)]
+        case .sale(let sale): details(sale)
         case .transfer(let transfer): [.transfers([transfer]), .lines(transfer.lines)]
         case .offer(let offer): [.offers([offer])]
         case .store(let agent): [.store(agent)]
         case .facts(let receipt): [.receipt(receipt)]
         case .allotments(_, let views): [.allotments(views)]
-        case .done: []
+        case .done, .erased: []
         case .batch(let outcomes):
             if case .batch(let batch) = command {
                 zip(outcomes, batch.commands).flatMap { Table.outcome($0, of: $1) }

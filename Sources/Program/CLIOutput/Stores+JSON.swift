@@ -92,7 +92,7 @@ extension FactTrace {
 }
 
 extension Payment {
-    fileprivate var json: JSONValue {
+    var json: JSONValue {
         func part(_ part: Part) -> JSONValue {
             ["label": .string(part.label.text), "amount": .integer(part.amount)]
         }

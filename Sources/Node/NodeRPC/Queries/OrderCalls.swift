@@ -88,7 +88,11 @@ extension LedgerServices {
     ) throws(InvalidRequest) {
         let customer = try CustomerKey(request.customer)
         let claimed: Ledger.Actor = try identifier(request.actor, "actor")
-        let erasure = Request(id: .random(), actor: claimed, command: .eraseRecipients(.init(orders: [])))
+        let erasure = Request(
+            id: .random(),
+            actor: claimed,
+            command: .eraseRecipients(.init(orders: []))
+        )
         let actor = viewer(of: call).map { erasure.asked(by: $0).actor } ?? claimed
         let (audit, deadline, handle) = (auditor(of: call), deadline(of: call), call.handle)
         Task {
@@ -105,7 +109,8 @@ extension LedgerServices {
             case .failure(.query(let failure)):
                 handle.fail(GRPCStatus(problem(failure)))
             case .failure(.write(let submitted)):
-                handle.run { [failure = result(submitted)] in $0.end(with: failure, \.messageBytes) }
+                handle.run { [failure = result(submitted)] in $0.end(with: failure, \.messageBytes)
+                }
             }
         }
     }

@@ -33,7 +33,9 @@ extension LedgerServices {
                 completion: reply(to: call) {
                     (read: Stamped<HistoryPage>) -> ProtoListHistoryResponse in
                     var response = ProtoListHistoryResponse()
-                    response.entries = read.value.shown(to: viewer).entries.map(ProtoJournalEntry.init)
+                    response.entries = read.value.shown(to: viewer).entries.map(
+                        ProtoJournalEntry.init
+                    )
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)
                     return response

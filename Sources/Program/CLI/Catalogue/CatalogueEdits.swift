@@ -110,13 +110,15 @@ struct LocationEdit: AsyncParsableCommand {
     )
     var quantityBound: Int32?
 
+    @OptionGroup var details: LocationDetails
+
     @Option(help: "Refuse the edit unless the location has this version.")
     var expectedVersion: UInt64?
 
     @OptionGroup var write: WriteOptions
 
     private var fields: UpsertLocation.Fields {
-        var fields: UpsertLocation.Fields = []
+        var fields = details.fields
         if name != nil { fields.insert(.name) }
         if kind != nil { fields.insert(.kind) }
         if priority != nil { fields.insert(.priority) }
@@ -144,7 +146,7 @@ struct LocationEdit: AsyncParsableCommand {
             fields: fields
         )
         edit.quantityBound = quantityBound ?? 0
-        try await write.run(edit.command)
+        try await write.run(details.command(completing: edit))
     }
 }
 

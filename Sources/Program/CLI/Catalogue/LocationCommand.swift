@@ -45,6 +45,8 @@ struct LocationUpsert: AsyncParsableCommand {
     @Option(help: "The location's state. A draining location takes no new stock or holds.")
     var state: LocationWords.State = .active
 
+    @OptionGroup var details: LocationDetails
+
     @Option(
         help:
             "Refuse the edit unless the location has this version; 0 means that it must not exist yet."
@@ -63,7 +65,7 @@ struct LocationUpsert: AsyncParsableCommand {
             state: state.value,
             expectedVersion: expectedVersion
         )
-        try await write.run(payload.command)
+        try await write.run(details.command(completing: payload))
     }
 }
 

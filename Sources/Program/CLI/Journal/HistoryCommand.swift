@@ -40,7 +40,7 @@ struct HistoryCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Show the history of this document, such as an order or a delivery note.",
+            "Show the history of this document, such as an order, a receipt or a delivery note.",
             valueName: "name"
         )
     )
@@ -84,12 +84,39 @@ struct HistoryCommand: AsyncParsableCommand {
         return subjects.first ?? .all
     }
 
+    /// Replaces the number of a receipt or an order by its sale or reservation, to include payments and returns.
+    ///
+    /// The subject stays if the number is also the document of other entries, which would otherwise be missing.
+    private func widened(
+        _ subject: HistoryQuestion.Subject,
+        _ client: EstoqueClient
+    ) async throws -> HistoryQuestion.Subject {
+        guard let document else { return subject }
+        let found: ReadResult<SaleOrOrder>
+        do {
+            let consistency = page.minPosition.map(ReadConsistency.session) ?? .stale
+            found = try await client.findSale(document, consistency)
+        } catch  where [.notFound, .unimplemented, .invalidArgument].contains(error.code) {
+            return subject
+        }
+        let named = try await client.history(HistoryQuestion(subject, minPosition: found.position))
+        guard named.value.nextPageToken == nil else { return subject }
+        let entries = named.value.rows
+        switch found.value {
+        case .sale(let sale):
+            return entries.allSatisfy { $0.saleID == sale.id } ? .sale(sale.id) : subject
+        case .order(let order):
+            return entries.allSatisfy { $0.order?.id == order.id }
+                ? .reservation(order.id) : subject
+        }
+    }
+
     func run() async throws {
         let subject = try subject()
         try await page.run { client, request in
             try await client.history(
                 HistoryQuestion(
-                    subject,
+                    try await widened(subject, client),
                     oldestFirst: oldestFirst,
                     from: from?.time,
                     until: until?.time,
@@ -104,8 +131,8 @@ struct HistoryCommand: AsyncParsableCommand {
                 skus: item.map { [$0] } ?? [],
                 locations: location.map { [$0] } ?? []
             )
-            let narrowed = entries.map { filter.part(of: $0) ?? $0 }
-            return (["entries": .array(entries.map(\.json))], [.journal(narrowed)])
+            let table = Table.journal(entries) { filter.wants($0.sku, at: $0.location) }
+            return (["entries": .array(entries.map(\.json))], [table])
         } notes: {
             [from, until].compactMap { $0?.note }
         }

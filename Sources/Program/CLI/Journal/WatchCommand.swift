@@ -51,7 +51,7 @@ struct WatchCommand: AsyncParsableCommand {
     )
     var limit: Int?
 
-    @Flag(help: "Show only changes to orders that have a recipient, such as the storefront's.")
+    @Flag(help: "Show only changes to orders that have a recipient or were paid elsewhere.")
     var orders = false
 
     @OptionGroup var connection: ConnectionOptions
@@ -104,7 +104,7 @@ struct WatchFilter: Sendable {
     func part(of entry: JournalEntry) -> JournalEntry? {
         if isOfOrders {
             // Match an order by its lines, because a confirmation has no stock movements.
-            guard case .done(.reservation(let order)) = entry.result, order.recipient != nil else {
+            guard let order = entry.order, order.recipient != nil || order.isBookedElsewhere else {
                 return nil
             }
             return order.lines.contains { wants($0.sku, at: $0.location) } ? entry : nil
@@ -116,7 +116,7 @@ struct WatchFilter: Sendable {
         return part.movements.isEmpty ? nil : part
     }
 
-    private func wants(_ sku: SKU, at location: LocationID) -> Bool {
+    func wants(_ sku: SKU, at location: LocationID) -> Bool {
         (skus.isEmpty || skus.contains(sku)) && (locations.isEmpty || locations.contains(location))
     }
 

@@ -1,9 +1,10 @@
 import ArgumentParser
 import CLIArguments
+import CLIOutput
 import Ledger
 import ProcessSupport
 
-/// Parsers for the line arguments of transfers, counts and returns.
+/// Parsers for the line arguments of transfers, counts, returns and orders.
 extension Arguments {
     /// Parses `SKU=QUANTITY`.
     static func itemLine(_ text: String) throws -> ItemLine {
@@ -52,6 +53,29 @@ extension Arguments {
     static func returnLine(_ text: String) throws -> ReturnLine {
         let line = try line(text)
         return ReturnLine(sku: line.sku, soldAt: line.location, quantity: line.quantity)
+    }
+
+    /// Parses `SKU@LOCATION=QUANTITY:UNIT-PRICE`.
+    static func orderLine(_ text: String, currency: String) throws -> OrderLine {
+        let form = "SKU@LOCATION=QUANTITY:UNIT-PRICE, such as TEA-250@store-7=2:4.90"
+        let (name, numbers) = try named(text, form)
+        guard let level = try level(name), numbers.count == 2 else { throw malformed(text, form) }
+        let quantity = try number(numbers[0], of: text, in: 1...LedgerLimits.quantityMax)
+        let price = try money(
+            String(numbers[1]),
+            currency,
+            named: "'\(Printable.text(text))': the price"
+        )
+        return OrderLine(sku: level.sku, location: level.location, quantity: quantity, price: price)
+    }
+
+    /// Parses a decimal amount; an error message starts with `name`.
+    static func money(_ text: String, _ currency: String, named name: String) throws -> Money {
+        do throws(Price.ParseError) {
+            return Money(amount: try Price(text, currency: currency).amount, currency: currency)
+        } catch {
+            throw ValidationError("\(name) \(error)")
+        }
     }
 
     private static func named(

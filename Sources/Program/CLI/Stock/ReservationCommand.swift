@@ -125,10 +125,7 @@ struct ReservationGet: AsyncParsableCommand {
         try await read.run { client, consistency in
             try await client.reservation(target.id, consistency)
         } report: { reservation in
-            (
-                ["reservation": reservation.json],
-                [.reservation(reservation), .lines(reservation.lines)]
-            )
+            (["reservation": reservation.json], Table.details(reservation))
         }
     }
 }
@@ -158,19 +155,23 @@ struct ReservationExtend: AsyncParsableCommand {
 struct ReservationConfirm: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "confirm",
-        abstract: "Confirm a hold, so that it no longer expires.",
+        abstract: "Turn a hold into an order, at the current prices.",
         discussion: "Example: estoque reservation confirm cart-17 --order 2024-0815"
     )
 
     @OptionGroup var target: ReservationTarget
 
-    @Option(help: "The order that the reservation belongs to.")
+    @Option(
+        help: "The order's number. Without it, an order with a recipient gets one from the ledger."
+    )
     var order: Reference?
 
+    @OptionGroup var recipient: RecipientOptions
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.confirm(Confirm(reservation: target.id, order: order)))
+        let payload = Confirm(reservation: target.id, order: order, recipient: recipient.value)
+        try await write.run(payload.command)
     }
 }
 
@@ -210,10 +211,14 @@ struct ReservationFulfill: AsyncParsableCommand {
     @Argument(help: "SKU@LOCATION=QUANTITY (default: all open units).", transform: Arguments.line)
     var lines: [StockLine] = []
 
+    @Flag(help: "Release the units that are still open afterwards.")
+    var releaseRest = false
+
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.fulfill(Fulfill(reservation: target.id, lines: lines)))
+        let payload = Fulfill(reservation: target.id, lines: lines, releasesRest: releaseRest)
+        try await write.run(payload.command)
     }
 }
 

@@ -15,27 +15,36 @@ struct SaleCommand: AsyncParsableCommand {
     )
 }
 
-/// The argument that names the sale on which a command acts.
-struct SaleTarget: ParsableArguments {
-    @Argument(help: "The sale's id.")
-    var id: SaleID
-}
-
 struct SaleGet: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
-        abstract: "Show a sale and its returns.",
+        abstract: "Show a sale or an order, with its prices, payment, returns and refunds.",
         discussion: "Example: estoque sale get receipt-881"
     )
 
-    @OptionGroup var target: SaleTarget
+    @Argument(help: "The sale's id, the number on its receipt, or an order's number.")
+    var number: Reference
+
     @OptionGroup var read: ReadOptions
 
     func run() async throws {
         try await read.run { client, consistency in
-            try await client.sale(target.id, consistency)
-        } report: { sale in
-            (["sale": sale.json], [.sale(sale)])
+            try await find(client, consistency)
+        } report: {
+            $0.report
+        }
+    }
+
+    private func find(
+        _ client: EstoqueClient,
+        _ consistency: ReadConsistency
+    ) async throws(EstoqueError) -> ReadResult<SaleOrOrder> {
+        do {
+            return try await client.findSale(number, consistency)
+        } catch  where error.code == .unimplemented {
+            // Stores' agents and nodes of 0.2.0 find a sale only by its id.
+            let id = SaleID(unchecked: number.text)
+            return try await client.sale(id, consistency).map(SaleOrOrder.sale)
         }
     }
 }
@@ -52,12 +61,14 @@ struct SaleReturn: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var target: SaleTarget
+    @Argument(help: "The sale's id, which 'estoque sale get' finds for a receipt's number.")
+    var id: SaleID
+
     @OptionGroup var goods: ReturnOptions
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.returnGoods(goods.command(of: .sale(target.id))))
+        try await write.run(.returnGoods(goods.command(of: .sale(id))))
     }
 }
 
@@ -82,7 +93,40 @@ struct ReturnOptions: ParsableArguments {
 
     @OptionGroup var document: DocumentOption
 
-    func command(of origin: ReturnGoods.Origin) -> ReturnGoods {
+    @Option(
+        help: ArgumentHelp(
+            "The amount that was paid back, such as 12.90. Needs --currency and --refund-id.",
+            valueName: "amount"
+        )
+    )
+    var refund: String?
+
+    @Option(
+        help: "The ISO 4217 code of the refund's currency, such as EUR.",
+        transform: Arguments.currency
+    )
+    var currency: String?
+
+    @Option(
+        name: .customLong("refund-id"),
+        help: ArgumentHelp("The refund's id in the system that paid the money.", valueName: "id")
+    )
+    var refundID: Reference?
+
+    /// The label of the tender for a refund that another system paid.
+    private static let tender = Reference(unchecked: "EXTERNAL")
+
+    private func payment() throws -> Payment? {
+        guard let refund, let currency, let refundID else {
+            if refund == nil, currency == nil, refundID == nil { return nil }
+            throw ValidationError("--refund, --currency and --refund-id must be given together")
+        }
+        let amount = try Arguments.money(refund, currency, named: "--refund").amount
+        let tenders = [Payment.Part(label: Self.tender, amount: amount)]
+        return Payment(receipt: refundID, currency: currency, tenders: tenders)
+    }
+
+    func command(of origin: ReturnGoods.Origin) throws -> ReturnGoods {
         ReturnGoods(
             origin: origin,
             lines: lines.map { line in
@@ -92,7 +136,9 @@ struct ReturnOptions: ParsableArguments {
             },
             disposition: damaged ? .damaged : .restock,
             reason: reason,
-            document: document.document
+            document: document.document,
+            returnID: refundID,
+            refund: try payment()
         )
     }
 }

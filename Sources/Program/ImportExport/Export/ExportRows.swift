@@ -21,12 +21,16 @@ package enum ExportRows {
     package static let shelves = ["shelf", "title"] + stock
     package static let reservations = [
         "reservation", "owner", "state", "expires", "order", "sku", "location", "requested",
-        "fulfilled", "released", "returned",
+        "fulfilled", "released", "returned", "price", "currency", "payment",
     ]
+    /// The columns of the journal's export.
+    ///
+    /// `paid` and `discount` belong to a whole entry, and appear on only one of its rows so that they can be added up.
     package static let journal = [
         "sequence", "position", "time", "kind", "sku", "location", "on_hand", "reserved",
         "allotted", "unavailable", "incoming", "on_hand_after", "reserved_after", "actor",
-        "request", "batch_index", "reason", "document", "refused",
+        "request", "batch_index", "reason", "document", "refused", "sale", "order", "receipt",
+        "price", "currency", "paid", "discount",
     ]
 
     /// The names of the numeric columns.
@@ -36,7 +40,7 @@ package enum ExportRows {
         "price", "priority", "counted", "book", "book_version", "reserved", "allotted",
         "unavailable", "incoming", "safety_stock", "backorder_limit", "available", "requested",
         "fulfilled", "released", "returned", "sequence", "position", "on_hand", "on_hand_after",
-        "reserved_after", "batch_index", "quantity_bound",
+        "reserved_after", "batch_index", "quantity_bound", "paid", "discount",
     ]
 
     private static func header<Thing: Entity>(_ fields: [Field<Thing>]) -> [String] {
@@ -80,8 +84,9 @@ package enum ExportRows {
 
     /// Returns one row for each line of a reservation.
     package static func fields(_ reservation: Reservation) -> [[String]] {
-        reservation.lines.map { line in
-            [
+        reservation.lines.enumerated().map { index, line in
+            let price = reservation.price(at: index)
+            return [
                 reservation.id.text,
                 "\(reservation.owner.kind.word.lowercased()):\(reservation.owner.reference)",
                 reservation.state.word,
@@ -89,6 +94,8 @@ package enum ExportRows {
                 reservation.orderReference?.text ?? "",
                 line.sku.text, line.location.text,
                 "\(line.requested)", "\(line.fulfilled)", "\(line.released)", "\(line.returned)",
+                price?.number ?? "", price?.currency ?? "",
+                reservation.payment?.reference.text ?? "",
             ]
         }
     }
@@ -100,22 +107,32 @@ package enum ExportRows {
         ]
         var refused = ""
         if case .refused(let problem) = entry.result { refused = problem.reason.rawValue }
-        let tail = [
-            entry.actor?.text ?? "", entry.request?.text ?? "",
-            entry.batchIndex.map { "\($0)" } ?? "", entry.reason?.text ?? "",
-            entry.document?.text ?? "", refused,
+        let payment = entry.payment
+        let tail: [String?] = [
+            entry.actor?.text, entry.request?.text, entry.batchIndex.map { "\($0)" },
+            entry.reason?.text, entry.document?.text, refused, entry.saleID?.text,
+            entry.order?.orderReference?.text, payment?.receipt.text,
         ]
-        guard !entry.movements.isEmpty else {
-            return [head + Array(repeating: "", count: 9) + tail]
+        let discount = payment.map { payment in
+            let amount = payment.discounts.reduce(0) { $0 + $1.amount }
+            return Money(amount: amount, currency: payment.currency)
         }
-        return entry.movements.map { movement in
-            let change = movement.change
-            let numbers = [
-                change.onHand, change.reserved, change.allotted, change.unavailable,
-                change.incoming, movement.balance.onHand, movement.balance.reserved,
+        return entry.lines.map { line in
+            let money: [String?] = [
+                line.price?.number, (line.price ?? line.paid)?.currency, line.paid?.number,
+                line.paid == nil ? nil : discount?.number,
             ]
-            return head + [movement.sku.text, movement.location.text]
-                + numbers.map { "\($0)" } + tail
+            return head + fields(line.movement) + (tail + money).map { $0 ?? "" }
         }
+    }
+
+    private static func fields(_ movement: JournalEntry.Movement?) -> [String] {
+        guard let movement else { return Array(repeating: "", count: 9) }
+        let change = movement.change
+        let numbers = [
+            change.onHand, change.reserved, change.allotted, change.unavailable, change.incoming,
+            movement.balance.onHand, movement.balance.reserved,
+        ]
+        return [movement.sku.text, movement.location.text] + numbers.map { "\($0)" }
     }
 }

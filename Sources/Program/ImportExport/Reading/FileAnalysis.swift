@@ -85,7 +85,9 @@ package struct FileAnalysis<Rows: RowMapping>: Sendable {
 
     /// Leaves out the columns that 0.2.0 ignored, unless the user asked for them.
     package mutating func dropTentativeColumns(because reason: String) {
-        for column in found.header.tentative { found.header.leaveOut(column.index, because: reason) }
+        for column in found.header.tentative {
+            found.header.leaveOut(column.index, because: reason)
+        }
     }
 
     /// The line number of the header row.

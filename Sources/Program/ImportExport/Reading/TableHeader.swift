@@ -25,7 +25,9 @@ package struct TableHeader: Sendable {
         texts = (0..<row.count).map(row.trimmed)
         names = try Self.names(texts, of: rows, map)
         // A file with nothing else to import was refused by 0.2.0, and a mapped column is wanted in any case.
-        if rows.columns.contains(where: { !$0.isRequired && $0.tentativeCheck == nil && names.contains($0.name) }) {
+        if rows.columns.contains(where: {
+            !$0.isRequired && $0.tentativeCheck == nil && names.contains($0.name)
+        }) {
             for column in rows.columns {
                 guard let check = column.tentativeCheck, let index = index(of: column.name),
                     map.meaning(of: texts[index]) == nil

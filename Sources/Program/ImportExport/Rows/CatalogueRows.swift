@@ -34,7 +34,9 @@ extension Item: Importable {
         try FieldText.sku(text)
     }
 
-    package static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? { nil }
+    package static func tentativeCheck(of column: String) -> (@Sendable (String) -> String?)? {
+        nil
+    }
 }
 
 extension Location: Importable {

@@ -15,7 +15,10 @@ extension EstoqueClient: BatchSender, LedgerReader {
 
     /// Returns whether a node reports that it, or a member connected to it, runs 0.2.0 or an earlier release.
     package func hasOlderMember() async throws(EstoqueError) -> Bool {
-        let status: ProtoGetStatusResponse = try await ask(ServicePath.getStatus, ProtoGetStatusRequest())
+        let status: ProtoGetStatusResponse = try await ask(
+            ServicePath.getStatus,
+            ProtoGetStatusRequest()
+        )
         return status.versions.isEmpty
             || status.versions.values.contains { $0.hasPrefix("0.1.") || $0.hasPrefix("0.2.") }
     }

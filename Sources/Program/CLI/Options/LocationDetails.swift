@@ -1,0 +1,51 @@
+import ArgumentParser
+import Ledger
+
+/// The options that `location upsert` and `location edit` share.
+struct LocationDetails: ParsableArguments {
+    @Option(
+        help:
+            "The postal address, on one line. In an edit, '' removes it, as it does the next three."
+    )
+    var address: String?
+
+    @Option(
+        // A southern latitude starts with a minus sign, which would otherwise be read as an option.
+        parsing: .unconditional,
+        help: ArgumentHelp(
+            "The position in decimal degrees, such as 38.7223,-9.1393.",
+            valueName: "latitude,longitude"
+        )
+    )
+    var coordinates: String?
+
+    @Option(help: ArgumentHelp("The IANA time zone, such as Europe/Lisbon.", valueName: "name"))
+    var timeZone: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "The opening hours, such as 'Mo-Fr 09:00-19:00; Sa 10:00-14:00'.",
+            valueName: "hours"
+        )
+    )
+    var openingHours: String?
+
+    /// The location fields that were given on the command line.
+    var fields: UpsertLocation.Fields {
+        var fields: UpsertLocation.Fields = []
+        if address != nil { fields.insert(.address) }
+        if coordinates != nil { fields.insert(.coordinates) }
+        if timeZone != nil { fields.insert(.timeZone) }
+        if openingHours != nil { fields.insert(.openingHours) }
+        return fields
+    }
+
+    func command(completing edit: UpsertLocation) -> Command {
+        var edit = edit
+        edit.address = address ?? ""
+        edit.coordinates = coordinates ?? ""
+        edit.timeZone = timeZone ?? ""
+        edit.openingHours = openingHours ?? ""
+        return edit.command
+    }
+}

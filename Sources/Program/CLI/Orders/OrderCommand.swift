@@ -1,0 +1,195 @@
+import ArgumentParser
+import CLIArguments
+import CLIOutput
+import JSON
+import Ledger
+import LedgerClient
+import ProcessSupport
+
+struct OrderCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "order",
+        abstract: "Find orders by their number, book paid orders, and set how long orders wait.",
+        discussion:
+            "An order is a confirmed reservation, so 'estoque reservation' pays, fulfils and releases it.",
+        subcommands: [OrderGet.self, OrderBook.self, OrderPolicyCommand.self]
+    )
+}
+
+struct OrderGet: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "get",
+        abstract: "Show an order with its prices, payments, refunds and recipient.",
+        discussion: "Example: estoque order get W1042"
+    )
+
+    @Argument(help: "The order's number, its reservation's id, or the number of its receipt.")
+    var number: Reference
+
+    @OptionGroup var read: ReadOptions
+
+    func run() async throws {
+        try await read.run { client, consistency in
+            let found = try await client.findSale(number, consistency)
+            guard case .order = found.value else {
+                throw CommandFailure(
+                    "\(number) is a sale, not an order; to see it, run: estoque sale get \(number)"
+                )
+            }
+            return found
+        } report: {
+            $0.report
+        }
+    }
+}
+
+extension SaleOrOrder {
+    var report: (json: JSONValue, tables: [Table]) {
+        switch self {
+        case .sale(let sale): (["sale": sale.json], Table.details(sale))
+        case .order(let order): (["reservation": order.json], Table.details(order))
+        }
+    }
+}
+
+struct OrderBook: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "book",
+        abstract: "Book an order that was paid elsewhere, even if the stock is missing.",
+        discussion: """
+            Missing stock opens a conflict. The order's reservation id is SOURCE:NUMBER, so an order is booked only \
+            once (RESERVATION_EXISTS).
+
+            Example: estoque order book 702-118 TEA-250@store-7=2:4.90 --currency EUR --source market --payment pi_3Mtw
+            """
+    )
+
+    @Argument(help: "The order's number in the system that took it.")
+    var number: Reference
+
+    @Argument(help: "SKU@LOCATION=QUANTITY:UNIT-PRICE.")
+    var lines: [String]
+
+    @Option(
+        help: "The ISO 4217 code of the prices' currency, such as EUR.",
+        transform: Arguments.currency
+    )
+    var currency: String
+
+    @Option(help: "The system that took the order, such as a marketplace.")
+    var source: Reference
+
+    @Option(help: "The payment's id in the system that took the money.")
+    var payment: Reference
+
+    @OptionGroup var recipient: RecipientOptions
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws {
+        let order = BookPaidOrder(
+            source: source,
+            number: number,
+            lines: try lines.map { try Arguments.orderLine($0, currency: currency) },
+            payment: payment,
+            recipient: recipient.value
+        )
+        try await write.run(.bookPaidOrder(order))
+    }
+}
+
+/// The options that name the person who receives an order.
+struct RecipientOptions: ParsableArguments {
+    @Option(help: "The name of the person who receives the order. Needs --contact.")
+    var name: String?
+
+    @Option(help: "The recipient's e-mail address or telephone number.")
+    var contact: String?
+
+    @Option(help: "The delivery address. Without it, the recipient picks the order up.")
+    var address: String?
+
+    func validate() throws {
+        guard value != nil || (name ?? contact ?? address) == nil else {
+            throw ValidationError("a recipient needs both --name and --contact")
+        }
+    }
+
+    var value: Recipient? {
+        guard let name, let contact else { return nil }
+        return Recipient(name: name, contact: contact, address: address ?? "")
+    }
+}
+
+struct OrderPolicyCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "policy",
+        abstract: "Show or set when unpaid orders are released, and when recipients are erased.",
+        discussion: """
+            A setting that you leave out stays as it is. Without any, the command only shows the policy.
+
+            Example: estoque order policy --pay-within 2d --keep-recipients 90d
+            """
+    )
+
+    @Option(
+        help: ArgumentHelp(
+            "Release orders that are still unpaid after this time, 1m to 365d, or 'forever'.",
+            discussion: "This applies to orders that are confirmed from now on.",
+            valueName: "duration"
+        ),
+        transform: { try count($0, of: .seconds(60), "minutes", max: 525_600, range: "1m to 365d") }
+    )
+    var payWithin: UInt32?
+
+    @Option(
+        help: ArgumentHelp(
+            "Erase a recipient this long after the order has closed, 1d to 3650d, or 'forever'.",
+            discussion: "This also applies to orders that are already closed, and can't be undone.",
+            valueName: "duration"
+        ),
+        transform: { try count($0, of: .seconds(86_400), "days", max: 3_650, range: "1d to 3650d") }
+    )
+    var keepRecipients: UInt32?
+
+    @OptionGroup var write: WriteOptions
+
+    /// Parses a duration as a whole number of `unit`s, or `forever` as 0.
+    private static func count(
+        _ text: String,
+        of unit: Duration,
+        _ units: String,
+        max: Int64,
+        range: String
+    ) throws -> UInt32 {
+        if text == "forever" { return 0 }
+        let milliseconds = (try? Arguments.duration(text))?.milliseconds ?? 0
+        let (count, rest) = milliseconds.quotientAndRemainder(dividingBy: unit.milliseconds)
+        guard rest == 0, 1...max ~= count else {
+            throw ValidationError("must be whole \(units) from \(range), or 'forever'")
+        }
+        return UInt32(count)
+    }
+
+    func run() async throws {
+        var policy = try await write.connection.withClient {
+            try await $0.orderPolicy(.linearizable).value
+        }
+        var report = Report(json: [:], tables: [])
+        if payWithin != nil || keepRecipients != nil {
+            policy.unpaidMinutes = payWithin ?? policy.unpaidMinutes
+            policy.recipientDays = keepRecipients ?? policy.recipientDays
+            let request = try write.request { _ in
+                .setOrderPolicy(
+                    SetOrderPolicy(
+                        unpaidMinutes: policy.unpaidMinutes,
+                        recipientDays: policy.recipientDays
+                    )
+                )
+            }
+            report = Report(try await write.send(request), to: request)
+        }
+        report.json = report.json + policy.json
+        report.tables = [.policy(policy)]
+        report.print(as: write.connection.output)
+    }
+}

@@ -1,0 +1,77 @@
+package import Ledger
+import LedgerAPI
+package import LedgerClient
+
+/// The receipts, order numbers and amounts of journal entries, for `history` and the journal's export.
+extension JournalEntry {
+    /// One line of an entry's output: a stock movement, an amount of money, or both.
+    package struct Line: Equatable {
+        package var movement: Movement?
+        /// The unit price of the movement's item.
+        package var price: Money?
+        /// The money that changed hands in the whole entry, negative for a refund.
+        ///
+        /// Each amount appears on only one line of its entry, so that a column of them can be added up.
+        package var paid: Money?
+    }
+
+    /// The payment or refund that has a receipt.
+    package var payment: Payment? { fact?.payment ?? refund }
+
+    /// The order that the entry concerns, in its state afterwards.
+    package var order: Reservation? {
+        if case .done(.reservation(let order)) = result { order } else { nil }
+    }
+
+    /// The id of the sale that the entry created or took goods back from.
+    package var saleID: SaleID? {
+        if case .done(.sale(let changed)) = result { changed.id } else { sale }
+    }
+
+    /// One line for each movement, and at least one.
+    package var lines: [Line] {
+        let prices = movementPrices
+        var lines = zip(movements, prices).map { Line(movement: $0, price: $1) }
+        for amount in amountsPaid {
+            let index = lines.firstIndex {
+                $0.paid == nil && ($0.price ?? amount).currency == amount.currency
+            }
+            if let index { lines[index].paid = amount } else { lines.append(Line(paid: amount)) }
+        }
+        return lines.isEmpty ? [Line()] : lines
+    }
+
+    private var amountsPaid: [Money] {
+        if let payment {
+            // A return that matches no sale is booked as an adjustment, so its kind doesn't give the direction.
+            let isRefund = movements.contains { $0.change.onHand > 0 }
+            let amount = payment.amount
+            return [
+                Money(amount: isRefund ? -amount.amount : amount.amount, currency: amount.currency)
+            ]
+        }
+        let payingKinds = [JournalRow.Kind.markPaid.word, JournalRow.Kind.bookPaidOrder.word]
+        guard var unpaid = order, payingKinds.contains(kind) else { return [] }
+        unpaid.payment = nil
+        return unpaid.amountDue
+    }
+
+    /// The unit price for each movement.
+    private var movementPrices: [Money?] {
+        if let prices = fact?.prices, prices.count == movements.count { return prices }
+        let sold: [(sku: SKU, location: LocationID, price: Money?)]
+        switch result {
+        case .done(.reservation(let order)):
+            sold = order.lines.enumerated().map { ($1.sku, $1.location, order.price(at: $0)) }
+        case .done(.sale(let sale)):
+            sold = sale.lines.enumerated().map { ($1.sku, $1.location, sale.price(at: $0)) }
+        default: sold = []
+        }
+        let bySKU = Dictionary(grouping: sold, by: \.sku)
+        return movements.map { movement in
+            // Goods may come back to another location than the one that sold them.
+            let lines = bySKU[movement.sku] ?? []
+            return (lines.first { $0.location == movement.location } ?? lines.first)?.price
+        }
+    }
+}

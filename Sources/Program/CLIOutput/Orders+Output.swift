@@ -1,0 +1,203 @@
+package import JSON
+package import Ledger
+import LedgerAPI
+
+/// JSON output for the prices, payments, refunds and recipients of orders and sales.
+extension Reservation {
+    /// The members that only an order has, each left out if there is nothing to say.
+    var orderJSON: JSONValue {
+        var json: JSONValue = [:]
+        if let recipient { json = json + ["recipient": recipient.json] }
+        if let payment {
+            let value: JSONValue = [
+                "reference": .string(payment.reference.text), "time": .string(payment.time.text),
+            ]
+            json = json + ["payment": value]
+        }
+        if let terms {
+            json =
+                json + [
+                    "totals": .array(agreedTotal.map(\.json)),
+                    "currentTotals": .array(currentTotal.map(\.json)),
+                    "amountDue": .array(amountDue.map(\.json)),
+                    "payBy": .text(terms.payBy?.text),
+                    "expired": .bool(terms.isExpired),
+                ]
+        }
+        if !tillPayments.isEmpty {
+            let values: [JSONValue] = tillPayments.map {
+                ["receipt": .string($0.receipt.text), "amount": $0.amount.json]
+            }
+            json = json + ["tillPayments": .array(values)]
+        }
+        return json + refunds.json
+    }
+
+    /// Returns the agreed unit price of the line at `index`, or nil if none is recorded.
+    package func price(at index: Int) -> Money? { terms?.prices.dropFirst(index).first ?? nil }
+}
+
+extension Sale {
+    /// Returns the unit price of the line at `index`, or nil if none is recorded.
+    func price(at index: Int) -> Money? { receipt?.prices.dropFirst(index).first }
+}
+
+extension Recipient {
+    fileprivate var json: JSONValue {
+        [
+            "name": .string(name), "contact": .string(contact), "address": .string(address),
+            "handover": .string(handover), "redacted": .bool(isRedacted),
+        ]
+    }
+
+    fileprivate var handover: String { isDelivery ? "DELIVERY" : "PICKUP" }
+}
+
+extension [Refund] {
+    /// The member `refunds`, or no member if the list is empty.
+    var json: JSONValue {
+        guard !isEmpty else { return [:] }
+        let values: [JSONValue] = map {
+            [
+                "id": .text($0.id?.text), "receipt": .text($0.receipt?.text),
+                "amount": $0.amount?.json ?? .null,
+            ]
+        }
+        return ["refunds": .array(values)]
+    }
+}
+
+extension OrderPolicy {
+    package var json: JSONValue {
+        [
+            "unpaidMinutes": unpaidMinutes == 0 ? .null : .number(UInt64(unpaidMinutes)),
+            "recipientDays": recipientDays == 0 ? .null : .number(UInt64(recipientDays)),
+        ]
+    }
+}
+
+extension Money {
+    /// The amount with its currency, such as `2.50 GBP`.
+    var text: String { Price(amount: amount, currency: currency).text }
+
+    /// The amount without its currency, such as `2.50`.
+    package var number: String { Price(amount: amount, currency: currency).number }
+}
+
+extension [Money] {
+    var text: String { map(\.text).joined(separator: " + ") }
+}
+
+/// Table output for orders and sales.
+extension Table {
+    /// Returns the tables that show a reservation, with its prices, payments and recipient if it has any.
+    package static func details(_ order: Reservation) -> [Table] {
+        var tables: [Table] = [.reservations([order]), .lines(of: order)]
+        if order.terms != nil { tables.append(.totals(order)) }
+        let paid = order.tillPayments.map { (what: "PAID", receipt: $0.receipt, amount: $0.amount) }
+        tables += money(paid, order.refunds)
+        if order.recipient != nil { tables.append(.recipients(of: [order])) }
+        return tables
+    }
+
+    /// Returns the tables that show a sale, with its payment and refunds if it has any.
+    package static func details(_ sale: Sale) -> [Table] {
+        var columns: [Column<Int>] = [
+            .left("SALE") { _ in Cell(sale.id.text) },
+            .left("SKU") { Cell(sale.lines[$0].sku.text) },
+            .left("LOCATION") { Cell(sale.lines[$0].location.text) },
+            .right("SOLD") { "\(sale.lines[$0].sold)" },
+            .right("RETURNED") { "\(sale.lines[$0].returned)" },
+        ]
+        if sale.price(at: 0) != nil {
+            columns.append(.right("PRICE") { Cell(sale.price(at: $0)?.text ?? "") })
+        }
+        var paid: [MoneyRow] = []
+        if let payment = sale.receipt?.payment {
+            paid = payment.discounts.map {
+                let amount = Money(amount: $0.amount, currency: payment.currency)
+                return ("DISCOUNT \($0.label)", payment.receipt, amount)
+            }
+            paid.append(("PAID", payment.receipt, payment.amount))
+        }
+        return [Table(of: Array(sale.lines.indices), columns: columns)] + money(paid, sale.refunds)
+    }
+
+    package static func recipients(of orders: [Reservation]) -> Table {
+        Table(
+            of: orders,
+            .left("ORDER") { Cell($0.orderReference?.text ?? $0.id.text) },
+            .left("HANDOVER") { Cell($0.recipient?.handover ?? "") },
+            .left("NAME") {
+                Cell(
+                    $0.recipient?.isRedacted == true
+                        ? "(erased or hidden)" : $0.recipient?.name ?? ""
+                )
+            },
+            .left("CONTACT") { Cell($0.recipient?.contact ?? "") },
+            .left("ADDRESS") { Cell($0.recipient?.address ?? "") }
+        )
+    }
+
+    package static func policy(_ policy: OrderPolicy) -> Table {
+        Table(
+            of: [policy],
+            .left("UNPAID ORDERS ARE RELEASED") {
+                $0.unpaidMinutes == 0 ? "never" : "after \($0.unpaidMinutes) min"
+            },
+            .left("RECIPIENTS ARE ERASED") {
+                $0.recipientDays == 0
+                    ? "on request" : "\($0.recipientDays) d after the order closes"
+            }
+        )
+    }
+
+    private static func lines(of order: Reservation) -> Table {
+        let lines = order.lines
+        var columns: [Column<Int>] = [
+            .left("SKU") { Cell(lines[$0].sku.text) },
+            .left("LOCATION") { Cell(lines[$0].location.text) },
+            .right("REQUESTED") { "\(lines[$0].requested)" },
+            .right("OPEN") { "\(lines[$0].open)" },
+            .right("FULFILLED") { "\(lines[$0].fulfilled)" },
+            .right("RELEASED") { "\(lines[$0].released)" },
+            .right("RETURNED") {
+                Cell("\(lines[$0].returned)", lines[$0].returned > 0 ? .warning : .plain)
+            },
+        ]
+        if order.terms != nil || order.orderReference != nil {
+            columns.append(.right("PRICE") { Cell(order.price(at: $0)?.text ?? "not recorded") })
+        }
+        return Table(of: Array(lines.indices), columns: columns)
+    }
+
+    private static func totals(_ order: Reservation) -> Table {
+        var columns: [Column<Reservation>] = [
+            .right("AGREED TOTAL") { Cell($0.agreedTotal.text) },
+            .right("CURRENT TOTAL") { Cell($0.currentTotal.text) },
+            .right("TO PAY") { $0.payment == nil ? Cell($0.amountDue.text, .warning) : "paid" },
+        ]
+        if let terms = order.terms, let payBy = terms.payBy, order.payment == nil {
+            columns.append(
+                .left(terms.isExpired ? "EXPIRED UNPAID" : "PAY BY") { _ in Cell(payBy.text) }
+            )
+        }
+        return Table(of: [order], columns: columns)
+    }
+
+    private typealias MoneyRow = (what: String, receipt: Reference, amount: Money)
+
+    /// Returns a table of the payments and refunds, or no table if there are none.
+    private static func money(_ paid: [MoneyRow], _ refunds: [Refund]) -> [Table] {
+        let rows = paid + refunds.compactMap(\.payment).map { ("REFUNDED", $0.receipt, $0.amount) }
+        guard !rows.isEmpty else { return [] }
+        return [
+            Table(
+                of: rows,
+                .left("RECEIPT") { Cell($0.receipt.text) },
+                .left("WHAT") { Cell($0.what) },
+                .right("AMOUNT") { Cell($0.amount.text) }
+            )
+        ]
+    }
+}
