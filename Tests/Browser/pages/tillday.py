@@ -38,6 +38,13 @@ def item(page, code):
     return page.request.get(f"{page.url}v1/items/{code}").json()
 
 
+def ledger_rows(shop, page, **filters):
+    """Returns the matching rows of the journal, once it has everything that this till booked."""
+    eventually(lambda: page.request.get(f"{page.url}v1/status").json()["outboxDepth"] == 0, 60, "the agent has synced")
+    url = f"http://127.0.0.1:{shop.node.http_port}/v1/movements"
+    return page.request.get(url, params={**filters, "consistency": "linearizable"}).json()["entries"]
+
+
 def quantity(page, sku):
     return page.locator(f'.line[data-sku="{sku}"] input')
 
@@ -189,6 +196,7 @@ def no_mishap_of_a_scanner_happens_at_the_till(shop):
 
         # A scanner as slow as a hand; and a scan's Enter doesn't answer a question.
         page.get_by_role("radio", name="Receive").click()
+        read(tea)
         page.keyboard.press("F7")
         by_hand(page, code)
         expect(page.locator(REFUSED)).to_contain_text("The quantity of Green tea wasn’t changed")

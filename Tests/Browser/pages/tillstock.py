@@ -72,8 +72,10 @@ def a_count_at_the_till_shows_and_books_damage_although_the_total_is_right(shop)
 @check
 def the_till_explains_an_archived_item_and_a_closed_shop(shop):
     with till(shop) as (page, tea, place):
-        def assert_refused(mode, sentence):
+        def assert_refused(mode, sku, sentence):
             page.get_by_role("radio", name=mode).click()
+            page.get_by_role("button", name="Clear").click()
+            Scanner(page).read(sku)
             page.keyboard.press("F2")
             expect(page.locator(REFUSED)).to_contain_text(sentence)
             expect(page.get_by_role("button", name="sell anyway")).to_have_count(1 if mode == "Sell" else 0)
@@ -84,15 +86,13 @@ def the_till_explains_an_archived_item_and_a_closed_shop(shop):
         eventually(lambda: item(page, jam)["state"] == "ARCHIVED", 30, "the agent knows that the item is archived")
         Scanner(page).read(jam)
         expect(page.locator(".line-left")).to_have_text("0 in stock: no longer sold")
-        assert_refused("Receive", "Fig jam can’t be received: head office has archived it.")
-        assert_refused("Sell", "Fig jam is no longer sold: head office has archived it.")
-        page.get_by_role("button", name="Clear").click()
+        assert_refused("Receive", jam, "Fig jam can’t be received: head office has archived it.")
+        assert_refused("Sell", jam, "Fig jam is no longer sold: head office has archived it.")
 
         shop.sell(tea, place, 20)
         asking.ask(shop.node, "UpsertLocation", location_id=place, name="Old Porto", kind=1, state=3)
         expect(page.locator("#store-name")).to_have_text("Old Porto", timeout=NOTICED_MS)
-        Scanner(page).read(tea)
-        assert_refused("Receive", "This store can’t receive goods until head office makes it active again.")
-        assert_refused("Sell", "Head office has closed this store for sales.")
+        assert_refused("Receive", tea, "This store can’t receive goods until head office makes it active again.")
+        assert_refused("Sell", tea, "Head office has closed this store for sales.")
         page.keyboard.press("F9")
         expect(page.locator(DONE)).to_contain_text("1 flagged as sold beyond available stock")

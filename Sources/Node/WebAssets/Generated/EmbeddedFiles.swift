@@ -5088,8 +5088,8 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .stepper button { width: 44px; min-height: 44px; border: 0; background: none; font-size: 1.2rem; cursor: pointer; }
 .stepper button:hover { background: var(--raised); }
 .stepper :focus-visible { outline: none; background: var(--accent-soft); }
-.stepper input { width: 4rem; border: 0; text-align: center; background: none; appearance: textfield; -moz-appearance: textfield; font-variant-numeric: tabular-nums lining-nums; }
-.stepper input::-webkit-inner-spin-button { appearance: none; }
+.stepper input { width: 4rem; border: 0; text-align: center; background: none; font-variant-numeric: tabular-nums lining-nums; }
+.stepper input[aria-invalid="true"] { background: var(--bad-soft); color: var(--bad); font-weight: 600; text-decoration: underline wavy; }
 .remove { width: 44px; min-height: 44px; border: 0; background: none; border-radius: 10px; color: var(--muted); font-size: 1.2rem; cursor: pointer; }
 .remove:hover { background: var(--bad-soft); color: var(--bad); }
 .line[data-last] { box-shadow: inset 4px 0 var(--accent); }
@@ -5247,6 +5247,7 @@ text: ##"""
 <link rel="modulepreload" href="/assets/tilllines.js">
 <link rel="modulepreload" href="/assets/tillmoney.js">
 <link rel="modulepreload" href="/assets/tillpaper.js">
+<link rel="modulepreload" href="/assets/tillquantity.js">
 <link rel="modulepreload" href="/assets/tillsend.js">
 <link rel="modulepreload" href="/assets/tillstate.js">
 <link rel="modulepreload" href="/assets/tillstock.js">
@@ -5279,11 +5280,11 @@ text: ##"""
 <main id="main" tabindex="-1" class="till">
   <h1 class="hidden" data-text="tillTitle">Till</h1>
   <div id="modes" class="modes" role="radiogroup" aria-label="Sales and stock" data-label="tillSlip">
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="sell"><span data-text="tillSell">Sell</span></button>
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="return"><span data-text="tillReturn">Return</span></button>
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="count"><span data-text="tillCount">Count</span></button>
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="receive"><span data-text="tillReceive">Receive</span></button>
-    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="damage"><span data-text="tillDamage">Damaged</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="sell"><span data-text="tillSell">Sell</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="return"><span data-text="tillReturn">Return</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="count"><span data-text="tillCount">Count</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="receive"><span data-text="tillReceive">Receive</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="damage"><span data-text="tillDamage">Damaged</span> <span class="badge"></span></button>
     <button type="button" class="mode" role="radio" aria-checked="false" data-mode="pickups"><span data-text="tillPickups">Pick-ups</span> <span class="badge"></span></button>
     <button type="button" class="mode" role="radio" aria-checked="false" data-mode="deliveries"><span data-text="tillDeliveries">Transfers</span> <span class="badge"></span></button>
     <button type="button" class="mode" role="radio" aria-checked="false" data-mode="day"><span data-text="tillDay">Daily totals</span></button>
@@ -5303,6 +5304,8 @@ text: ##"""
       <fieldset id="fields">
         <label class="field" hidden><span data-text="tillReceipt">Receipt number</span>
           <input id="receipt" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
+        <label class="field" hidden><span data-text="tillDocument">Delivery note or invoice number (optional)</span>
+          <input id="document" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
         <label class="field" hidden><span data-text="tillReason">Reason</span>
           <select id="reason">
             <option value="broken" data-text="tillBroken">Broken</option>
@@ -5356,7 +5359,7 @@ import "./tillwords.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
-import { take, takeUnknown } from "./tillcodes.js";
+import { take, takeDocument, takeUnknown } from "./tillcodes.js";
 import { askCount } from "./tillcount.js";
 import { inTurn, startKeys } from "./tillkeys.js";
 import { drawLines } from "./tilllines.js";
@@ -5391,9 +5394,10 @@ if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
 startScanner((code) => {
+  const isInDocument = document.activeElement.id === "document";
   dismiss();
   home();
-  inTurn(async () => await take(code) || takeUnknown(code));
+  inTurn(async () => (isInDocument ? takeDocument(code) : await take(code) || takeUnknown(code)));
 });
 // Whatever has happened at the store, here or at another till, changes what may be sold.
 let due = null;
@@ -5475,6 +5479,7 @@ export function done(said, receipt) {
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
     name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
+    receipt.document && h("p", {}, `${t("tillDocumentIs")} `, h("span", { class: "receipt" }, receipt.document)),
     h("ul", {},
       lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
       lines.map((line) => item("tillNowOnShelf", line, line.onHand, shelfNote(line)))));
@@ -5627,6 +5632,7 @@ import { t } from "./text.js";
 import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { boundedQuantityInput } from "./tillquantity.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
 import { choose, openSale } from "./tillslip.js";
@@ -5647,7 +5653,7 @@ async function attach(code) {
   }
   const said = await question(t("tillAttachCode", { code }), "tillAttach",
     field("tillSearch", h("input", { type: "text", maxlength: 60, oninput })), field("tillShelf", found),
-    field("tillUnits", h("input", { name: "units", type: "number", min: 1, max: 10000, value: 1, required: true })));
+    field("tillUnits", boundedQuantityInput("units", 1, 10000)));
   if (!said) return;
   try {
     await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
@@ -5674,10 +5680,16 @@ export async function take(code) {
     }
   } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
     const number = NUMBER.test(code) ? code : numberOf(code);
-    if (slip.mode !== "return" && slip.lines.length > 0) refuse("tillFinishFirst");
-    else if (!number || !await openSale(number)) refuse("tillNoReceipt");
+    if (!number || !await openSale(number)) refuse("tillNoReceipt");
   } else return false;
   return true;
+}
+
+/** Takes a code that was scanned into the field for a delivery's document. A product's code still adds the product. */
+export async function takeDocument(code) {
+  await settled();
+  if (await look(code)) await take(code);
+  else change(() => { slip.document = code; });
 }
 
 /** What is neither goods nor one of this till's receipts may be another till's. */
@@ -5848,10 +5860,8 @@ export function inTurn(work) { turn = turn.then(work).catch(complain); }
 const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
 
 function finish() {
-  // A quantity that is refused as its field is left must be looked at first.
-  const isRight = document.activeElement.validity?.valid ?? true;
   home();
-  if (isRight) inTurn(() => send());
+  inTurn(() => send());
 }
 
 const KEYS = {
@@ -5874,9 +5884,10 @@ export function startKeys() {
   on("do", "click", finish);
   on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("discount", "click", askDiscount);
-  for (const id of ["reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  for (const id of ["document", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   onEnter("cash", finish);
   onEnter("receipt", home);
+  onEnter("document", home);
   on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
   on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
   on("modes", "click", ({ target }) => {
@@ -5909,6 +5920,7 @@ import { h, say } from "./dom.js";
 import { money, t } from "./text.js";
 import { bound, home } from "./tillask.js";
 import { priceOf } from "./tillmoney.js";
+import { quantityInput, readQuantity } from "./tillquantity.js";
 import { known } from "./tillshelf.js";
 import { least, most, remove, set } from "./tillslip.js";
 import { slip, soldLine } from "./tillstate.js";
@@ -5945,14 +5957,18 @@ function makeRow(line, editor) {
     type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
   }, sign);
   function stepper(field, label, less, more) {
-    const input = h("input", {
-      type: "number", inputmode: "numeric", "aria-label": t(label, line),
-      onfocus: () => input.select(),
-      onblur: () => { if (rows.has(line)) editor.set(line, input.valueAsNumber, field); input.value = line[field]; },
-      onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
+    const input = quantityInput({
+      role: "spinbutton", "aria-label": t(label, line),
+      // Refused text stays in the field, and stops the large button until someone corrects it.
+      onblur: () => { if (rows.has(line)) input.ariaInvalid = String(!editor.set(line, readQuantity(input.value), field)); },
+      onkeydown: (event) => {
+        const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
+        if (act) { event.preventDefault(); act(); }
+      },
     });
-    const step = (units) => () => editor.set(line, line[field] + units, field);
-    return { field, input, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+    const show = () => Object.assign(input, { value: line[field], ariaValueNow: line[field], ariaInvalid: "false" });
+    const step = (units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
+    return { field, input, show, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
   }
   const steppers = hasDamaged
     ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
@@ -5979,14 +5995,20 @@ function makeRow(line, editor) {
     // On a phone, only a few words fit beside the stepper.
     node.toggleAttribute("data-long", text.length > 18);
     node.toggleAttribute("data-last", isLast);
-    for (const { input } of steppers) Object.assign(input, { min: editor.least(), max: editor.most(line) });
+    for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least(), ariaValueMax: editor.most(line) });
     const changed = steppers.filter((one) => one.shown !== line[one.field]);
-    for (const one of changed) one.input.value = one.shown = line[one.field];
+    for (const one of changed) {
+      one.shown = line[one.field];
+      one.show();
+    }
     return changed.length > 0;
   }
   list.append(node);
   return { node, draw, hasDamaged };
 }
+
+/** Returns the first field that still shows a refused quantity, or null. */
+export const refusedField = () => list.querySelector('input[aria-invalid="true"]');
 
 export function drawLines(lines, editor = slipEditor) {
   for (const [line, row] of rows) {
@@ -6185,6 +6207,48 @@ export function printReceipt(receipt) {
 """##
         ),
         EmbeddedFile(
+name: "tillquantity.js",
+text: ##"""
+// The till's quantity fields. They are text fields, because a browser's number field drops the comma of "0,350" and reports 350.
+import { h } from "./dom.js";
+import { t } from "./text.js";
+
+/**
+ * Reads a whole number of units. "1.000" means one in English and a thousand in Portuguese, and "0350" may be
+ * a weight from a keypad without a comma, so only plain digits are accepted.
+ * @param {string} text
+ * @returns {number} NaN for any other text.
+ */
+export const readQuantity = (text) => (/^(0|[1-9]\d*)$/.test(text.trim()) ? Number(text) : NaN);
+
+/**
+ * @param {Record<string, unknown>} attributes
+ * @returns {HTMLInputElement}
+ */
+export function quantityInput(attributes) {
+  const input = h("input", { type: "text", inputmode: "numeric", autocomplete: "off", onfocus: () => input.select(), ...attributes });
+  return input;
+}
+
+/**
+ * Makes a field for a question, which can't be confirmed while the field is out of range. It starts at `least`.
+ * @param {string} name
+ * @param {number} least
+ * @param {number} most
+ * @returns {HTMLInputElement}
+ */
+export function boundedQuantityInput(name, least, most) {
+  const input = quantityInput({ name, value: least, required: true });
+  input.addEventListener("input", () => {
+    const units = readQuantity(input.value);
+    input.setCustomValidity(units >= least && units <= most ? "" : t("tillWholeNumber", { least, most }));
+  });
+  return input;
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "tillscanner.js",
 text: ##"""
 // A barcode scanner is a keyboard: it types a code and Enter, wherever the focus is, faster than any hand.
@@ -6254,10 +6318,11 @@ import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
 import { areMeant } from "./tillask.js";
 import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
+import { refusedField } from "./tilllines.js";
 import { askPrice, bill, payment } from "./tillmoney.js";
 import { beep } from "./tillscanner.js";
 import { lookAll } from "./tillshelf.js";
-import { empty, filled, isLocked, MODES, now, slip, tell } from "./tillstate.js";
+import { empty, filled, isLocked, MODES, now, slip, switchTo, tell } from "./tillstate.js";
 import { isTransferOpen } from "./tilltransfer.js";
 import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
 
@@ -6273,13 +6338,16 @@ export const isReviewing = () => slip.mode === "count" && slip.lines.length === 
 export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
   || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
 
+/** The ledger's references have no spaces, but numbers such as "GR 2026/15" are common on paper. */
+const documentNumber = () => slip.document.trim().replace(/\s+/g, "-");
+
 function body() {
   const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
   switch (slip.mode) {
     case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
     case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
     case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
-    case "receive": return { lines, really: true };
+    case "receive": return { lines, document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };
   }
 }
@@ -6294,12 +6362,13 @@ async function deliver(more) {
   let told = null;
   try {
     const { data } = await post(path, slip.body, 10000, { "idempotency-key": slip.request });
+    const { document } = slip.body;
     empty();
     if (slip.mode === "count") await askCount();
-    else told = () => done(said, data);
+    else told = () => done(said, { ...data, document });
     announce(t(said ?? "tillDoHandIn"));
     // The next customer buys.
-    if (slip.mode === "return") slip.mode = "sell";
+    if (slip.mode === "return") switchTo("sell");
   } catch (failure) {
     beep();
     if (staysUnknown(failure, wasUnknown)) told = unknownView;
@@ -6322,6 +6391,7 @@ async function checkAndDeliver() {
   const { isMixed, back } = bill() ?? {};
   const unpriced = slip.mode === "sell" && bill() && slip.lines.find((line) => !line.price);
   if (isReviewing()) await bookCount();
+  else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
   else if (isMixed) refuse("tillMixed");
   else if (unpriced) await askPrice(unpriced);
   else if (Number.isNaN(back)) refuse("tillBadCash");
@@ -6330,7 +6400,13 @@ async function checkAndDeliver() {
 }
 
 /** `refusal` is the shortage of a shipment that staff want to override. */
-export function send(refusal) { if (!isLocked() && canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }
+export function send(refusal) {
+  if (isLocked()) return;
+  if (refusedField()) {
+    if (now.told) beep(); else refuse("tillFixQuantity");
+    refusedField().focus();
+  } else if (canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver();
+}
 
 """##
         ),
@@ -6462,7 +6538,7 @@ import { askCount, LINES_MAX } from "./tillcount.js";
 import { methods } from "./tillmoney.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
-import { change, MODES, slip, soldLine } from "./tillstate.js";
+import { change, MODES, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 import { forgetWaiting } from "./tillwaiting.js";
 
@@ -6479,13 +6555,15 @@ export function most(sku) {
 }
 
 function fits({ sku, title }, quantity) {
-  if (Number.isInteger(quantity) && quantity <= most(sku)) return true;
-  refuse(slip.sale ? "tillNotOnReceipt" : "tillNoQuantity", { title, count: most(sku) });
+  if (quantity >= least() && quantity <= most(sku)) return true;
+  refuse(slip.sale && quantity > 0 ? "tillNotOnReceipt" : "tillNoQuantity", { title, least: least(), count: most(sku) });
   return false;
 }
 
+/** Returns whether the line has that quantity now. */
 export function set(line, quantity, field) {
-  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = Math.max(least(), quantity); });
+  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = quantity; });
+  return quantity === line[field];
 }
 
 export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
@@ -6493,6 +6571,7 @@ export const remove = (line) => change(() => { slip.lines = slip.lines.filter((o
 /** Puts units of an item on it. */
 export async function choose(item, units = 1) {
   if (isTransferOpen()) return addToTransfer(item, units);
+  if (!MODES[slip.mode].path) change(() => switchTo("sell"));
   const { condition } = slip;
   const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
   const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
@@ -6505,7 +6584,6 @@ export async function choose(item, units = 1) {
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
   else if (fits(line, line[field] + units)) {
     change(() => {
-      if (!MODES[slip.mode].path) slip.mode = "sell";
       if (!lineOf(item.sku)) slip.lines.push(line);
       line[field] += units;
       slip.last = line.sku;
@@ -6519,15 +6597,10 @@ export function nameReceipt(receipt) {
   Object.assign(slip, { receipt, sale: null, lines: slip.lines.filter((line) => line.quantity > 0) });
 }
 
-/** Items stay: what was scanned by mistake as a sale is counted without scanning it again. */
 export function pick(mode) {
   forgetWaiting();
   change(() => {
-    if (mode !== slip.mode) {
-      nameReceipt("");
-      slip.condition = "good";
-    }
-    slip.mode = mode;
+    switchTo(mode);
     if (mode === "count") askCount();
   });
 }
@@ -6544,7 +6617,8 @@ export async function openSale(name) {
   const items = await Promise.all(sale.lines.map(async (line) => await look(line.sku) ?? line));
   const paidBy = sale.payment?.tenders[0]?.label;
   change(() => {
-    Object.assign(slip, { mode: "return", sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
+    switchTo("return");
+    Object.assign(slip, { sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
     slip.lines = items.map((item) => ({ ...newLine(item), quantity: Math.min(most(item.sku), lineOf(item.sku)?.quantity ?? 0) }));
   });
   return true;
@@ -6575,10 +6649,13 @@ export const MODES = {
  */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
-  condition: "good",
+  condition: "good", document: "",
 });
-/** `transfer` is the draft of tilltransfer.js, which outlasts the sales that are made in between. */
-export const slip = { mode: "sell", transfer: null, ...fresh() };
+/**
+ * The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs.
+ * `transfer` is the draft of tilltransfer.js.
+ */
+export const slip = { mode: "sell", parked: {}, transfer: null, ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 
@@ -6608,6 +6685,17 @@ export function change(body) {
 }
 
 export function empty() { Object.assign(slip, fresh()); }
+
+/** Returns the basket of any tab. */
+export const basketOf = (mode) => (mode === slip.mode ? slip : slip.parked[mode] ?? fresh());
+
+/** Opens a tab with its own basket, so that a product scanned for one task is never booked by another. */
+export function switchTo(mode) {
+  if (mode === slip.mode) return;
+  slip.parked[slip.mode] = Object.fromEntries(Object.keys(fresh()).map((name) => [name, slip[name]]));
+  Object.assign(slip, fresh(), slip.parked[mode], { mode });
+  delete slip.parked[mode];
+}
 
 /** The line of the sale that something comes back from. */
 export const soldLine = (sku) => slip.sale?.lines.find((line) => line.sku === sku);
@@ -6919,11 +7007,11 @@ function set(line, units, field) {
   if (units === line[field]) return true;
   if (!Number.isInteger(units) || units > most(line)) {
     const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
-    refuse(key, { title: line.title, count: most(line) });
+    refuse(key, { title: line.title, least: 0, count: most(line) });
     return false;
   }
   change(() => {
-    line[field] = Math.max(0, units);
+    line[field] = units;
     if (!currentDraft().lines.includes(line)) currentDraft().lines.push(line);
     currentDraft().last = line.sku;
   });
@@ -6986,6 +7074,7 @@ text: ##"""
 import { h } from "./dom.js";
 import { t } from "./text.js";
 import { areMeant, question } from "./tillask.js";
+import { boundedQuantityInput } from "./tillquantity.js";
 import { inStock, known } from "./tillshelf.js";
 import { shortageText, stockText } from "./tillstock.js";
 import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
@@ -7043,10 +7132,8 @@ export async function askArrival({ id, title, lines }) {
       content: [h("b", {}, line.title), h("p", {}, t("tillArrivalLine", line)),
         early > 0 && h("p", {}, t("tillEarly", { count: early })),
         surplus > 0 && h("p", {}, t("tillSurplusBooked", { count: surplus })),
-        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }), h("input", {
-          name: `lost${index}`, type: "number", inputmode: "numeric", min: 0, max: missing, value: 0, required: true,
-          onfocus: (/** @type {{target: HTMLInputElement}} */ { target }) => target.select(),
-        }))],
+        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }),
+          boundedQuantityInput(`lost${index}`, 0, missing))],
     };
   });
   const isShort = shown.some((line) => splitArrival(line).missing > 0);
@@ -7318,7 +7405,7 @@ import { drawLines } from "./tilllines.js";
 import { bill } from "./tillmoney.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { canSend, isReviewing } from "./tillsend.js";
-import { isLocked, MODES, now, slip } from "./tillstate.js";
+import { basketOf, isLocked, MODES, now, slip } from "./tillstate.js";
 import { drawShelfNotes } from "./tillstock.js";
 import { isTransferOpen, transferEditor } from "./tilltransfer.js";
 import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
@@ -7342,10 +7429,12 @@ function fill(id, subject, make) {
 function drawModes() {
   for (const button of part("modes").children) {
     const { mode } = button.dataset;
-    const count = MODES[mode].waiting ? waitingCount(mode) : 0;
+    // A badge on another tab is a reminder of the products that were left there.
+    const left = mode === slip.mode ? [] : basketOf(mode).lines.filter((line) => line.quantity + line.damaged > 0);
+    const count = MODES[mode].waiting ? waitingCount(mode) : left.length;
     button.setAttribute("aria-checked", String(mode === slip.mode));
     button.tabIndex = mode === slip.mode ? 0 : -1;
-    if (MODES[mode].waiting) say(button.lastChild, count ? number(count) : "");
+    if (mode !== "day") say(button.lastChild, count ? number(count) : "");
   }
 }
 
@@ -7399,10 +7488,11 @@ export function draw() {
   const hasLines = Boolean(MODES[slip.mode].path);
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
+  part("document").parentNode.hidden = slip.mode !== "receive";
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
   part("end").hidden = !hasLines && !isTransferOpen();
-  for (const id of ["receipt", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  for (const id of ["receipt", "document", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
   drawGuide();
   if (!part("end").hidden) drawEnd();
@@ -7712,7 +7802,12 @@ export const tillWords = {
     tillTimes: "{count} × {title}",
     tillReally: "Is this quantity correct?",
     tillYesReally: "Yes, continue",
-    tillNoQuantity: "Enter a whole number up to {count}. The quantity of {title} wasn’t changed.",
+    tillNoQuantity: "Enter a whole number from {least} to {count}, without a comma or point. The quantity of {title} wasn’t changed.",
+    tillWholeNumber: "Enter a whole number from {least} to {most}, without a comma or point.",
+    tillFixQuantity: "Correct the marked quantity first.",
+    tillDocument: "Delivery note or invoice number (optional)",
+    tillDocumentIs: "Document",
+    tillBadDocument: "Type the document’s number with digits, punctuation and letters without accents, in at most 64 characters.",
     tillSlipFull: "The list can have at most {count} products. Finish these first.",
     tillInHand: "It’s here: sell anyway",
     tillAttach: "Link to a product",
@@ -7746,7 +7841,6 @@ export const tillWords = {
     tillNotOnReceipt: "{title}: at most {count} can be returned with this receipt.",
     tillNoReceipt: "Receipt not found at this store. Check the number.",
     tillOtherReceipt: "This store has no record of this receipt. You can accept the return, but must work out the refund yourself.",
-    tillFinishFirst: "You scanned a receipt. Finish or clear the current list before you start a return.",
     tillDoHandIn: "Show differences",
     tillCountSoFar: "Products counted so far, at all tills: {count}. With a difference: {differing}.",
     tillCountLine: "counted {counted}, expected {book}, new stock {after}",
@@ -7925,7 +8019,12 @@ export const tillWords = {
     tillTimes: "{count} × {title}",
     tillReally: "A quantidade está certa?",
     tillYesReally: "Sim, continuar",
-    tillNoQuantity: "Digite um número inteiro até {count}. A quantidade de {title} não foi alterada.",
+    tillNoQuantity: "Digite um número inteiro de {least} a {count}, sem vírgula nem ponto. A quantidade de {title} não foi alterada.",
+    tillWholeNumber: "Digite um número inteiro de {least} a {most}, sem vírgula nem ponto.",
+    tillFixQuantity: "Corrija primeiro a quantidade marcada.",
+    tillDocument: "Número da nota de entrega ou fiscal (opcional)",
+    tillDocumentIs: "Documento",
+    tillBadDocument: "Digite o número do documento com dígitos, pontuação e letras sem acento, em até 64 caracteres.",
     tillSlipFull: "A lista aceita no máximo {count} produtos. Conclua estes primeiro.",
     tillInHand: "Está aqui: vender assim mesmo",
     tillAttach: "Vincular a um produto",
@@ -7959,7 +8058,6 @@ export const tillWords = {
     tillNotOnReceipt: "{title}: este recibo permite devolver no máximo {count}.",
     tillNoReceipt: "Recibo não encontrado nesta loja. Confira o número.",
     tillOtherReceipt: "Esta loja não tem registro deste recibo. Você pode aceitar a devolução, mas precisa calcular o reembolso.",
-    tillFinishFirst: "Você leu um recibo. Conclua ou limpe a lista atual antes de iniciar uma devolução.",
     tillDoHandIn: "Ver diferenças",
     tillCountSoFar: "Produtos contados até agora, em todos os caixas: {count}. Com diferença: {differing}.",
     tillCountLine: "contado {counted}, esperado {book}, novo estoque {after}",

@@ -3,7 +3,7 @@ import "./tillwords.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
-import { take, takeUnknown } from "./tillcodes.js";
+import { take, takeDocument, takeUnknown } from "./tillcodes.js";
 import { askCount } from "./tillcount.js";
 import { inTurn, startKeys } from "./tillkeys.js";
 import { drawLines } from "./tilllines.js";
@@ -38,9 +38,10 @@ if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
 startScanner((code) => {
+  const isInDocument = document.activeElement.id === "document";
   dismiss();
   home();
-  inTurn(async () => await take(code) || takeUnknown(code));
+  inTurn(async () => (isInDocument ? takeDocument(code) : await take(code) || takeUnknown(code)));
 });
 // Whatever has happened at the store, here or at another till, changes what may be sold.
 let due = null;

@@ -56,6 +56,7 @@ export function done(said, receipt) {
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
     name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
+    receipt.document && h("p", {}, `${t("tillDocumentIs")} `, h("span", { class: "receipt" }, receipt.document)),
     h("ul", {},
       lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
       lines.map((line) => item("tillNowOnShelf", line, line.onHand, shelfNote(line)))));

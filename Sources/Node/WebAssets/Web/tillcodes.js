@@ -5,6 +5,7 @@ import { t } from "./text.js";
 import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { boundedQuantityInput } from "./tillquantity.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
 import { choose, openSale } from "./tillslip.js";
@@ -25,7 +26,7 @@ async function attach(code) {
   }
   const said = await question(t("tillAttachCode", { code }), "tillAttach",
     field("tillSearch", h("input", { type: "text", maxlength: 60, oninput })), field("tillShelf", found),
-    field("tillUnits", h("input", { name: "units", type: "number", min: 1, max: 10000, value: 1, required: true })));
+    field("tillUnits", boundedQuantityInput("units", 1, 10000)));
   if (!said) return;
   try {
     await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
@@ -52,10 +53,16 @@ export async function take(code) {
     }
   } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
     const number = NUMBER.test(code) ? code : numberOf(code);
-    if (slip.mode !== "return" && slip.lines.length > 0) refuse("tillFinishFirst");
-    else if (!number || !await openSale(number)) refuse("tillNoReceipt");
+    if (!number || !await openSale(number)) refuse("tillNoReceipt");
   } else return false;
   return true;
+}
+
+/** Takes a code that was scanned into the field for a delivery's document. A product's code still adds the product. */
+export async function takeDocument(code) {
+  await settled();
+  if (await look(code)) await take(code);
+  else change(() => { slip.document = code; });
 }
 
 /** What is neither goods nor one of this till's receipts may be another till's. */

@@ -16,10 +16,8 @@ export function inTurn(work) { turn = turn.then(work).catch(complain); }
 const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
 
 function finish() {
-  // A quantity that is refused as its field is left must be looked at first.
-  const isRight = document.activeElement.validity?.valid ?? true;
   home();
-  if (isRight) inTurn(() => send());
+  inTurn(() => send());
 }
 
 const KEYS = {
@@ -42,9 +40,10 @@ export function startKeys() {
   on("do", "click", finish);
   on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("discount", "click", askDiscount);
-  for (const id of ["reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  for (const id of ["document", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   onEnter("cash", finish);
   onEnter("receipt", home);
+  onEnter("document", home);
   on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
   on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
   on("modes", "click", ({ target }) => {

@@ -3,6 +3,7 @@ import { h, say } from "./dom.js";
 import { money, t } from "./text.js";
 import { bound, home } from "./tillask.js";
 import { priceOf } from "./tillmoney.js";
+import { quantityInput, readQuantity } from "./tillquantity.js";
 import { known } from "./tillshelf.js";
 import { least, most, remove, set } from "./tillslip.js";
 import { slip, soldLine } from "./tillstate.js";
@@ -39,14 +40,18 @@ function makeRow(line, editor) {
     type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
   }, sign);
   function stepper(field, label, less, more) {
-    const input = h("input", {
-      type: "number", inputmode: "numeric", "aria-label": t(label, line),
-      onfocus: () => input.select(),
-      onblur: () => { if (rows.has(line)) editor.set(line, input.valueAsNumber, field); input.value = line[field]; },
-      onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
+    const input = quantityInput({
+      role: "spinbutton", "aria-label": t(label, line),
+      // Refused text stays in the field, and stops the large button until someone corrects it.
+      onblur: () => { if (rows.has(line)) input.ariaInvalid = String(!editor.set(line, readQuantity(input.value), field)); },
+      onkeydown: (event) => {
+        const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
+        if (act) { event.preventDefault(); act(); }
+      },
     });
-    const step = (units) => () => editor.set(line, line[field] + units, field);
-    return { field, input, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+    const show = () => Object.assign(input, { value: line[field], ariaValueNow: line[field], ariaInvalid: "false" });
+    const step = (units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
+    return { field, input, show, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
   }
   const steppers = hasDamaged
     ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
@@ -73,14 +78,20 @@ function makeRow(line, editor) {
     // On a phone, only a few words fit beside the stepper.
     node.toggleAttribute("data-long", text.length > 18);
     node.toggleAttribute("data-last", isLast);
-    for (const { input } of steppers) Object.assign(input, { min: editor.least(), max: editor.most(line) });
+    for (const { input } of steppers) Object.assign(input, { ariaValueMin: editor.least(), ariaValueMax: editor.most(line) });
     const changed = steppers.filter((one) => one.shown !== line[one.field]);
-    for (const one of changed) one.input.value = one.shown = line[one.field];
+    for (const one of changed) {
+      one.shown = line[one.field];
+      one.show();
+    }
     return changed.length > 0;
   }
   list.append(node);
   return { node, draw, hasDamaged };
 }
+
+/** Returns the first field that still shows a refused quantity, or null. */
+export const refusedField = () => list.querySelector('input[aria-invalid="true"]');
 
 export function drawLines(lines, editor = slipEditor) {
   for (const [line, row] of rows) {

@@ -6,10 +6,11 @@ import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
 import { areMeant } from "./tillask.js";
 import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
+import { refusedField } from "./tilllines.js";
 import { askPrice, bill, payment } from "./tillmoney.js";
 import { beep } from "./tillscanner.js";
 import { lookAll } from "./tillshelf.js";
-import { empty, filled, isLocked, MODES, now, slip, tell } from "./tillstate.js";
+import { empty, filled, isLocked, MODES, now, slip, switchTo, tell } from "./tillstate.js";
 import { isTransferOpen } from "./tilltransfer.js";
 import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
 
@@ -25,13 +26,16 @@ export const isReviewing = () => slip.mode === "count" && slip.lines.length === 
 export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
   || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
 
+/** The ledger's references have no spaces, but numbers such as "GR 2026/15" are common on paper. */
+const documentNumber = () => slip.document.trim().replace(/\s+/g, "-");
+
 function body() {
   const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
   switch (slip.mode) {
     case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
     case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
     case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
-    case "receive": return { lines, really: true };
+    case "receive": return { lines, document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };
   }
 }
@@ -46,12 +50,13 @@ async function deliver(more) {
   let told = null;
   try {
     const { data } = await post(path, slip.body, 10000, { "idempotency-key": slip.request });
+    const { document } = slip.body;
     empty();
     if (slip.mode === "count") await askCount();
-    else told = () => done(said, data);
+    else told = () => done(said, { ...data, document });
     announce(t(said ?? "tillDoHandIn"));
     // The next customer buys.
-    if (slip.mode === "return") slip.mode = "sell";
+    if (slip.mode === "return") switchTo("sell");
   } catch (failure) {
     beep();
     if (staysUnknown(failure, wasUnknown)) told = unknownView;
@@ -74,6 +79,7 @@ async function checkAndDeliver() {
   const { isMixed, back } = bill() ?? {};
   const unpriced = slip.mode === "sell" && bill() && slip.lines.find((line) => !line.price);
   if (isReviewing()) await bookCount();
+  else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
   else if (isMixed) refuse("tillMixed");
   else if (unpriced) await askPrice(unpriced);
   else if (Number.isNaN(back)) refuse("tillBadCash");
@@ -82,4 +88,10 @@ async function checkAndDeliver() {
 }
 
 /** `refusal` is the shortage of a shipment that staff want to override. */
-export function send(refusal) { if (!isLocked() && canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }
+export function send(refusal) {
+  if (isLocked()) return;
+  if (refusedField()) {
+    if (now.told) beep(); else refuse("tillFixQuantity");
+    refusedField().focus();
+  } else if (canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver();
+}

@@ -8,7 +8,7 @@ import { askCount, LINES_MAX } from "./tillcount.js";
 import { methods } from "./tillmoney.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
-import { change, MODES, slip, soldLine } from "./tillstate.js";
+import { change, MODES, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 import { forgetWaiting } from "./tillwaiting.js";
 
@@ -25,13 +25,15 @@ export function most(sku) {
 }
 
 function fits({ sku, title }, quantity) {
-  if (Number.isInteger(quantity) && quantity <= most(sku)) return true;
-  refuse(slip.sale ? "tillNotOnReceipt" : "tillNoQuantity", { title, count: most(sku) });
+  if (quantity >= least() && quantity <= most(sku)) return true;
+  refuse(slip.sale && quantity > 0 ? "tillNotOnReceipt" : "tillNoQuantity", { title, least: least(), count: most(sku) });
   return false;
 }
 
+/** Returns whether the line has that quantity now. */
 export function set(line, quantity, field) {
-  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = Math.max(least(), quantity); });
+  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = quantity; });
+  return quantity === line[field];
 }
 
 export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
@@ -39,6 +41,7 @@ export const remove = (line) => change(() => { slip.lines = slip.lines.filter((o
 /** Puts units of an item on it. */
 export async function choose(item, units = 1) {
   if (isTransferOpen()) return addToTransfer(item, units);
+  if (!MODES[slip.mode].path) change(() => switchTo("sell"));
   const { condition } = slip;
   const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
   const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
@@ -51,7 +54,6 @@ export async function choose(item, units = 1) {
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
   else if (fits(line, line[field] + units)) {
     change(() => {
-      if (!MODES[slip.mode].path) slip.mode = "sell";
       if (!lineOf(item.sku)) slip.lines.push(line);
       line[field] += units;
       slip.last = line.sku;
@@ -65,15 +67,10 @@ export function nameReceipt(receipt) {
   Object.assign(slip, { receipt, sale: null, lines: slip.lines.filter((line) => line.quantity > 0) });
 }
 
-/** Items stay: what was scanned by mistake as a sale is counted without scanning it again. */
 export function pick(mode) {
   forgetWaiting();
   change(() => {
-    if (mode !== slip.mode) {
-      nameReceipt("");
-      slip.condition = "good";
-    }
-    slip.mode = mode;
+    switchTo(mode);
     if (mode === "count") askCount();
   });
 }
@@ -90,7 +87,8 @@ export async function openSale(name) {
   const items = await Promise.all(sale.lines.map(async (line) => await look(line.sku) ?? line));
   const paidBy = sale.payment?.tenders[0]?.label;
   change(() => {
-    Object.assign(slip, { mode: "return", sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
+    switchTo("return");
+    Object.assign(slip, { sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
     slip.lines = items.map((item) => ({ ...newLine(item), quantity: Math.min(most(item.sku), lineOf(item.sku)?.quantity ?? 0) }));
   });
   return true;

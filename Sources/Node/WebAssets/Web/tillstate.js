@@ -18,10 +18,13 @@ export const MODES = {
  */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
-  condition: "good",
+  condition: "good", document: "",
 });
-/** `transfer` is the draft of tilltransfer.js, which outlasts the sales that are made in between. */
-export const slip = { mode: "sell", transfer: null, ...fresh() };
+/**
+ * The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs.
+ * `transfer` is the draft of tilltransfer.js.
+ */
+export const slip = { mode: "sell", parked: {}, transfer: null, ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 
@@ -51,6 +54,17 @@ export function change(body) {
 }
 
 export function empty() { Object.assign(slip, fresh()); }
+
+/** Returns the basket of any tab. */
+export const basketOf = (mode) => (mode === slip.mode ? slip : slip.parked[mode] ?? fresh());
+
+/** Opens a tab with its own basket, so that a product scanned for one task is never booked by another. */
+export function switchTo(mode) {
+  if (mode === slip.mode) return;
+  slip.parked[slip.mode] = Object.fromEntries(Object.keys(fresh()).map((name) => [name, slip[name]]));
+  Object.assign(slip, fresh(), slip.parked[mode], { mode });
+  delete slip.parked[mode];
+}
 
 /** The line of the sale that something comes back from. */
 export const soldLine = (sku) => slip.sale?.lines.find((line) => line.sku === sku);

@@ -86,11 +86,11 @@ function set(line, units, field) {
   if (units === line[field]) return true;
   if (!Number.isInteger(units) || units > most(line)) {
     const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
-    refuse(key, { title: line.title, count: most(line) });
+    refuse(key, { title: line.title, least: 0, count: most(line) });
     return false;
   }
   change(() => {
-    line[field] = Math.max(0, units);
+    line[field] = units;
     if (!currentDraft().lines.includes(line)) currentDraft().lines.push(line);
     currentDraft().last = line.sku;
   });

@@ -2,6 +2,7 @@
 import { h } from "./dom.js";
 import { t } from "./text.js";
 import { areMeant, question } from "./tillask.js";
+import { boundedQuantityInput } from "./tillquantity.js";
 import { inStock, known } from "./tillshelf.js";
 import { shortageText, stockText } from "./tillstock.js";
 import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
@@ -59,10 +60,8 @@ export async function askArrival({ id, title, lines }) {
       content: [h("b", {}, line.title), h("p", {}, t("tillArrivalLine", line)),
         early > 0 && h("p", {}, t("tillEarly", { count: early })),
         surplus > 0 && h("p", {}, t("tillSurplusBooked", { count: surplus })),
-        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }), h("input", {
-          name: `lost${index}`, type: "number", inputmode: "numeric", min: 0, max: missing, value: 0, required: true,
-          onfocus: (/** @type {{target: HTMLInputElement}} */ { target }) => target.select(),
-        }))],
+        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }),
+          boundedQuantityInput(`lost${index}`, 0, missing))],
     };
   });
   const isShort = shown.some((line) => splitArrival(line).missing > 0);

@@ -8,7 +8,7 @@ import { drawLines } from "./tilllines.js";
 import { bill } from "./tillmoney.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { canSend, isReviewing } from "./tillsend.js";
-import { isLocked, MODES, now, slip } from "./tillstate.js";
+import { basketOf, isLocked, MODES, now, slip } from "./tillstate.js";
 import { drawShelfNotes } from "./tillstock.js";
 import { isTransferOpen, transferEditor } from "./tilltransfer.js";
 import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
@@ -32,10 +32,12 @@ function fill(id, subject, make) {
 function drawModes() {
   for (const button of part("modes").children) {
     const { mode } = button.dataset;
-    const count = MODES[mode].waiting ? waitingCount(mode) : 0;
+    // A badge on another tab is a reminder of the products that were left there.
+    const left = mode === slip.mode ? [] : basketOf(mode).lines.filter((line) => line.quantity + line.damaged > 0);
+    const count = MODES[mode].waiting ? waitingCount(mode) : left.length;
     button.setAttribute("aria-checked", String(mode === slip.mode));
     button.tabIndex = mode === slip.mode ? 0 : -1;
-    if (MODES[mode].waiting) say(button.lastChild, count ? number(count) : "");
+    if (mode !== "day") say(button.lastChild, count ? number(count) : "");
   }
 }
 
@@ -89,10 +91,11 @@ export function draw() {
   const hasLines = Boolean(MODES[slip.mode].path);
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
+  part("document").parentNode.hidden = slip.mode !== "receive";
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
   part("end").hidden = !hasLines && !isTransferOpen();
-  for (const id of ["receipt", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  for (const id of ["receipt", "document", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
   drawGuide();
   if (!part("end").hidden) drawEnd();
