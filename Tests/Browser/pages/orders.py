@@ -62,7 +62,8 @@ def an_order_by_keyboard_reaches_the_till_and_nobody_else_learns_whose_it_is(sho
         card = counter.locator(".waiting")
         expect(card).to_contain_text("Ana <b>Lima</b> · ana@example.com")
         assert_accessible(counter, "an order at the till")
-        card.get_by_role("button").click()
+        card.get_by_role("button", name="Take payment").click()
+        counter.get_by_role("button", name="Paid: hand over").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("Order picked up")
 
 

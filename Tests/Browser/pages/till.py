@@ -53,7 +53,15 @@ def till(shop, stock=20, seller=None, **options):
     sku = asking.new_item(shop.node, title="Green tea", price=350)
     place = asking.new_location(shop.node, name="Porto")
     asking.ask(shop.node, "Receive", lines=[line(sku, place, stock)])
+    with till_at(shop, place, sku, seller, **options) as page:
+        yield page, sku, place
+
+
+@contextlib.contextmanager
+def till_at(shop, place, sku, seller=None, node_ports=None, **options):
+    """The till's page of an existing store that has this item in stock. `node_ports` replaces the nodes' gRPC ports."""
     token = token_for(shop, seller, place) if seller else None
+    node_ports = node_ports or [node.rpc_port for node in shop.cluster.nodes]
     directory = pathlib.Path(shop.cluster.nodes[0].directory)
     reserved = reserve_ports(2)
     rpc, http = [one.getsockname()[1] for one in reserved]
@@ -62,7 +70,7 @@ def till(shop, stock=20, seller=None, **options):
     with open(directory / f"{place}.log", "ab") as log:
         process = subprocess.Popen(
             [shop.cluster.binary, "store", "run", "--location", place, "--data", str(directory / place),
-             "--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in shop.cluster.nodes),
+             "--node", ",".join(f"127.0.0.1:{port}" for port in node_ports),
              "--rpc-address", f"127.0.0.1:{rpc}", "--http-address", f"127.0.0.1:{http}",
              "--access", "roles" if seller else "open"],
             stdout=log, stderr=log, stdin=subprocess.DEVNULL, env=environment)
@@ -80,7 +88,7 @@ def till(shop, stock=20, seller=None, **options):
         eventually(lambda: rights(page, sku) > 3, 120, "the agent has rights")
         page.locator("#query").fill(sku)
         expect(page.locator(f'.item[data-sku="{sku}"] [data-level="enough"]')).to_be_visible()
-        yield page, sku, place
+        yield page
         visitor.assert_clean()
     finally:
         context.close()
@@ -136,7 +144,7 @@ def a_till_sells_takes_back_counts_and_receives(shop):
         page.get_by_role("radio", name="Return").click()
         scan(page, sku)
         expect(page.locator(".do")).to_be_disabled()
-        page.get_by_label("Receipt number").fill(receipt)
+        page.get_by_label("Receipt or order number").fill(receipt)
         page.locator(".do").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("19 on the shelf now")
         page.get_by_role("radio", name="Return").press("ArrowRight")
@@ -180,7 +188,7 @@ def what_a_scanner_reads_is_goods_wherever_the_focus_is(shop):
         # A sale that was read while the one before was on its way is a new one.
         page.get_by_role("radio", name="Return").click()
         scanner.read("receipt-17")
-        expect(page.get_by_label("Receipt number")).to_have_value("receipt-17")
+        expect(page.get_by_label("Receipt or order number")).to_have_value("receipt-17")
 
 
 @check
@@ -211,6 +219,7 @@ def a_till_hands_over_orders_and_moves_goods_between_stores(shop):
         asking.ask(shop.node, "Receive", lines=[line(sku, elsewhere, 9)])
         order = asking.reserve(shop.node, sku, place, 3, ttl_ms=600_000)
         asking.ask(shop.node, "Confirm", reservation_id=order.reservation_id, order_reference="A-1027")
+        asking.ask(shop.node, "MarkPaid", reservation_id=order.reservation_id, payment_reference="pay-1")
         # One that nobody has confirmed is no order yet.
         asking.reserve(shop.node, sku, place, 1, ttl_ms=600_000)
         leaving, coming = asking.new_name("transfer"), asking.new_name("transfer")
@@ -226,7 +235,8 @@ def a_till_hands_over_orders_and_moves_goods_between_stores(shop):
         expect(card).to_contain_text("3 × Green tea")
         assert_accessible(page, "orders to hand over")
         _picture(shop, page, "till-pickups")
-        card.get_by_role("button").click()
+        expect(card.locator(".payment")).to_have_text("Paid")
+        card.get_by_role("button", name="Hand over").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("17 on the shelf now")
         expect(page.locator(".slip-hint")).to_have_text("No orders are waiting for pick-up.")
         page.get_by_role("radio", name="Transfers 2").click()

@@ -5065,6 +5065,9 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .waitings { list-style: none; margin: 0; padding: 0; display: grid; gap: .8rem; }
 .waiting { border: 1px solid var(--line); border-radius: 12px; padding: .9rem 1rem; background: var(--surface); }
 .waiting h3 { font-size: 1.05rem; overflow-wrap: anywhere; }
+.waiting-head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; gap: .2rem .75rem; margin-bottom: .3rem; }
+.payment { padding: .1rem .6rem; border: 1px solid var(--warn); border-radius: 1em; background: var(--warn-soft); font-size: .9rem; font-weight: 600; }
+.payment[data-paid] { border-color: var(--good); background: none; color: var(--good); }
 .waiting ul { margin: .4rem 0 .8rem; padding-left: 1.1rem; }
 .waiting .receipt { font: 600 .95rem/1.5 var(--mono); }
 .waiting .button { width: 100%; min-height: 50px; }
@@ -5118,6 +5121,9 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .row > :last-child:not(:first-child) { flex: none; }
 .large { font-size: 1.35em; line-height: 1.3; font-weight: 700; }
 .paid, .takings { margin-top: .75rem; }
+.caution { margin: .4rem 0; padding: .4rem .7rem; border-left: 4px solid var(--warn); background: var(--warn-soft); font-size: .9rem; line-height: 1.3; }
+.exchange { margin-top: .75rem; padding: .6rem .8rem; border: 1px dashed var(--field); border-radius: 12px; }
+.exchange ul { margin: .3rem 0 .5rem; padding-left: 1.1rem; }
 .paid { font-size: .88rem; }
 .differences li { padding: .5rem 0; border-top: 1px solid var(--line); }
 .pair { display: grid; grid-template-columns: 3fr 2fr; gap: .5rem; }
@@ -5246,8 +5252,11 @@ text: ##"""
 <link rel="modulepreload" href="/assets/tillkeys.js">
 <link rel="modulepreload" href="/assets/tilllines.js">
 <link rel="modulepreload" href="/assets/tillmoney.js">
+<link rel="modulepreload" href="/assets/tillorder.js">
 <link rel="modulepreload" href="/assets/tillpaper.js">
 <link rel="modulepreload" href="/assets/tillquantity.js">
+<link rel="modulepreload" href="/assets/tillreturn.js">
+<link rel="modulepreload" href="/assets/tillreturnview.js">
 <link rel="modulepreload" href="/assets/tillsend.js">
 <link rel="modulepreload" href="/assets/tillstate.js">
 <link rel="modulepreload" href="/assets/tillstock.js">
@@ -5302,7 +5311,7 @@ text: ##"""
     <h2 id="h-slip" class="hidden" data-text="tillSlip">Sales and stock</h2>
     <div id="slip">
       <fieldset id="fields">
-        <label class="field" hidden><span data-text="tillReceipt">Receipt number</span>
+        <label class="field" hidden><span data-text="tillReceipt">Receipt or order number</span>
           <input id="receipt" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
         <label class="field" hidden><span data-text="tillDocument">Delivery note or invoice number (optional)</span>
           <input id="document" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
@@ -5313,6 +5322,7 @@ text: ##"""
             <option value="faulty" data-text="tillFaulty">Faulty</option>
           </select></label>
         <div id="guide" class="guide" hidden><h3 id="guide-title"></h3><p id="guide-text" class="muted"></p></div>
+        <div id="caution" role="status"></div>
         <ul id="lines" class="lines"></ul>
         <div id="view"></div>
       </fieldset>
@@ -5330,6 +5340,12 @@ text: ##"""
           </select></label>
         <label class="field"><span data-text="tillCashGiven" data-shortcut="F6">Cash given</span>
           <input id="cash" type="text" inputmode="decimal" autocomplete="off" aria-keyshortcuts="F6"></label>
+        <label class="field" hidden><span data-text="tillDisposition">Condition</span>
+          <select id="disposition">
+            <option value="RESTOCK" data-text="tillGood">Good</option>
+            <option value="DAMAGED" data-text="tillDamagedUnits">Damaged</option>
+          </select></label>
+        <button id="exchange" type="button" class="button" aria-keyshortcuts="F8" data-text="tillExchange" hidden>Exchange</button>
         <button id="discount" type="button" class="button" aria-keyshortcuts="F8" data-text="tillDiscount">Discount</button>
       </div>
       <label class="field condition" hidden><span data-text="tillCondition" data-shortcut="F4">Scan as</span>
@@ -5359,10 +5375,11 @@ import "./tillwords.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
-import { take, takeDocument, takeUnknown } from "./tillcodes.js";
+import { askStores, take, takeDocument, takeUnknown } from "./tillcodes.js";
 import { askCount } from "./tillcount.js";
 import { inTurn, startKeys } from "./tillkeys.js";
 import { drawLines } from "./tilllines.js";
+import { askRefund } from "./tillreturn.js";
 import { startScanner } from "./tillscanner.js";
 import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
@@ -5386,13 +5403,18 @@ const shelf = startShelf((item) => {
   if (found.length === 1) await choose(found[0]);
   else if (found.length === 0) await takeUnknown(text);
 }));
-onChange(draw);
+onChange(() => {
+  draw();
+  // The large button reports a failure, and asks again.
+  askRefund().catch(() => {});
+});
 startWaiting(draw);
 startKeys();
 tell(isLocked() ? unknownView : null);
 if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
+askStores();
 startScanner((code) => {
   const isInDocument = document.activeElement.id === "document";
   dismiss();
@@ -5427,6 +5449,7 @@ import { h } from "./dom.js";
 import { named, t } from "./text.js";
 import { home } from "./tillask.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
+import { caution } from "./tillreturnview.js";
 import { beep } from "./tillscanner.js";
 import { titleOf } from "./tillshelf.js";
 import { isLocked, slip, tell } from "./tillstate.js";
@@ -5472,12 +5495,18 @@ export function complain(failure) {
 
 /** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
 export function done(said, receipt) {
-  const { payment, lines } = receipt;
+  const { payment } = receipt;
+  const returned = receipt.return ?? receipt;
+  // A product that is exchanged for the same one is on both sides, and the sale has its latest stock.
+  const lines = [...new Map([...returned.lines, ...receipt.lines].map((line) => [line.sku, line])).values()];
   const name = payment?.receipt ?? receipt.sale;
   const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
   return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
+    returned.checked === false && caution(`tillUnchecked_${returned.unchecked === "NOT_FOUND" ? "LEDGER" : "STORE"}`),
+    receipt.disposition === "DAMAGED" && h("p", {}, t("tillReturnedDamaged")),
+    receipt.releasesRest && h("p", {}, t("tillRestCancelled")),
     name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
     receipt.document && h("p", {}, `${t("tillDocumentIs")} `, h("span", { class: "receipt" }, receipt.document)),
     h("ul", {},
@@ -5606,18 +5635,24 @@ export const PAYING = new Map([["9900000000000001", "CASH"], ["9900000000000002"
 /** The end of a receipt's number: day, counter, and which of the shop's databases counted. */
 export const NUMBER = /(?:^|-)(\d{6})-(\d+)(?:\.(\d+))?$/;
 export const RECEIPT_CODE = /^98(\d{4})(\d{6})(\d{5})(\d{3})$/;
+/** The agent shortens a longer store id in receipt numbers. */
+const PREFIX_MAX = 32;
+/** A receipt's number without its store. */
+export const SHORT_NUMBER = /^\d{6}-\d+(?:\.\d+)?$/;
 
-const shopDigits = () => String([...agent.status.location].reduce((all, letter) => (all * 131 + letter.charCodeAt(0)) % 9973, 0)).padStart(4, "0");
+/** A store's id doesn't fit into the barcode, so the barcode has a hash of it. */
+const storeDigits = (store) => String([...store].reduce((all, letter) => (all * 131 + letter.charCodeAt(0)) % 9973, 0)).padStart(4, "0");
 
 export function codeOf(number) {
   const [, day, counter, epoch = ""] = NUMBER.exec(number);
-  return `98${shopDigits()}${day}${counter.padStart(5, "0")}${epoch.padStart(3, "0")}`;
+  return `98${storeDigits(agent.status.location)}${day}${counter.padStart(5, "0")}${epoch.padStart(3, "0")}`;
 }
 
-/** Null for another shop's. */
-export function numberOf(code) {
-  const [, shop, day, counter, epoch] = RECEIPT_CODE.exec(code);
-  return shop === shopDigits() ? `${day}-${Number(counter)}${Number(epoch) ? `.${Number(epoch)}` : ""}` : null;
+/** Returns the receipt numbers that a barcode can stand for: one for each of these stores whose hash it has. */
+export function numbersOf(code, stores) {
+  const [, digits, day, counter, epoch] = RECEIPT_CODE.exec(code);
+  return stores.filter((store) => storeDigits(store) === digits)
+    .map((store) => `${store.slice(0, PREFIX_MAX)}-${day}-${Number(counter)}${Number(epoch) ? `.${Number(epoch)}` : ""}`);
 }
 
 """##
@@ -5631,12 +5666,14 @@ import { h } from "./dom.js";
 import { t } from "./text.js";
 import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
-import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
 import { boundedQuantityInput } from "./tillquantity.js";
+import { openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
-import { choose, openSale } from "./tillslip.js";
-import { change, isLocked, slip } from "./tillstate.js";
+import { choose, pick } from "./tillslip.js";
+import { change, isLocked, isPaying, slip } from "./tillstate.js";
+import { agent } from "./tillstatus.js";
 
 /** What goods that anybody can buy have on them: EAN and UPC codes. */
 const BARCODE = /^(\d{8}|\d{12,14})$/;
@@ -5665,6 +5702,29 @@ async function attach(code) {
   }
 }
 
+const STORES_KEY = "estoque.till.stores";
+
+/** Returns the ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
+export async function askStores() {
+  let stores = [];
+  try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* only the agent's answer counts then */ }
+  try {
+    stores = (await get("/v1/locations")).data.locations;
+    localStorage.setItem(STORES_KEY, JSON.stringify(stores));
+  } catch { /* the store is offline, or the browser stores nothing */ }
+  return stores;
+}
+
+/** If two stores have the same hash, only the printed number says whose receipt it is. */
+async function openBarcode(code) {
+  const numbers = numbersOf(code, [...new Set([agent.status.location, ...await askStores()])]);
+  if (numbers.length === 1) await openSale(numbers[0]);
+  else {
+    pick("return");
+    refuse("tillTypeNumber");
+  }
+}
+
 /** Takes a code; false when it means nothing. */
 export async function take(code) {
   // A sale on its way takes no more items; they are the next one's.
@@ -5673,15 +5733,14 @@ export async function take(code) {
   if (isLocked()) refuse("tillUnknown");
   else if (item) await choose(item, item.units);
   else if (PAYING.has(code)) {
-    if (slip.mode !== "sell" || slip.lines.length === 0) refuse("tillSellHint");
+    if (!isPaying() || slip.lines.length === 0) refuse("tillSellHint");
     else {
       change(() => { slip.method = PAYING.get(code); });
       send();
     }
-  } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
-    const number = NUMBER.test(code) ? code : numberOf(code);
-    if (!number || !await openSale(number)) refuse("tillNoReceipt");
-  } else return false;
+  } else if (RECEIPT_CODE.test(code)) await openBarcode(code);
+  else if (NUMBER.test(code)) await openSale(code);
+  else return false;
   return true;
 }
 
@@ -5692,11 +5751,11 @@ export async function takeDocument(code) {
   else change(() => { slip.document = code; });
 }
 
-/** What is neither goods nor one of this till's receipts may be another till's. */
+/** Under Return, an unknown code may be an order's number or a sale's id. */
 export async function takeUnknown(code) {
   if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
     refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
-  } else if (!await openSale(code)) change(() => { slip.receipt = code; });
+  } else await openSale(code);
 }
 
 """##
@@ -5791,7 +5850,7 @@ import { money, number, t } from "./text.js";
 import { failureText } from "./tillanswer.js";
 import { field } from "./tillask.js";
 import { barcode, PAYING } from "./tillbars.js";
-import { labelled, sum, today } from "./tillmoney.js";
+import { EXCHANGE, labelled, sum, today } from "./tillmoney.js";
 import { paperField, printOut, row } from "./tillpaper.js";
 
 /** The agent reads every receipt of the day, and its tills go first. */
@@ -5801,12 +5860,14 @@ const distinct = (list, name) => [...new Set(list.map((one) => one[name]))];
 
 function rows(day) {
   const net = [...day.taken, ...day.refunded.map((part) => ({ ...part, amount: -part.amount }))];
+  // An exchange is on both sides, and nobody counts it in the drawer.
+  const isMoney = (label) => label !== EXCHANGE;
   return [
     distinct(net, "currency").map((currency) => {
       const parts = net.filter((part) => part.currency === currency);
       const shown = (some) => money({ amount: sum(some), currency });
       return [
-        distinct(parts, "label").map((label) => row(labelled(label), shown(parts.filter((part) => part.label === label)))),
+        distinct(parts, "label").filter(isMoney).map((label) => row(labelled(label), shown(parts.filter((part) => part.label === label)))),
         row(t("tillTotal"), shown(parts), "large"), h("hr")];
     }),
     row(t("tillSales"), number(day.sales)), row(t("tillReturns"), number(day.returns)),
@@ -5847,8 +5908,9 @@ import { complain } from "./tillanswer.js";
 import { home } from "./tillask.js";
 import { discardCount } from "./tillcount.js";
 import { askDiscount, methods } from "./tillmoney.js";
-import { isReviewing, send } from "./tillsend.js";
-import { nameReceipt, openSale, pick } from "./tillslip.js";
+import { nameReceipt, openSale, startExchange } from "./tillreturn.js";
+import { isReady, isReviewing, send } from "./tillsend.js";
+import { pick } from "./tillslip.js";
 import { change, empty, MODES, slip } from "./tillstate.js";
 import { closeTransfer, isTransferOpen } from "./tilltransfer.js";
 import { part } from "./tillview.js";
@@ -5873,7 +5935,7 @@ const KEYS = {
   },
   F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
-  F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
+  F8: () => inTurn(() => { document.querySelector("#pay > button:not([hidden])")?.click(); }),
   F9: () => document.querySelector(".offer")?.click(),
   Escape: home,
 };
@@ -5884,12 +5946,13 @@ export function startKeys() {
   on("do", "click", finish);
   on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("discount", "click", askDiscount);
-  for (const id of ["document", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  on("exchange", "click", () => { home(); inTurn(() => isReady() && startExchange()); });
+  for (const id of ["document", "disposition", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   onEnter("cash", finish);
   onEnter("receipt", home);
   onEnter("document", home);
   on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
-  on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
+  on("receipt", "blur", () => inTurn(() => !slip.sale && !slip.unknownTo && slip.receipt.trim() && openSale(slip.receipt.trim())));
   on("modes", "click", ({ target }) => {
     const mode = target.closest(".mode")?.dataset.mode;
     home();
@@ -5923,23 +5986,40 @@ import { priceOf } from "./tillmoney.js";
 import { quantityInput, readQuantity } from "./tillquantity.js";
 import { known } from "./tillshelf.js";
 import { least, most, remove, set } from "./tillslip.js";
-import { slip, soldLine } from "./tillstate.js";
+import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
+
+/** @typedef {import("./tillstate.js").Line & {expected?: number, limit?: number}} Line */
+/** @typedef {"quantity" | "damaged"} Field */
+
+/**
+ * @typedef {object} Editor How lines are shown and edited. The slip has one, and a transfer has another.
+ * @property {(line: Line) => [string, boolean]} note The text under the title, and whether it is a warning.
+ * @property {(line: Line, units: number, field: Field) => boolean} set Returns whether the number was accepted.
+ * @property {(line: Line) => void} remove
+ * @property {() => number} least
+ * @property {(line: Line) => number} most
+ * @property {() => string} last
+ * @property {() => boolean} hasDamaged
+ * @property {(line: Line) => string} sum
+ */
 
 const list = document.getElementById("lines");
 const rows = new Map();
 
+/** @type {Editor["note"]} */
 function note(line) {
   const item = known.get(line.sku);
+  if (slip.order) return [t("tillOrdered", { count: most(line.sku) }), false];
+  if (slip.sale) return [soldLine(line.sku) ? t("tillSoldLine", soldLine(line.sku)) : t("tillNotSold"), line.quantity > most(line.sku)];
   if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
-  if (slip.sale) return [t("tillSoldLine", soldLine(line.sku)), false];
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
   if (slip.mode !== "sell") return [stockText(item), false];
   return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
 }
 
-/** How the slip's own lines are shown and edited. A transfer has an editor with the same members. */
+/** @type {Editor} */
 const slipEditor = {
   note,
   set: (line, units, field) => set(line, units, field),
@@ -5948,31 +6028,43 @@ const slipEditor = {
   most: (line) => most(line.sku),
   last: () => slip.last,
   hasDamaged: () => slip.mode === "count",
-  sum: (line) => (slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
 };
 
+/**
+ * @param {Line} line
+ * @param {Editor} editor
+ */
 function makeRow(line, editor) {
   const hasDamaged = editor.hasDamaged();
+  /** @type {(label: string, sign: string, act: () => void, kind?: string) => HTMLElement} */
   const button = (label, sign, act, kind) => h("button", {
     type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
   }, sign);
+  /**
+   * @param {Field} field
+   * @param {string} label
+   * @param {string} less
+   * @param {string} more
+   */
   function stepper(field, label, less, more) {
     const input = quantityInput({
       role: "spinbutton", "aria-label": t(label, line),
       // Refused text stays in the field, and stops the large button until someone corrects it.
-      onblur: () => { if (rows.has(line)) input.ariaInvalid = String(!editor.set(line, readQuantity(input.value), field)); },
-      onkeydown: (event) => {
+      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value), field))); },
+      onkeydown: (/** @type {KeyboardEvent} */ event) => {
         const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
         if (act) { event.preventDefault(); act(); }
       },
     });
     const show = () => Object.assign(input, { value: line[field], ariaValueNow: line[field], ariaInvalid: "false" });
-    const step = (units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
-    return { field, input, show, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+    const step = (/** @type {number} */ units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
+    return { field, input, show, shown: NaN, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
   }
   const steppers = hasDamaged
     ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
     : [stepper("quantity", "tillQuantity", "tillLess", "tillMoreOf")];
+  /** @param {{field: Field, node: HTMLElement}} stepper */
   const captioned = ({ field, node }) => h("div", { class: "captioned" },
     h("span", { "aria-hidden": "true" }, t(field === "damaged" ? "tillDamagedUnits" : "tillGood")), node);
   const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
@@ -5980,6 +6072,7 @@ function makeRow(line, editor) {
     h("div", { class: "line-tools" },
       hasDamaged ? steppers.map(captioned) : steppers[0].node,
       button("tillRemove", "×", () => editor.remove(line), "remove")));
+  /** @type {unknown[]} */
   let drawnOf = [];
   /** Whether its quantity is new. */
   function draw() {
@@ -6007,9 +6100,13 @@ function makeRow(line, editor) {
   return { node, draw, hasDamaged };
 }
 
-/** Returns the first field that still shows a refused quantity, or null. */
+/** @returns {HTMLInputElement | null} The first field that still shows a refused quantity. */
 export const refusedField = () => list.querySelector('input[aria-invalid="true"]');
 
+/**
+ * @param {Line[]} lines
+ * @param {Editor} editor
+ */
 export function drawLines(lines, editor = slipEditor) {
   for (const [line, row] of rows) {
     if (lines.includes(line) && row.hasDamaged === editor.hasDamaged()) continue;
@@ -6030,12 +6127,15 @@ text: ##"""
 import { h } from "./dom.js";
 import { money, t } from "./text.js";
 import { field, question } from "./tillask.js";
-import { change, slip, soldLine } from "./tillstate.js";
+import { exchanged, refundOf } from "./tillreturn.js";
+import { change, filled, isPaying, slip, soldLine } from "./tillstate.js";
 
 /** What the ledger is told, and how it is called here. */
 const METHODS = { CASH: "tillCash", CARD: "tillCard", PIX: "tillPix", VOUCHER: "tillVoucher", OTHER: "tillOther" };
 const DISCOUNTS = { promotion: "tillPromotion", damaged: "tillFlawed", staff: "tillStaff", goodwill: "tillGoodwill" };
-const LABELS = new Map(Object.entries({ ...METHODS, ...DISCOUNTS }));
+/** The label of the part of an exchange that the return pays for, so that no money changes hands. */
+export const EXCHANGE = "EXCHANGE";
+const LABELS = new Map(Object.entries({ ...METHODS, ...DISCOUNTS, [EXCHANGE]: "tillExchange" }));
 export const methods = Object.keys(METHODS);
 /** Other programs' labels are shown as they are. */
 export const labelled = (label) => (LABELS.has(label) ? t(LABELS.get(label)) : label);
@@ -6044,57 +6144,67 @@ export const sum = (list, amount = (part) => part.amount) => list.reduce((all, o
 export const today = () => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 /** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
-function amountOf(text, currency) {
+export function amountOf(text, currency) {
   const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
   const [, whole, part = ""] = /^(\d{1,9})(?:[.,](\d*))?$/.exec(text.trim()) ?? [];
   return whole && part.length <= decimals ? Number(whole + part.padEnd(decimals, "0")) : NaN;
 }
 
-export const priceOf = (line) => (slip.mode === "sell" ? line.price : slip.mode === "return" ? soldLine(line.sku)?.price : null);
+export const priceOf = (line) => (slip.mode === "sell" || slip.order ? line.price : soldLine(line.sku)?.price);
 
-/** The share of what was paid, rounded so that all returns of a sale add up to just that. */
-function refund(worth) {
-  const { lines, payment } = slip.sale;
-  const whole = sum(lines, (line) => line.price.amount * line.quantity);
-  const before = sum(lines, (line) => line.price.amount * line.returned);
-  const share = (part) => Math.round((part / (whole || 1)) * (whole - sum(payment?.discounts ?? [])));
-  return share(before + worth) - share(before);
-}
-
-/** Null where no money changes hands. `back` is the change, and NaN when the cash that was typed can't be right. */
+/**
+ * Null where no money changes hands. `credit` is the refund that an exchange deducts, so `due` can be negative.
+ * `back` is the change, and NaN when the cash that was typed can't be right.
+ */
 export function bill() {
-  const priced = slip.lines.filter(priceOf);
-  if (priced.length === 0) return null;
-  const { currency } = priceOf(priced[0]);
+  const refund = slip.mode === "return" && refundOf(slip);
+  if (refund) return { currency: refund.currency, worth: refund.amount, off: 0, credit: 0, due: refund.amount, back: 0 };
+  const priced = isPaying() ? filled().filter(priceOf) : [];
+  const returned = exchanged() && refundOf(exchanged());
+  const currency = (returned ?? priced[0]?.price)?.currency;
+  if (!currency) return null;
   const isMixed = priced.some((line) => priceOf(line).currency !== currency);
   const worth = sum(priced, (line) => priceOf(line).amount * line.quantity);
-  if (slip.mode === "return") return isMixed ? null : { currency, off: 0, due: refund(worth), back: 0 };
   const { percent = 0, amount = 0 } = slip.discount ?? {};
   const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
-  const due = worth - off;
-  const back = slip.method === "CASH" && slip.cash.trim() ? amountOf(slip.cash, currency) - due : 0;
-  return { currency, isMixed, off, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+  const credit = returned?.amount ?? 0;
+  const due = worth - off - credit;
+  const back = slip.method === "CASH" && slip.cash.trim() && due > 0 ? amountOf(slip.cash, currency) - due : 0;
+  return { currency, isMixed, worth, off, credit, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+}
+
+/** Returns the tenders of one side of the bill. Only an exchange has two sides, and the larger one gets the difference. */
+function tenders(amount) {
+  const { worth, off, credit } = bill();
+  const paid = { label: slip.method, amount };
+  return exchanged() ? [{ label: EXCHANGE, amount: Math.min(worth - off, credit) }, ...amount > 0 ? [paid] : []] : [paid];
 }
 
 export function payment() {
   if (!bill()) return undefined;
   const { currency, off, due, back } = bill();
   return {
-    day: today(), currency, tenders: [{ label: slip.method, amount: due + back }], change: back,
+    day: today(), currency, tenders: tenders(due + back), change: back,
     discounts: off ? [{ label: slip.discount.label, amount: off }] : [],
   };
 }
 
-const amountField = (isRight, more) => h("input", {
+/** Returns the payments of an exchange's sale and of its return. */
+export function exchangePayments() {
+  const sale = payment();
+  return [sale, { ...sale, tenders: tenders(-bill().due), change: 0, discounts: [] }];
+}
+
+export const amountField = (isRight, more) => h("input", {
   name: "amount", ...more, oninput: ({ target }) => target.setCustomValidity(isRight(target.value) ? "" : t("tillBadAmount")),
 });
 
 export async function askDiscount() {
-  const { currency, due, off } = bill();
+  const { currency, worth } = bill();
   function read(text) {
     const percent = Number(/^(\d+(?:\.\d+)?) ?%$/.exec(text.trim().replace(",", "."))?.[1]);
     const amount = amountOf(text || "0", currency);
-    return percent <= 100 ? { percent } : amount <= due + off ? { amount } : null;
+    return percent <= 100 ? { percent } : amount <= worth ? { amount } : null;
   }
   const said = await question(t("tillDiscount"), "tillApply", field("tillDiscountHow", amountField(read)),
     field("tillReason", h("select", { name: "label" }, Object.keys(DISCOUNTS).map((value) => h("option", { value }, labelled(value))))));
@@ -6151,6 +6261,87 @@ export function seeOrders(cards) {
 """##
         ),
         EmbeddedFile(
+name: "tillorder.js",
+text: ##"""
+// Handing over an order: all or a part of it, with its payment if it is unpaid. It uses the basket of the Pick-ups tab.
+import { h } from "./dom.js";
+import { money, t, total } from "./text.js";
+import { field, question } from "./tillask.js";
+import { LINES_MAX } from "./tillcount.js";
+import { known, lookAll } from "./tillshelf.js";
+import { newLine } from "./tillslip.js";
+import { change, empty, filled, slip } from "./tillstate.js";
+
+/** @typedef {{sku: string, quantity: number, price: import("./tillreturn.js").Money | null}} OpenLine */
+/** @typedef {{id: string, title: string, isPaid: boolean, lines: OpenLine[]}} Card An order's units that wait at this store. */
+/** @typedef {Card & {takesPayment: boolean}} Order The value of `slip.order`. */
+
+/**
+ * Returns a text such as "Unpaid: €76.80".
+ * @param {Card} card
+ * @returns {string}
+ */
+export function paymentText({ isPaid, lines }) {
+  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  return isPaid ? t("tillPaid") : amount ? t("tillUnpaid", { amount }) : t("tillUnpaidNoPrice");
+}
+
+/**
+ * Fills the basket with the order's open units. A line without an agreed price gets the shelf price.
+ * @param {Card} card
+ * @param {boolean} takesPayment
+ * @returns {Promise<void>}
+ */
+export async function openOrder({ id, title, isPaid, lines }, takesPayment) {
+  // One request has at most this many lines. The others stay in the list.
+  const first = lines.slice(0, LINES_MAX);
+  await lookAll(first.filter((line) => !line.price || !known.has(line.sku)).map((line) => line.sku));
+  if (slip.mode !== "pickups") return;
+  change(() => {
+    empty();
+    slip.order = { id, title, isPaid, lines, takesPayment };
+    slip.lines = first.map(({ sku, quantity, price }) => ({ ...newLine(sku), quantity, ...price && { price } }));
+    slip.last = first[0].sku;
+  });
+}
+
+/**
+ * Returns the order's units that the basket leaves behind.
+ * @returns {OpenLine[]}
+ */
+export function restOfOrder() {
+  const taken = new Map(slip.lines.map((line) => [line.sku, line.quantity]));
+  return slip.order.lines.map((line) => ({ ...line, quantity: line.quantity - (taken.get(line.sku) ?? 0) })).filter((line) => line.quantity > 0);
+}
+
+/**
+ * Asks before goods leave unpaid, and asks what becomes of the units that stay.
+ * @returns {Promise<{releasesRest?: true} | null>} Null if the answer is no.
+ */
+export async function askHandOver() {
+  const { title, isPaid, takesPayment, lines } = slip.order;
+  if (!isPaid && !takesPayment && !await question(t("tillAskUnpaid", { title }), "tillYesReally", h("p", { class: "summary-end" }, t("tillUnpaidHint")))) return null;
+  const rest = restOfOrder();
+  if (rest.length === 0 || lines.length > LINES_MAX) return {};
+  const amount = total(rest.map((line) => [line.price, line.quantity]));
+  const answer = await question(t("tillAskRest"), "tillDoHandOver",
+    h("ul", { class: "summary" }, rest.map(({ sku, quantity, price }) => (
+      h("li", { class: "row" }, h("span", {}, t("tillTimes", { title: newLine(sku).title, count: quantity })), " ", h("span", {}, money(price, quantity)))))),
+    field("tillRest", h("select", { name: "rest" },
+      h("option", { value: "keep" }, t("tillKeepRest")), h("option", { value: "cancel" }, t("tillCancelRest")))),
+    isPaid && h("p", { class: "summary-end" }, amount ? t("tillRestIsPaid", { amount }) : t("tillRestIsPaidNoPrice")));
+  return answer && (answer.rest === "cancel" ? { releasesRest: true } : {});
+}
+
+/**
+ * Returns the lines of `POST /v1/pickups/{id}/fulfill`.
+ * @returns {object[]}
+ */
+export const handedOverLines = () => filled().map(({ sku, quantity, price }) => ({ sku, quantity, price: slip.order.takesPayment ? price : undefined }));
+
+"""##
+        ),
+        EmbeddedFile(
 name: "tillpaper.js",
 text: ##"""
 // Receipts, on the screen and on a roll of 58 or 80 mm.
@@ -6158,7 +6349,7 @@ import { h } from "./dom.js";
 import { currentLanguage, money, t } from "./text.js";
 import { field } from "./tillask.js";
 import { barcode, codeOf } from "./tillbars.js";
-import { labelled, sum } from "./tillmoney.js";
+import { EXCHANGE, labelled, sum } from "./tillmoney.js";
 import { titleOf } from "./tillshelf.js";
 import { shopName } from "./tillstatus.js";
 
@@ -6186,22 +6377,35 @@ export function printOut(...parts) {
 
 export const row = (name, value, kind = "") => h("p", { class: `row ${kind}` }, h("span", {}, name), " ", h("span", {}, value));
 
-export function paidRows({ sale, payment: { currency, tenders, change, discounts } }) {
+/** An exchange shows both halves, and then only the money that changed hands. */
+export function paidRows(receipt) {
+  const { kind, payment: { currency, tenders, change, discounts }, return: returned } = receipt;
   const shown = (amount) => money({ amount, currency });
+  const refunds = returned?.payment.tenders ?? [];
+  const due = sum(tenders) - change - sum(refunds);
   return [
     discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, shown(-part.amount))),
-    row(t(sale ? "tillTotal" : "tillRefund"), shown(sum(tenders) - change), "large"),
-    tenders.map((part) => row(labelled(part.label), shown(part.amount))),
+    returned && [row(t("tillNewProducts"), shown(due + sum(refunds))), row(t("tillReturnedProducts"), shown(-sum(refunds) || 0))],
+    row(t(kind === "RETURN" || due < 0 ? "tillRefund" : "tillTotal"), shown(Math.abs(due)), "large"),
+    [...tenders, ...refunds].filter((part) => !returned || part.label !== EXCHANGE).map((part) => row(labelled(part.label), shown(part.amount))),
     change > 0 ? row(t("tillChange"), shown(change), "large") : null,
   ];
 }
 
+/** A returned line has no amount, because its refund can be less than its price. */
+const lineRows = ({ lines, kind }) => lines.map((line) => {
+  const text = t("tillTimes", { count: line.quantity, title: titleOf(line.sku) });
+  return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text, money(line.price, line.quantity));
+});
+
 export function printReceipt(receipt) {
+  const { time, order, kind, payment } = receipt;
   printOut(
-    h("p", { class: "centred" }, new Date(receipt.time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })), h("hr"),
-    receipt.lines.map((line) => row(t("tillTimes", { count: line.quantity, title: titleOf(line.sku) }), money(line.price, line.quantity))),
+    h("p", { class: "centred" }, new Date(time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })),
+    order && h("p", { class: "centred" }, `${t("tillOrder")} ${order}`), h("hr"),
+    lineRows(receipt), receipt.return && lineRows(receipt.return),
     h("hr"), paidRows(receipt),
-    receipt.sale ? barcode(codeOf(receipt.payment.receipt)) : null, h("p", { class: "centred" }, receipt.payment.receipt));
+    kind === "RETURN" ? null : barcode(codeOf(payment.receipt)), h("p", { class: "centred" }, payment.receipt));
 }
 
 """##
@@ -6244,6 +6448,315 @@ export function boundedQuantityInput(name, least, most) {
     input.setCustomValidity(units >= least && units <= most ? "" : t("tillWholeNumber", { least, most }));
   });
   return input;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillreturn.js",
+text: ##"""
+// Returns: finding the sale or order, asking the agent for the refund, and asking staff where the till can't check.
+import { get, post, segment } from "./api.js";
+import { h } from "./dom.js";
+import { t, total } from "./text.js";
+import { complain, failed, refuse } from "./tillanswer.js";
+import { field, question } from "./tillask.js";
+import { SHORT_NUMBER } from "./tillbars.js";
+import { amountField, amountOf, methods } from "./tillmoney.js";
+import { beep } from "./tillscanner.js";
+import { lookAll } from "./tillshelf.js";
+import { newLine } from "./tillslip.js";
+import { basketOf, change, now, slip, switchTo, tell } from "./tillstate.js";
+
+/** @typedef {{amount: number, currency: string}} Money */
+/** @typedef {{sku: string, quantity: number, returned: number, price: Money | null}} SoldLine */
+/** @typedef {import("./tillstate.js").Basket} Basket */
+
+/**
+ * @typedef {object} Purchase A sale or an order, as `GET /v1/sales/{number}` gives it.
+ * @property {string | null} sale
+ * @property {string | null} reservation
+ * @property {string | null} order
+ * @property {string | null} location
+ * @property {string | null} time
+ * @property {number} [epoch] Only this store's own receipts have one.
+ * @property {boolean} checked Whether the ledger answered.
+ * @property {SoldLine[]} lines
+ * @property {{receipt: string, tenders: {label: string}[]}} [payment]
+ * @property {Money | null} paid
+ * @property {Money | null} refunded
+ */
+
+/** The agent waits up to four seconds for the ledger before it answers by itself. */
+const TIMEOUT = 10_000;
+
+/**
+ * Returns the purchase, or who doesn't know the number: the ledger, or only the store if it is offline.
+ * @param {string} number
+ * @returns {Promise<{sale: Purchase | null, unknownTo: "LEDGER" | "STORE" | null}>} Both are null for text that can't be a number.
+ */
+export async function findSale(number) {
+  try {
+    return { sale: (await get(`/v1/sales/${segment(number)}`, TIMEOUT)).data, unknownTo: null };
+  } catch (failure) {
+    if (failure.status !== 404) throw failure;
+    if (failure.problem.checked === "LEDGER" && /^w\d[-\w]*$/.test(number)) return findSale(number.toUpperCase());
+    return { sale: null, unknownTo: failure.problem.checked ?? null };
+  }
+}
+
+/**
+ * Adds up the lines of each product, because an order can have it from several locations.
+ * @param {SoldLine[]} lines
+ * @returns {SoldLine[]}
+ */
+function byProduct(lines) {
+  const merged = new Map();
+  for (const line of lines) {
+    const { quantity = 0, returned = 0 } = merged.get(line.sku) ?? {};
+    merged.set(line.sku, { ...line, quantity: line.quantity + quantity, returned: line.returned + returned });
+  }
+  return [...merged.values()];
+}
+
+/**
+ * Replaces the number of the return, and forgets what the previous number found.
+ * @param {string} receipt
+ * @returns {void}
+ */
+export function nameReceipt(receipt) {
+  // A scan passes through the field, and leaves it as it was.
+  if (receipt === slip.receipt) return;
+  Object.assign(slip, { receipt, sale: null, unknownTo: null, quote: null, lines: slip.lines.filter((line) => line.quantity > 0) });
+}
+
+/**
+ * Opens the Return tab with the lines of a sale or an order, or with a note that the number is unknown.
+ * @param {string} number
+ * @returns {Promise<void>}
+ */
+export async function openSale(number) {
+  const { sale, unknownTo } = await findSale(number);
+  // Without the store's name, the ledger could never match the return to its sale.
+  if (!sale && (!unknownTo || SHORT_NUMBER.test(number))) return refuse("tillNoReceipt");
+  if (!sale) beep();
+  const sold = byProduct(sale?.lines ?? []);
+  await lookAll(sold.map((line) => line.sku));
+  change(() => {
+    switchTo("return");
+    const isAnother = slip.sale && (slip.sale.sale !== sale?.sale || slip.sale.reservation !== sale?.reservation);
+    if (isAnother) slip.disposition = "RESTOCK";
+    // Products that were scanned before the receipt stay, also if the receipt lacks them, so that staff see the mismatch.
+    const scanned = isAnother ? [] : slip.lines.filter((line) => line.quantity > 0);
+    const others = sold.filter(({ sku }) => !scanned.some((line) => line.sku === sku)).map(({ sku }) => newLine(sku));
+    const paidBy = sale?.payment?.tenders.find(({ label }) => methods.includes(label))?.label;
+    Object.assign(slip, {
+      sale: sale && { ...sale, lines: sold }, unknownTo, quote: null, lines: [...scanned, ...others],
+      receipt: sale?.order ?? sale?.payment?.receipt ?? number,
+    });
+    if (sale) slip.method = paidBy ?? (sale.reservation ? "OTHER" : "CASH");
+  });
+}
+
+/**
+ * @param {Basket} basket
+ * @returns {{sku: string, quantity: number}[]}
+ */
+const returnedLines = (basket) => basket.lines.filter((line) => line.quantity > 0).map(({ sku, quantity }) => ({ sku, quantity }));
+
+/**
+ * Returns the refund for exactly the units in the basket, or null if it isn't known.
+ * @param {Basket} basket
+ * @returns {Money | null}
+ */
+export const refundOf = (basket) => (basket.quote?.units === JSON.stringify(returnedLines(basket)) ? basket.quote.refund : null);
+
+/**
+ * Returns the return that the open sale is an exchange for, or null.
+ * @returns {Basket | null}
+ */
+export const exchanged = () => (slip.mode === "sell" && basketOf("return").isExchange ? basketOf("return") : null);
+
+/**
+ * Returns the body of `POST /v1/returns`, without its payment.
+ * @param {Basket} basket
+ * @returns {object}
+ */
+export function returnBody(basket) {
+  const { sale, receipt, disposition } = basket;
+  const origin = sale?.reservation ? { reservation: sale.reservation } : { sale: sale?.sale ?? receipt.trim() };
+  return { ...origin, lines: returnedLines(basket), disposition };
+}
+
+/** @type {{sale: Purchase, units: string, reply: Promise<void>} | null} */
+let lastQuery = null;
+
+/**
+ * Asks the agent what the basket's units are refunded with. It asks once for each state of the basket.
+ * @returns {Promise<void>}
+ */
+export async function askRefund() {
+  const { sale } = slip;
+  const lines = returnedLines(slip);
+  const units = JSON.stringify(lines);
+  if (!sale || lines.length === 0 || slip.quote?.units === units) return;
+  if (lastQuery?.sale !== sale || lastQuery.units !== units) {
+    const reply = post("/v1/refunds:quote", { sale: sale.reservation ?? sale.sale, lines }, TIMEOUT).then(({ data }) => {
+      if (lastQuery?.reply !== reply) return;
+      lastQuery = null;
+      if (slip.sale !== sale) return;
+      slip.quote = { units, refund: data.refund, isTyped: false };
+      tell(now.told);
+    });
+    lastQuery = { sale, units, reply };
+  }
+  await lastQuery.reply;
+}
+
+/**
+ * Asks staff whether to accept a return whose refund the till can't work out, and how much they pay out.
+ * @param {string} explanation The key of the text that says why.
+ * @returns {Promise<boolean>}
+ */
+async function askStaff(explanation) {
+  const lines = slip.lines.filter((line) => line.quantity > 0);
+  const currency = lines.find((line) => line.price)?.price.currency;
+  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  const answer = await question(t(slip.sale ? "tillAskRefund" : "tillAskUnchecked"), "tillYesReally",
+    h("p", { class: "summary-end" }, t(explanation)),
+    currency && field("tillRefundAmount",
+      amountField((/** @type {string} */ text) => amountOf(text, currency) >= 0, { required: true, inputmode: "decimal" })),
+    amount && h("p", { class: "summary-end muted" }, t("tillShelfWorth", { amount })));
+  if (!answer) return false;
+  const refund = currency ? { amount: amountOf(answer.amount, currency), currency } : null;
+  change(() => { slip.quote = { units: JSON.stringify(returnedLines(slip)), refund, isTyped: true }; });
+  return true;
+}
+
+/**
+ * Locks the till while it waits for the agent, so that the basket stays as it was asked about.
+ * @template T
+ * @param {() => Promise<T>} work
+ * @returns {Promise<T>}
+ */
+async function whileLocked(work) {
+  now.isSending = true;
+  tell(null);
+  try {
+    return await work();
+  } finally {
+    now.isSending = false;
+    tell(null);
+  }
+}
+
+/**
+ * Settles the refund of the open return, with the agent or else with staff.
+ * @returns {Promise<boolean>} Whether the return can be sent.
+ */
+export async function settleRefund() {
+  try {
+    if (slip.sale) {
+      if (slip.quote?.isTyped) slip.quote = null;
+      // A query in the background may have failed for a reason that has passed.
+      await whileLocked(() => askRefund().catch(() => { lastQuery = null; return askRefund(); }));
+      return refundOf(slip) !== null || await askStaff("tillNoRecordedPrice");
+    }
+    // The store may have come online since the number was entered.
+    const number = slip.receipt.trim();
+    const { sale, unknownTo } = await whileLocked(() => findSale(number));
+    if (!sale && unknownTo && !SHORT_NUMBER.test(number)) return await askStaff(`tillUnknownTo_${unknownTo}`);
+    await openSale(number);
+  } catch (failure) {
+    if (failure.problem?.checked === "STORE") return askStaff("tillWentOffline");
+    if (failure.reason !== "EXCEEDS_SOLD_QUANTITY") complain(failure);
+    else {
+      await openSale(slip.receipt).catch(() => {});
+      beep();
+      tell(() => failed(failure));
+    }
+  }
+  return false;
+}
+
+/**
+ * Continues the return as a sale, from whose total the refund is deducted.
+ * @returns {Promise<void>}
+ */
+export async function startExchange() {
+  if (!await settleRefund()) return;
+  if (!refundOf(slip)) return refuse("tillNoExchange");
+  change(() => {
+    slip.isExchange = true;
+    switchTo("sell");
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillreturnview.js",
+text: ##"""
+// Shows what a return refers to, and what the till could not check.
+import { h } from "./dom.js";
+import { calendarDay, money, t } from "./text.js";
+import { home } from "./tillask.js";
+import { inTurn } from "./tillkeys.js";
+import { paidRows, printReceipt, row } from "./tillpaper.js";
+import { refundOf } from "./tillreturn.js";
+import { pick } from "./tillslip.js";
+
+/** @typedef {import("./tillreturn.js").Purchase} Purchase */
+/** @typedef {import("./tillstate.js").Basket} Basket */
+
+/**
+ * @param {string} key
+ * @returns {HTMLElement}
+ */
+export const caution = (key) => h("p", { class: "caution" }, t(key));
+
+/**
+ * Returns the key of the text that staff must read before they accept a return, or null.
+ * @param {Basket} basket
+ * @returns {string | null}
+ */
+export function cautionFor({ sale, unknownTo }) {
+  if (!sale) return unknownTo && `tillUnknownTo_${unknownTo}`;
+  if (sale.lines.length === 0) return "tillNotHandedOver";
+  if (sale.lines.every((line) => line.returned >= line.quantity)) return "tillAllReturned";
+  if (!sale.checked) return "tillOwnReceiptOffline";
+  return sale.paid?.amount ? null : "tillNoPaymentRecorded";
+}
+
+/**
+ * Shows where and when the goods were bought, and what was paid and refunded.
+ * @param {Purchase} sale
+ * @returns {HTMLElement}
+ */
+export function purchaseView(sale) {
+  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && calendarDay(new Date(sale.time))];
+  const print = () => { home(); printReceipt(sale); };
+  return h("div", { class: "paid" },
+    h("p", { class: "muted" }, origin.filter(Boolean).join(" · ")),
+    sale.payment && !sale.reservation ? paidRows(sale) : sale.paid && row(t("tillPaid"), money(sale.paid), "large"),
+    sale.refunded?.amount > 0 && row(t("tillRefundedSoFar"), money(sale.refunded)),
+    sale.payment && sale.epoch !== undefined && h("button", { type: "button", class: "button quiet", onclick: print }, t("tillPrint")));
+}
+
+/**
+ * Shows the returned half of an exchange, under the new products.
+ * @param {Basket} basket
+ * @returns {HTMLElement}
+ */
+export function exchangeView(basket) {
+  const lines = basket.lines.filter((line) => line.quantity > 0);
+  const warning = cautionFor(basket);
+  return h("div", { class: "exchange" },
+    row(h("b", {}, t("tillExchangeFor", { number: basket.receipt })), money(refundOf(basket), -1)),
+    h("ul", {}, lines.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity })))),
+    basket.disposition === "DAMAGED" && h("p", {}, t("tillDamagedUnits")),
+    warning && caution(warning),
+    h("button", { type: "button", class: "button", onclick: () => { home(); inTurn(() => pick("return")); } }, t("tillBackToReturn")));
 }
 
 """##
@@ -6311,20 +6824,22 @@ export function beep() {
 name: "tillsend.js",
 text: ##"""
 // Sending a slip: one request under one name, until it is known what became of it.
-import { post, uuid } from "./api.js";
+import { post, segment, uuid } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
 import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
 import { areMeant } from "./tillask.js";
-import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
 import { refusedField } from "./tilllines.js";
-import { askPrice, bill, payment } from "./tillmoney.js";
+import { askPrice, bill, exchangePayments, payment } from "./tillmoney.js";
+import { askHandOver, handedOverLines, restOfOrder } from "./tillorder.js";
+import { exchanged, openSale, returnBody, settleRefund } from "./tillreturn.js";
 import { beep } from "./tillscanner.js";
 import { lookAll } from "./tillshelf.js";
-import { empty, filled, isLocked, MODES, now, slip, switchTo, tell } from "./tillstate.js";
+import { empty, filled, hasBasket, isLocked, isPaying, MODES, now, slip, switchTo, tell } from "./tillstate.js";
 import { isTransferOpen } from "./tilltransfer.js";
 import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
+import { askWaiting } from "./tillwaiting.js";
 
 /** The refusals of a sale that `inHand` overrides. */
 const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
@@ -6336,36 +6851,56 @@ export const settled = () => sending;
 /** Whether the open count stands in the slip's place. */
 export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
 export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
-  || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+  || Boolean(hasBasket() && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
 
 /** The ledger's references have no spaces, but numbers such as "GR 2026/15" are common on paper. */
 const documentNumber = () => slip.document.trim().replace(/\s+/g, "-");
 
-function body() {
+function path() {
+  if (slip.order) return `/v1/pickups/${segment(slip.order.id)}/fulfill`;
+  return exchanged() ? "/v1/exchanges" : MODES[slip.mode].path;
+}
+
+/** @param {object} [more] */
+function saleBody(more) {
+  const sale = { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), ...more };
+  if (!exchanged()) return { ...sale, payment: payment() };
+  const [paid, refunded] = exchangePayments();
+  return { sale: { ...sale, payment: paid }, return: { ...returnBody(exchanged()), payment: refunded } };
+}
+
+/** @param {object} [more] The members that staff decided on in a question. */
+function body(more) {
   const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
   switch (slip.mode) {
-    case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
-    case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
+    case "sell": return saleBody(more);
+    case "return": return { ...returnBody(slip), payment: payment() };
+    case "pickups": return { lines: handedOverLines(), payment: payment(), ...more };
     case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
     case "receive": return { lines, document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };
   }
 }
 
+/** @param {object} [more] */
 async function deliver(more) {
   const wasUnknown = slip.request !== null;
-  const { path, said } = MODES[slip.mode];
+  const said = exchanged() ? "tillExchanged" : slip.order && restOfOrder().length > 0 ? "tillPartHandedOver" : MODES[slip.mode].said;
   slip.request ??= uuid();
-  slip.body ??= { ...body(), ...more };
+  slip.body ??= body(more);
   now.isSending = true;
   tell(null);
   let told = null;
+  let isSaleOutdated = false;
   try {
-    const { data } = await post(path, slip.body, 10000, { "idempotency-key": slip.request });
-    const { document } = slip.body;
+    const { data } = await post(path(), slip.body, 10000, { "idempotency-key": slip.request });
+    const { document, releasesRest } = slip.body;
+    const { disposition } = exchanged() ?? slip;
+    if (slip.order) await askWaiting();
+    if (exchanged()) delete slip.parked.return;
     empty();
     if (slip.mode === "count") await askCount();
-    else told = () => done(said, { ...data, document });
+    else told = () => done(said, { ...data, document, releasesRest, disposition });
     announce(t(said ?? "tillDoHandIn"));
     // The next customer buys.
     if (slip.mode === "return") switchTo("sell");
@@ -6375,38 +6910,52 @@ async function deliver(more) {
     else {
       Object.assign(slip, { request: null, body: null });
       // The refusal is explained with the item's stock, which must be as recent as the refusal.
-      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((line) => line.sku)).catch(() => {});
+      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((/** @type {{sku: string}} */ { sku }) => sku)).catch(() => {});
+      // The order has changed, and the list shows what is left of it.
+      if (slip.order && failure.status !== 400 && !failure.isUncertain) {
+        await askWaiting();
+        empty();
+      }
+      isSaleOutdated = slip.mode === "return" && ["EXCEEDS_SOLD_QUANTITY", "EXCEEDS_PAYMENT"].includes(failure.reason);
       told = () => failed(failure, null, slip.mode === "sell" && OVERRIDABLE.includes(failure.reason) && offer("tillInHand", () => start({ inHand: true })));
     }
   }
   now.isSending = false;
+  if (isSaleOutdated) await openSale(slip.receipt).catch(() => {});
   tell(told);
 }
 
+/** @param {object} [more] */
 function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
 
 export const unknownView = () => failed({ isUncertain: true }, () => start());
 
 async function checkAndDeliver() {
   const { isMixed, back } = bill() ?? {};
-  const unpriced = slip.mode === "sell" && bill() && slip.lines.find((line) => !line.price);
+  const unpriced = isPaying() && bill() && filled().find((line) => !line.price);
   if (isReviewing()) await bookCount();
   else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
-  else if (isMixed) refuse("tillMixed");
+  else if (isMixed) refuse(slip.order ? "tillMixedOrder" : "tillMixed");
   else if (unpriced) await askPrice(unpriced);
   else if (Number.isNaN(back)) refuse("tillBadCash");
-  else if (slip.mode === "return" && !slip.sale && NUMBER.test(slip.receipt.trim())) refuse("tillNoReceipt");
-  else if (await areMeant(slip.lines)) await deliver();
+  else if (slip.order?.takesPayment && !bill()) refuse("tillOrderHasNoPrice");
+  else if (slip.order) {
+    const decided = await askHandOver();
+    if (decided) await deliver(decided);
+  } else if (await areMeant(slip.lines) && (slip.mode !== "return" || await settleRefund())) await deliver();
 }
 
-/** `refusal` is the shortage of a shipment that staff want to override. */
-export function send(refusal) {
-  if (isLocked()) return;
-  if (refusedField()) {
-    if (now.told) beep(); else refuse("tillFixQuantity");
-    refusedField().focus();
-  } else if (canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver();
+/** Returns whether the basket can be sent now, and points at a refused quantity if that is why it can't. */
+export function isReady() {
+  if (isLocked()) return false;
+  if (!refusedField()) return canSend();
+  if (now.told) beep(); else refuse("tillFixQuantity");
+  refusedField().focus();
+  return false;
 }
+
+/** @param {import("./tilltransferask.js").Shortage} [refusal] The shortage of a shipment that staff want to override. */
+export function send(refusal) { if (isReady()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }
 
 """##
         ),
@@ -6529,34 +7078,34 @@ export function startShelf(choose, enter) {
 name: "tillslip.js",
 text: ##"""
 // What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
-import { get, segment } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
 import { askCount, LINES_MAX } from "./tillcount.js";
-import { methods } from "./tillmoney.js";
 import { send, settled } from "./tillsend.js";
-import { look } from "./tillshelf.js";
-import { change, MODES, slip, soldLine, switchTo } from "./tillstate.js";
+import { known, titleOf } from "./tillshelf.js";
+import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
-import { forgetWaiting } from "./tillwaiting.js";
 
 const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
 /** Price and book are those of the first scan: what the customer saw, and what counting began with. */
-const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0, damaged: 0 });
+export const newLine = (sku) => ({ sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0 });
 
-export const least = () => (slip.mode === "count" || slip.sale ? 0 : 1);
+export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0 : 1);
 
-/** Of a sale no more comes back than is left. */
+/** Returns the most units that the open basket accepts: what is left of a sale or an order, if it has one. */
 export function most(sku) {
+  if (slip.order) return slip.order.lines.find((line) => line.sku === sku)?.quantity ?? 0;
   const sold = soldLine(sku);
-  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : quantityMax();
+  return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax();
 }
 
-function fits({ sku, title }, quantity) {
-  if (quantity >= least() && quantity <= most(sku)) return true;
-  refuse(slip.sale && quantity > 0 ? "tillNotOnReceipt" : "tillNoQuantity", { title, least: least(), count: most(sku) });
+function fits({ sku, title, quantity: before }, quantity) {
+  // A line that was scanned before its receipt can be over the limit, and may then be reduced step by step.
+  if (quantity >= least() && quantity <= Math.max(most(sku), before)) return true;
+  const limit = slip.order ? "tillNotInOrder" : slip.sale && "tillNotOnReceipt";
+  refuse(quantity > 0 && limit || "tillNoQuantity", { title, least: least(), count: most(sku) });
   return false;
 }
 
@@ -6566,12 +7115,16 @@ export function set(line, quantity, field) {
   return quantity === line[field];
 }
 
-export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
+/** A line of an order stays visible, with its agreed price. */
+export const remove = (line) => change(() => {
+  if (slip.order) line.quantity = 0;
+  else slip.lines = slip.lines.filter((one) => one !== line);
+});
 
 /** Puts units of an item on it. */
 export async function choose(item, units = 1) {
   if (isTransferOpen()) return addToTransfer(item, units);
-  if (!MODES[slip.mode].path) change(() => switchTo("sell"));
+  if (!hasBasket()) change(() => switchTo("sell"));
   const { condition } = slip;
   const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
   const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
@@ -6580,7 +7133,7 @@ export async function choose(item, units = 1) {
     await settled();
     slip.condition = condition;
   }
-  const line = lineOf(item.sku) ?? newLine(item);
+  const line = lineOf(item.sku) ?? newLine(item.sku);
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
   else if (fits(line, line[field] + units)) {
     change(() => {
@@ -6592,36 +7145,11 @@ export async function choose(item, units = 1) {
   }
 }
 
-/** What stands for the receipt, before a sale is found by it. */
-export function nameReceipt(receipt) {
-  Object.assign(slip, { receipt, sale: null, lines: slip.lines.filter((line) => line.quantity > 0) });
-}
-
 export function pick(mode) {
-  forgetWaiting();
   change(() => {
     switchTo(mode);
     if (mode === "count") askCount();
   });
-}
-
-/** Brings a sale back with its lines, of which those come back that are scanned; false when it isn't kept here. */
-export async function openSale(name) {
-  let sale;
-  try {
-    sale = (await get(`/v1/sales/${segment(name)}`)).data;
-  } catch (failure) {
-    if (failure.status === 404) return false;
-    throw failure;
-  }
-  const items = await Promise.all(sale.lines.map(async (line) => await look(line.sku) ?? line));
-  const paidBy = sale.payment?.tenders[0]?.label;
-  change(() => {
-    switchTo("return");
-    Object.assign(slip, { sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
-    slip.lines = items.map((item) => ({ ...newLine(item), quantity: Math.min(most(item.sku), lineOf(item.sku)?.quantity ?? 0) }));
-  });
-  return true;
 }
 
 """##
@@ -6632,30 +7160,52 @@ text: ##"""
 // The slip: what is being sold, taken back, counted or received, and what was said about it last.
 const KEY = "estoque.till";
 
+/** @type {Record<string, {name: string, path?: string, hint?: string, go?: string, said?: string, waiting?: boolean}>} */
 export const MODES = {
   sell: { path: "/v1/sales", name: "tillSell", hint: "tillSellHint", go: "tillDoSell", said: "tillSold" },
   return: { path: "/v1/returns", name: "tillReturn", hint: "tillReturnHint", go: "tillDoReturn", said: "tillReturned" },
   count: { path: "/v1/counts", name: "tillCount", hint: "tillCountHint", go: "tillDoHandIn" },
   receive: { path: "/v1/receipts", name: "tillReceive", hint: "tillReceiveHint", go: "tillDoReceive", said: "tillReceived" },
   damage: { path: "/v1/damage", name: "tillDamage", hint: "tillDamageHint", go: "tillDoDamage", said: "tillDamaged" },
-  pickups: { name: "tillPickups", waiting: true },
+  pickups: { name: "tillPickups", waiting: true, go: "tillDoHandOver", said: "tillHandedOver" },
   deliveries: { name: "tillDeliveries", waiting: true },
   day: { name: "tillDay" },
 };
 
+/** @typedef {import("./tillreturn.js").Money} Money */
+/** @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number}} Line */
+
 /**
- * `request` and `body` are what was sent, until its outcome is known: so long the slip is neither changed nor
- * forgotten, not even when the page is loaded anew. `sale` is what `receipt` names; `last` the SKU that came last.
+ * @typedef {object} Basket What staff have entered under one tab.
+ * @property {Line[]} lines
+ * @property {string | null} last The SKU that was scanned last.
+ * @property {string} receipt The number that a return refers to.
+ * @property {import("./tillreturn.js").Purchase | null} sale What that number found.
+ * @property {"LEDGER" | "STORE" | null} unknownTo Who was asked, if the number found nothing.
+ * @property {{units: string, refund: Money | null, isTyped: boolean} | null} quote The refund, and the units that it is for.
+ * @property {"RESTOCK" | "DAMAGED"} disposition
+ * @property {boolean} isExchange Whether the return is sent together with the basket of the Sell tab.
+ * @property {import("./tillorder.js").Order | null} order The order that is being handed over.
+ * @property {string} document
+ * @property {string} reason
+ * @property {string} condition
+ * @property {string} method
+ * @property {string} cash
+ * @property {{label: string, percent?: number, amount?: number} | null} discount
+ * @property {string | null} request The idempotency key. It locks the till until the outcome is known, also after a reload.
+ * @property {Record<string, any> | null} body The body that was sent under that key.
  */
+
+/** @returns {Basket} */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
-  condition: "good", document: "",
+  condition: "good", document: "", unknownTo: null, quote: null, disposition: "RESTOCK", isExchange: false, order: null,
 });
 /**
  * The members of `fresh` are the basket of the open tab, and `parked` has the baskets of the other tabs.
  * `transfer` is the draft of tilltransfer.js.
  */
-export const slip = { mode: "sell", parked: {}, transfer: null, ...fresh() };
+export const slip = { mode: "sell", parked: /** @type {Record<string, Basket>} */ ({}), transfer: null, ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 
@@ -6695,7 +7245,14 @@ export function switchTo(mode) {
   slip.parked[slip.mode] = Object.fromEntries(Object.keys(fresh()).map((name) => [name, slip[name]]));
   Object.assign(slip, fresh(), slip.parked[mode], { mode });
   delete slip.parked[mode];
+  // The return may be edited now, so its refund has to be settled again.
+  slip.isExchange = false;
 }
+
+/** Whether the open tab shows a basket, and not a list or the daily totals. */
+export const hasBasket = () => Boolean(MODES[slip.mode].path || slip.order);
+/** Whether the customer pays for the open basket. */
+export const isPaying = () => slip.mode === "sell" || Boolean(slip.order?.takesPayment);
 
 /** The line of the sale that something comes back from. */
 export const soldLine = (sku) => slip.sale?.lines.find((line) => line.sku === sku);
@@ -7403,12 +7960,14 @@ import { counted, countView } from "./tillcount.js";
 import { dayView } from "./tillday.js";
 import { drawLines } from "./tilllines.js";
 import { bill } from "./tillmoney.js";
-import { paidRows, printReceipt } from "./tillpaper.js";
+import { paymentText } from "./tillorder.js";
+import { exchanged } from "./tillreturn.js";
+import { caution, cautionFor, exchangeView, purchaseView } from "./tillreturnview.js";
 import { canSend, isReviewing } from "./tillsend.js";
-import { basketOf, isLocked, MODES, now, slip } from "./tillstate.js";
+import { basketOf, hasBasket, isLocked, isPaying, MODES, now, slip } from "./tillstate.js";
 import { drawShelfNotes } from "./tillstock.js";
 import { isTransferOpen, transferEditor } from "./tilltransfer.js";
-import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
+import { drawWaiting, waitingCount } from "./tillwaiting.js";
 
 export const part = (id) => document.getElementById(id);
 
@@ -7438,26 +7997,31 @@ function drawModes() {
   }
 }
 
-const paidView = () => h("div", { class: "paid" }, paidRows(slip.sale),
-  h("button", { type: "button", class: "button quiet", onclick: () => { home(); printReceipt(slip.sale); } }, t("tillPrint")));
-
 function drawBody() {
   const { mode, lines, sale } = slip;
   const { waiting, hint } = MODES[mode];
-  if (isTransferOpen()) fill("view", null);
+  const warning = cautionFor(slip);
+  fill("caution", warning, warning && (() => caution(warning)));
+  if (isTransferOpen() || slip.order) fill("view", null);
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
   else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
-  else if (sale?.payment) fill("view", sale, paidView);
+  else if (sale) fill("view", sale, () => purchaseView(sale));
+  else if (exchanged()) fill("view", exchanged(), () => exchangeView(exchanged()));
   else if (lines.length === 0 && !now.told) fill("view", hint, () => h("p", { class: "slip-hint" }, t(hint)));
-  else if (mode === "return" && !sale && slip.receipt) fill("view", mode, () => h("p", { class: "slip-hint" }, t("tillOtherReceipt")));
   else fill("view", null);
-  if (waiting && !now.told) fill("answer", {}, () => waitingAnswer(mode));
-  else fill("answer", now.told, now.told);
+  fill("answer", now.told, now.told);
 }
 
 /** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
 function drawGuide() {
+  const { order } = slip;
+  if (order) {
+    part("guide").hidden = false;
+    say(part("guide-title"), `${t("tillOrder")} ${order.title} · ${paymentText(order)}`);
+    say(part("guide-text"), t(order.takesPayment && order.lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide"));
+    return;
+  }
   const transfer = isTransferOpen() ? slip.transfer : null;
   const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
     : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
@@ -7466,33 +8030,47 @@ function drawGuide() {
   say(part("guide-text"), t(text));
 }
 
+/** Returns the key of the large button's text. */
+function action() {
+  if (now.isSending) return "tillDoing";
+  if (isTransferOpen()) return slip.transfer.act === "ship" ? "tillShip" : "tillBookArrival";
+  if (isReviewing()) return "tillDoCount";
+  if (exchanged()) return "tillDoExchange";
+  return slip.order?.takesPayment ? "tillDoPayAndHandOver" : MODES[slip.mode].go;
+}
+
 function drawEnd() {
-  const { currency, due, off, back, isMixed } = bill() ?? {};
+  const { currency, due, off, credit, back, isMixed } = bill() ?? {};
   const amount = (minor) => money({ amount: minor, currency });
   const isSale = slip.mode === "sell";
   const act = isTransferOpen() ? slip.transfer.act : null;
-  part("pay").hidden = part("total").hidden = !isSale && !slip.sale;
+  const isReturn = slip.mode === "return";
+  part("pay").hidden = part("total").hidden = !isPaying() && !isReturn;
   part("condition").parentNode.dataset.condition = slip.condition;
-  part("cash").parentNode.hidden = part("discount").hidden = !isSale;
-  part("cash").disabled = slip.method !== "CASH";
+  part("cash").parentNode.hidden = !isPaying();
+  part("discount").hidden = !isSale;
+  part("disposition").parentNode.hidden = part("exchange").hidden = !isReturn;
+  part("exchange").disabled = !canSend();
+  part("cash").disabled = slip.method !== "CASH" || due < 0;
   part("discount").disabled = !currency;
-  say(part("total-name"), t(isSale ? "tillTotal" : "tillRefund"));
-  say(part("total-note"), [off > 0 && `${t("tillDiscount")} ${amount(off)}`, back > 0 && `${t("tillChange")} ${amount(back)}`].filter(Boolean).join("\n"));
-  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(due) : "–");
-  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : { ship: "tillShip", arrive: "tillBookArrival" }[act] ?? MODES[slip.mode].go));
-  say(part("undo"), t(act ? "tillCancel" : "tillClear"));
+  say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
+  const notes = [["tillDiscount", off], ["tillReturnedProducts", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
+  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(Math.abs(due)) : "–");
+  say(part("do"), t(action()));
+  say(part("undo"), t(act ? "tillCancel" : slip.order ? "tillBack" : "tillClear"));
   part("do").disabled = !canSend();
 }
 
 export function draw() {
-  const hasLines = Boolean(MODES[slip.mode].path);
+  const hasLines = hasBasket();
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("document").parentNode.hidden = slip.mode !== "receive";
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
   part("end").hidden = !hasLines && !isTransferOpen();
-  for (const id of ["receipt", "document", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  for (const id of ["receipt", "document", "disposition", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
   drawGuide();
   if (!part("end").hidden) drawEnd();
@@ -7508,42 +8086,29 @@ export function draw() {
 name: "tillwaiting.js",
 text: ##"""
 // What waits at the store: orders to hand over, and goods that come from or go to other stores.
-import { get, post, segment, uuid } from "./api.js";
-import { announce, h } from "./dom.js";
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
 import { number, t } from "./text.js";
-import { done, failed, staysUnknown } from "./tillanswer.js";
 import { home } from "./tillask.js";
-import { LINES_MAX } from "./tillcount.js";
 import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
+import { openOrder, paymentText } from "./tillorder.js";
 import { send } from "./tillsend.js";
 import { known, look } from "./tillshelf.js";
+import { slip } from "./tillstate.js";
 import { agent } from "./tillstatus.js";
 import { isTransferOpen, openTransfer } from "./tilltransfer.js";
 
-const KEY = "estoque.till.waiting";
 const PAGE = 100;
 
-/** Why a card stands in a list, and what is done with it. */
+/** The texts of a transfer's buttons. */
 const ACTS = {
-  handOver: { path: (id) => `/v1/pickups/${segment(id)}/fulfill`, go: "tillDoHandOver", said: "tillHandedOver" },
   ship: { go: "tillDoShip", scan: "tillScanShipment" },
   arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
 };
 
 let cards = { pickups: [], deliveries: [] };
-/** Names of requests of which nobody knows what became of them, by act and card. */
-let requests = {};
-let sending = null;
-/** What was said last, of which list. */
-let told = null;
 let redraw = () => {};
-
-const pending = (act, id) => `${act} ${id}`;
-
-function keep() {
-  try { sessionStorage.setItem(KEY, JSON.stringify(requests)); } catch { /* it lasts as long as the page then */ }
-}
 
 async function all(path, member) {
   const found = [];
@@ -7559,8 +8124,11 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
 
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
-    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released })));
-  return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines, recipient: found.recipient };
+    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released, price: line.price ?? null })));
+  return {
+    act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines,
+    recipient: found.recipient, isPaid: found.paid, isDelivery: found.handover === "DELIVERY",
+  };
 }
 
 /** Returns the lines of a transfer that can still be shipped or received. */
@@ -7594,10 +8162,6 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
-    // A card that comes back is about other goods.
-    const listed = new Set(Object.values(cards).flat().map((card) => pending(card.act, card.id)));
-    for (const name of Object.keys(requests)) if (!listed.has(name)) delete requests[name];
-    keep();
     tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
@@ -7608,64 +8172,39 @@ export async function askWaiting() {
 /** How many wait in a list. */
 export const waitingCount = (list) => cards[list].length;
 
-/** `earlier` is the request of which nobody knows what became of it, if there is one. */
-async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
-  if (sending) return;
-  const { path, said } = ACTS[card.act];
-  const name = pending(card.act, card.id);
-  // The same body under the same name, for as long as nobody knows.
-  let request = earlier ?? { key: uuid(), lines: card.lines };
-  const booked = [];
-  sending = name;
-  told = null;
-  redraw();
-  try {
-    // A long card goes in parts: the key names the first of the lines that are left.
-    for (; request.lines.length; request = { key: uuid(), lines: request.lines.slice(LINES_MAX) }) {
-      requests[name] = request;
-      keep();
-      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => ({ sku, quantity }));
-      booked.push(...(await post(path(card.id), { lines }, 10000, { "idempotency-key": request.key })).data.lines);
-    }
-    delete requests[name];
-    told = { list, view: () => done(said, { lines: booked }) };
-    announce(t(said));
-  } catch (failure) {
-    const isOpen = staysUnknown(failure, request === earlier);
-    if (!isOpen) delete requests[name];
-    told = { list, view: () => failed(isOpen ? { isUncertain: true } : failure, () => act(list, card, request)) };
-  }
-  sending = null;
-  keep();
-  await askWaiting();
-  redraw();
-}
+/** Makes a card's button, which opens the card and sends it at once if `open` returns true. */
+const cardButton = (card, label, kind, open) => h("button", {
+  type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${t(card.about)} ${card.title}`,
+  onclick: () => { home(); inTurn(async () => { if (await open()) send(); }); },
+}, t(label));
 
 /** A transfer is booked only after a question, whether staff scan its units or accept all of them. */
-function transferButtons(card, heading) {
-  const button = (label, kind, isWhole) => h("button", {
-    type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${heading}`,
-    onclick: () => { home(); inTurn(async () => { await openTransfer(card, isWhole); if (isWhole && isTransferOpen()) send(); }); },
-  }, t(label));
-  return h("div", { class: "buttons" }, button(ACTS[card.act].scan, "button primary", false), button(ACTS[card.act].go, "button", true));
+function transferButtons(card) {
+  const open = (isWhole) => async () => { await openTransfer(card, isWhole); return isWhole && isTransferOpen(); };
+  return [cardButton(card, ACTS[card.act].scan, "button primary", open(false)), cardButton(card, ACTS[card.act].go, "button", open(true))];
 }
 
-function cardView(list, card) {
+/** Only a paid order leaves with one click. */
+function orderButtons(card) {
+  const open = (takesPayment, isWhole) => async () => { await openOrder(card, takesPayment); return isWhole && slip.order?.id === card.id; };
+  return card.isPaid
+    ? [cardButton(card, card.isDelivery ? "tillDoShip" : "tillDoHandOver", "button primary", open(false, true)),
+      cardButton(card, "tillChooseUnits", "button", open(false, false))]
+    : [cardButton(card, "tillTakePayment", "button primary", open(true, false)), cardButton(card, "tillSkipPayment", "button", open(false, false))];
+}
+
+function cardView(card) {
   const { recipient } = card;
-  const { go } = ACTS[recipient?.address ? "ship" : card.act];
-  const isSending = sending === pending(card.act, card.id);
-  const heading = `${t(card.about)} ${card.title}`;
+  const isOrder = card.act === "handOver";
   return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
-    h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)),
+    h("div", { class: "waiting-head" }, h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)), " ",
+      isOrder && h("p", { class: "payment", "data-paid": card.isPaid }, paymentText(card))),
     recipient && [
       h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
     h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
-    list === "deliveries" ? transferButtons(card, heading) : h("button", {
-      type: "button", class: "button primary", "data-key": `act ${card.id}`, disabled: sending !== null,
-      "aria-label": `${t(go)}: ${heading}`, onclick: () => act(list, card),
-    }, t(isSending ? "tillDoing" : go)));
+    h("div", { class: "buttons" }, isOrder ? orderButtons(card) : transferButtons(card)));
 }
 
 /** A list as it is now, for the place where a slip is else. */
@@ -7673,20 +8212,11 @@ export function drawWaiting(list) {
   if (list === "pickups") seeOrders(cards.pickups);
   return cards[list].length === 0
     ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
-    : h("ul", { class: "waitings" }, cards[list].map((card) => cardView(list, card)));
+    : h("ul", { class: "waitings" }, cards[list].map(cardView));
 }
-
-/** What came of the last act in a list; nil: nothing yet. */
-export const waitingAnswer = (list) => (told?.list === list && !sending ? told.view() : null);
-
-/** Forgets what was said. */
-export function forgetWaiting() { told = null; }
 
 /** Begins; `draw` is called when there is something new. */
-export function startWaiting(draw) {
-  redraw = draw;
-  try { requests = JSON.parse(sessionStorage.getItem(KEY)) ?? {}; } catch { requests = {}; }
-}
+export function startWaiting(draw) { redraw = draw; }
 
 """##
         ),
@@ -7738,7 +8268,7 @@ export const tillWords = {
     tillPickups: "Pick-ups",
     tillDeliveries: "Transfers",
     tillSellHint: "Scan the first product, or search for it.",
-    tillReturnHint: "Scan the receipt or type its number, then scan the returned products.",
+    tillReturnHint: "Scan a receipt from any store, or type a receipt or order number. Then scan the returned products.",
     tillCountHint: "Scan every unit in your section of the store. Colleagues can count other sections at the same time.",
     tillReceiveHint: "Scan the products that were delivered.",
     tillDamageHint: "Scan the damaged products. They stay in the store’s records, but can’t be sold or reserved.",
@@ -7747,7 +8277,7 @@ export const tillWords = {
     tillOrder: "Order",
     tillFrom: "From",
     tillTo: "To",
-    tillReceipt: "Receipt number",
+    tillReceipt: "Receipt or order number",
     tillReason: "Reason",
     tillBroken: "Broken",
     tillSpoiled: "Spoiled or out of date",
@@ -7789,6 +8319,8 @@ export const tillWords = {
     tillUnknownHint: "The till can’t tell if this was recorded. Press “Try again”. It won’t be recorded twice.",
     tillAskAgain: "Try again",
     tillWhyOther: "Check the details and try again. If it keeps happening, call your administrator.",
+    tillWhy_ALREADY_PAID: "This order has been paid in the meantime. Don’t take payment again. Hand it over from the list.",
+    tillWhy_EXCEEDS_PAYMENT: "The refund is more than what is left of the payment. Check the receipt again.",
     tillWhy_INVALID_ARGUMENT: "Some of the details aren’t valid. Check the codes, quantities and amounts, and try again.",
     tillWhy_ITEM_NOT_FOUND: "One of these products isn’t in the catalogue. Remove it, or ask head office to add it.",
     tillWhy_OVERLOADED: "The store’s computer is busy. Try again in a moment.",
@@ -7839,8 +8371,58 @@ export const tillWords = {
     tillRefund: "Refund",
     tillSoldLine: "sold: {quantity}, returned: {returned}",
     tillNotOnReceipt: "{title}: at most {count} can be returned with this receipt.",
-    tillNoReceipt: "Receipt not found at this store. Check the number.",
-    tillOtherReceipt: "This store has no record of this receipt. You can accept the return, but must work out the refund yourself.",
+    tillNoReceipt: "Receipt not found. Check the number. For another store’s receipt, type all of it, with the store’s name.",
+    tillTypeNumber: "The till can’t identify the store from this barcode. Type the number that is printed under it.",
+    tillUnknownTo_LEDGER: "Head office has no sale or order with this number. Check the number. If it is right, the other store may be offline.",
+    tillUnknownTo_STORE: "The till can’t reach head office, so it can’t check this number, what was paid, or whether the products were already returned.",
+    tillOwnReceiptOffline: "The till can’t reach head office, so it can’t check whether these products were returned at another store.",
+    tillWentOffline: "The till has lost its connection to head office, so it can’t work out the refund.",
+    tillNoRecordedPrice: "No price is recorded for these products in one currency, so the till can’t work out the refund.",
+    tillNoPaymentRecorded: "No payment is recorded for these products.",
+    tillNotHandedOver: "Nothing of this order has been handed over, so nothing can be returned.",
+    tillAllReturned: "Everything on this receipt has already been returned.",
+    tillNotSold: "Not on this receipt",
+    tillAskUnchecked: "Accept a return that can’t be checked?",
+    tillAskRefund: "How much is the refund?",
+    tillRefundAmount: "Refund, from the customer’s receipt (0 for none)",
+    tillShelfWorth: "At today’s prices, these products cost {amount}.",
+    tillUnchecked_STORE: "This return wasn’t checked. Head office checks it when the store has synced.",
+    tillUnchecked_LEDGER: "This return matches no known sale. It is flagged for head office.",
+    tillPaid: "Paid",
+    tillRefundedSoFar: "Already refunded",
+    tillDisposition: "Condition",
+    tillReturnedDamaged: "The returned products are marked as damaged.",
+    tillExchange: "Exchange",
+    tillExchangeFor: "Returned from {number}",
+    tillBackToReturn: "Back to the return",
+    tillDoExchange: "Complete exchange",
+    tillExchanged: "Exchange complete",
+    tillNoExchange: "These products have no price. Accept the return, then make a separate sale.",
+    tillNewProducts: "New products",
+    tillReturnedProducts: "Returned",
+    tillUnpaid: "Unpaid: {amount}",
+    tillUnpaidNoPrice: "Unpaid, no recorded price",
+    tillTakePayment: "Take payment",
+    tillSkipPayment: "Hand over unpaid",
+    tillChooseUnits: "Only a part",
+    tillDoPayAndHandOver: "Paid: hand over",
+    tillBack: "Back",
+    tillOrdered: "{count} ordered",
+    tillOrderGuide: "To hand over only a part, lower the quantities.",
+    tillOrderGuideNoPrice: "Products without an agreed price cost today’s price. To hand over only a part, lower the quantities.",
+    tillNotInOrder: "{title}: this order has {count} to hand over. Sell other units under “Sell”.",
+    tillOrderHasNoPrice: "None of these products has a price. Ask head office to set one, or hand the order over unpaid.",
+    tillMixedOrder: "This order has several currencies. Hand over the products of one currency at a time.",
+    tillAskUnpaid: "Hand over order {title} without payment?",
+    tillUnpaidHint: "The order stays unpaid, and isn’t part of the daily totals.",
+    tillAskRest: "What happens to the rest of the order?",
+    tillRest: "These products",
+    tillKeepRest: "Keep them for later",
+    tillCancelRest: "Cancel them",
+    tillRestIsPaid: "The customer has paid for them. If you cancel them, ask head office to refund {amount}.",
+    tillRestIsPaidNoPrice: "The customer has paid for them. If you cancel them, ask head office to refund them.",
+    tillPartHandedOver: "Part of the order handed over",
+    tillRestCancelled: "The rest of the order is cancelled.",
     tillDoHandIn: "Show differences",
     tillCountSoFar: "Products counted so far, at all tills: {count}. With a difference: {differing}.",
     tillCountLine: "counted {counted}, expected {book}, new stock {after}",
@@ -7955,7 +8537,7 @@ export const tillWords = {
     tillPickups: "Retiradas",
     tillDeliveries: "Transferências",
     tillSellHint: "Leia o código do primeiro produto ou busque pelo nome.",
-    tillReturnHint: "Leia o código do recibo ou digite o número. Depois, leia os produtos devolvidos.",
+    tillReturnHint: "Leia um recibo de qualquer loja ou digite o número do recibo ou do pedido. Depois, leia os produtos devolvidos.",
     tillCountHint: "Leia cada unidade da sua seção da loja. Colegas podem contar outras seções ao mesmo tempo.",
     tillReceiveHint: "Leia os códigos dos produtos recebidos.",
     tillDamageHint: "Leia os códigos dos produtos avariados. Eles continuam registrados na loja, mas não podem ser vendidos nem reservados.",
@@ -7964,7 +8546,7 @@ export const tillWords = {
     tillOrder: "Pedido",
     tillFrom: "De",
     tillTo: "Para",
-    tillReceipt: "Número do recibo",
+    tillReceipt: "Número do recibo ou do pedido",
     tillReason: "Motivo",
     tillBroken: "Quebrado",
     tillSpoiled: "Estragado ou vencido",
@@ -8006,6 +8588,8 @@ export const tillWords = {
     tillUnknownHint: "O caixa não sabe se a operação foi registrada. Pressione “Tentar de novo”. Ela não será registrada duas vezes.",
     tillAskAgain: "Tentar de novo",
     tillWhyOther: "Confira os dados e tente de novo. Se o problema continuar, chame o administrador.",
+    tillWhy_ALREADY_PAID: "Este pedido acabou de ser pago. Não cobre de novo. Entregue-o pela lista.",
+    tillWhy_EXCEEDS_PAYMENT: "O reembolso é maior que o saldo do pagamento. Confira o recibo de novo.",
     tillWhy_INVALID_ARGUMENT: "Alguns dados não são válidos. Confira os códigos, as quantidades e os valores, e tente de novo.",
     tillWhy_ITEM_NOT_FOUND: "Um destes produtos não está no catálogo. Remova-o ou peça à central que o cadastre.",
     tillWhy_OVERLOADED: "O computador da loja está ocupado. Tente de novo em instantes.",
@@ -8056,8 +8640,58 @@ export const tillWords = {
     tillRefund: "Reembolso",
     tillSoldLine: "vendido: {quantity}, devolvido: {returned}",
     tillNotOnReceipt: "{title}: este recibo permite devolver no máximo {count}.",
-    tillNoReceipt: "Recibo não encontrado nesta loja. Confira o número.",
-    tillOtherReceipt: "Esta loja não tem registro deste recibo. Você pode aceitar a devolução, mas precisa calcular o reembolso.",
+    tillNoReceipt: "Recibo não encontrado. Confira o número. Se o recibo for de outra loja, digite-o inteiro, com o nome da loja.",
+    tillTypeNumber: "O caixa não identificou a loja por este código de barras. Digite o número impresso abaixo dele.",
+    tillUnknownTo_LEDGER: "A central não tem venda nem pedido com este número. Confira o número. Se estiver certo, a outra loja pode estar off-line.",
+    tillUnknownTo_STORE: "O caixa está sem acesso à central e não pode conferir este número, o valor pago nem se os produtos já foram devolvidos.",
+    tillOwnReceiptOffline: "O caixa está sem acesso à central e não pode conferir se estes produtos foram devolvidos em outra loja.",
+    tillWentOffline: "O caixa perdeu a conexão com a central e não pode calcular o reembolso.",
+    tillNoRecordedPrice: "Não há preço registrado para estes produtos em uma única moeda, e o caixa não pode calcular o reembolso.",
+    tillNoPaymentRecorded: "Não há pagamento registrado para estes produtos.",
+    tillNotHandedOver: "Nada deste pedido foi entregue, então não há o que devolver.",
+    tillAllReturned: "Tudo o que consta deste recibo já foi devolvido.",
+    tillNotSold: "Não consta deste recibo",
+    tillAskUnchecked: "Aceitar uma devolução sem conferência?",
+    tillAskRefund: "Qual é o valor do reembolso?",
+    tillRefundAmount: "Reembolso, conforme o recibo do cliente (0 se não houver)",
+    tillShelfWorth: "Pelos preços de hoje, estes produtos custam {amount}.",
+    tillUnchecked_STORE: "Esta devolução não foi conferida. A central a confere quando a loja sincronizar.",
+    tillUnchecked_LEDGER: "Esta devolução não corresponde a nenhuma venda conhecida. Ela foi sinalizada para a central.",
+    tillPaid: "Pago",
+    tillRefundedSoFar: "Já reembolsado",
+    tillDisposition: "Estado",
+    tillReturnedDamaged: "Os produtos devolvidos foram registrados com avaria.",
+    tillExchange: "Troca",
+    tillExchangeFor: "Devolução de {number}",
+    tillBackToReturn: "Voltar à devolução",
+    tillDoExchange: "Concluir troca",
+    tillExchanged: "Troca concluída",
+    tillNoExchange: "Estes produtos não têm preço. Aceite a devolução e depois faça uma venda separada.",
+    tillNewProducts: "Produtos novos",
+    tillReturnedProducts: "Devolvido",
+    tillUnpaid: "A pagar: {amount}",
+    tillUnpaidNoPrice: "A pagar, sem preço registrado",
+    tillTakePayment: "Receber pagamento",
+    tillSkipPayment: "Entregar sem cobrar",
+    tillChooseUnits: "Só uma parte",
+    tillDoPayAndHandOver: "Pago: entregar",
+    tillBack: "Voltar",
+    tillOrdered: "{count} no pedido",
+    tillOrderGuide: "Para entregar só uma parte, diminua as quantidades.",
+    tillOrderGuideNoPrice: "Produtos sem preço combinado custam o preço de hoje. Para entregar só uma parte, diminua as quantidades.",
+    tillNotInOrder: "{title}: este pedido tem {count} a entregar. Venda outras unidades em “Venda”.",
+    tillOrderHasNoPrice: "Nenhum destes produtos tem preço. Peça à central que o cadastre ou entregue o pedido sem cobrar.",
+    tillMixedOrder: "Este pedido tem várias moedas. Entregue os produtos de uma moeda por vez.",
+    tillAskUnpaid: "Entregar o pedido {title} sem cobrar?",
+    tillUnpaidHint: "O pedido continua sem pagamento e não entra no fechamento.",
+    tillAskRest: "O que fazer com o restante do pedido?",
+    tillRest: "Estes produtos",
+    tillKeepRest: "Guardar para depois",
+    tillCancelRest: "Cancelar do pedido",
+    tillRestIsPaid: "O cliente já pagou por eles. Se você os cancelar, peça à central que reembolse {amount}.",
+    tillRestIsPaidNoPrice: "O cliente já pagou por eles. Se você os cancelar, peça o reembolso à central.",
+    tillPartHandedOver: "Parte do pedido entregue",
+    tillRestCancelled: "O restante do pedido foi cancelado.",
     tillDoHandIn: "Ver diferenças",
     tillCountSoFar: "Produtos contados até agora, em todos os caixas: {count}. Com diferença: {differing}.",
     tillCountLine: "contado {counted}, esperado {book}, novo estoque {after}",

@@ -3,10 +3,11 @@ import "./tillwords.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
 import { dismiss, home } from "./tillask.js";
-import { take, takeDocument, takeUnknown } from "./tillcodes.js";
+import { askStores, take, takeDocument, takeUnknown } from "./tillcodes.js";
 import { askCount } from "./tillcount.js";
 import { inTurn, startKeys } from "./tillkeys.js";
 import { drawLines } from "./tilllines.js";
+import { askRefund } from "./tillreturn.js";
 import { startScanner } from "./tillscanner.js";
 import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
@@ -30,13 +31,18 @@ const shelf = startShelf((item) => {
   if (found.length === 1) await choose(found[0]);
   else if (found.length === 0) await takeUnknown(text);
 }));
-onChange(draw);
+onChange(() => {
+  draw();
+  // The large button reports a failure, and asks again.
+  askRefund().catch(() => {});
+});
 startWaiting(draw);
 startKeys();
 tell(isLocked() ? unknownView : null);
 if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
+askStores();
 startScanner((code) => {
   const isInDocument = document.activeElement.id === "document";
   dismiss();

@@ -4,6 +4,7 @@ import { h } from "./dom.js";
 import { named, t } from "./text.js";
 import { home } from "./tillask.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
+import { caution } from "./tillreturnview.js";
 import { beep } from "./tillscanner.js";
 import { titleOf } from "./tillshelf.js";
 import { isLocked, slip, tell } from "./tillstate.js";
@@ -49,12 +50,18 @@ export function complain(failure) {
 
 /** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
 export function done(said, receipt) {
-  const { payment, lines } = receipt;
+  const { payment } = receipt;
+  const returned = receipt.return ?? receipt;
+  // A product that is exchanged for the same one is on both sides, and the sale has its latest stock.
+  const lines = [...new Map([...returned.lines, ...receipt.lines].map((line) => [line.sku, line])).values()];
   const name = payment?.receipt ?? receipt.sale;
   const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
   return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
+    returned.checked === false && caution(`tillUnchecked_${returned.unchecked === "NOT_FOUND" ? "LEDGER" : "STORE"}`),
+    receipt.disposition === "DAMAGED" && h("p", {}, t("tillReturnedDamaged")),
+    receipt.releasesRest && h("p", {}, t("tillRestCancelled")),
     name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
     receipt.document && h("p", {}, `${t("tillDocumentIs")} `, h("span", { class: "receipt" }, receipt.document)),
     h("ul", {},

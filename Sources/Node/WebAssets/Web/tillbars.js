@@ -29,16 +29,22 @@ export const PAYING = new Map([["9900000000000001", "CASH"], ["9900000000000002"
 /** The end of a receipt's number: day, counter, and which of the shop's databases counted. */
 export const NUMBER = /(?:^|-)(\d{6})-(\d+)(?:\.(\d+))?$/;
 export const RECEIPT_CODE = /^98(\d{4})(\d{6})(\d{5})(\d{3})$/;
+/** The agent shortens a longer store id in receipt numbers. */
+const PREFIX_MAX = 32;
+/** A receipt's number without its store. */
+export const SHORT_NUMBER = /^\d{6}-\d+(?:\.\d+)?$/;
 
-const shopDigits = () => String([...agent.status.location].reduce((all, letter) => (all * 131 + letter.charCodeAt(0)) % 9973, 0)).padStart(4, "0");
+/** A store's id doesn't fit into the barcode, so the barcode has a hash of it. */
+const storeDigits = (store) => String([...store].reduce((all, letter) => (all * 131 + letter.charCodeAt(0)) % 9973, 0)).padStart(4, "0");
 
 export function codeOf(number) {
   const [, day, counter, epoch = ""] = NUMBER.exec(number);
-  return `98${shopDigits()}${day}${counter.padStart(5, "0")}${epoch.padStart(3, "0")}`;
+  return `98${storeDigits(agent.status.location)}${day}${counter.padStart(5, "0")}${epoch.padStart(3, "0")}`;
 }
 
-/** Null for another shop's. */
-export function numberOf(code) {
-  const [, shop, day, counter, epoch] = RECEIPT_CODE.exec(code);
-  return shop === shopDigits() ? `${day}-${Number(counter)}${Number(epoch) ? `.${Number(epoch)}` : ""}` : null;
+/** Returns the receipt numbers that a barcode can stand for: one for each of these stores whose hash it has. */
+export function numbersOf(code, stores) {
+  const [, digits, day, counter, epoch] = RECEIPT_CODE.exec(code);
+  return stores.filter((store) => storeDigits(store) === digits)
+    .map((store) => `${store.slice(0, PREFIX_MAX)}-${day}-${Number(counter)}${Number(epoch) ? `.${Number(epoch)}` : ""}`);
 }

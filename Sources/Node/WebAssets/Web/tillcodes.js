@@ -4,12 +4,14 @@ import { h } from "./dom.js";
 import { t } from "./text.js";
 import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
-import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
 import { boundedQuantityInput } from "./tillquantity.js";
+import { openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
-import { choose, openSale } from "./tillslip.js";
-import { change, isLocked, slip } from "./tillstate.js";
+import { choose, pick } from "./tillslip.js";
+import { change, isLocked, isPaying, slip } from "./tillstate.js";
+import { agent } from "./tillstatus.js";
 
 /** What goods that anybody can buy have on them: EAN and UPC codes. */
 const BARCODE = /^(\d{8}|\d{12,14})$/;
@@ -38,6 +40,29 @@ async function attach(code) {
   }
 }
 
+const STORES_KEY = "estoque.till.stores";
+
+/** Returns the ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
+export async function askStores() {
+  let stores = [];
+  try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* only the agent's answer counts then */ }
+  try {
+    stores = (await get("/v1/locations")).data.locations;
+    localStorage.setItem(STORES_KEY, JSON.stringify(stores));
+  } catch { /* the store is offline, or the browser stores nothing */ }
+  return stores;
+}
+
+/** If two stores have the same hash, only the printed number says whose receipt it is. */
+async function openBarcode(code) {
+  const numbers = numbersOf(code, [...new Set([agent.status.location, ...await askStores()])]);
+  if (numbers.length === 1) await openSale(numbers[0]);
+  else {
+    pick("return");
+    refuse("tillTypeNumber");
+  }
+}
+
 /** Takes a code; false when it means nothing. */
 export async function take(code) {
   // A sale on its way takes no more items; they are the next one's.
@@ -46,15 +71,14 @@ export async function take(code) {
   if (isLocked()) refuse("tillUnknown");
   else if (item) await choose(item, item.units);
   else if (PAYING.has(code)) {
-    if (slip.mode !== "sell" || slip.lines.length === 0) refuse("tillSellHint");
+    if (!isPaying() || slip.lines.length === 0) refuse("tillSellHint");
     else {
       change(() => { slip.method = PAYING.get(code); });
       send();
     }
-  } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
-    const number = NUMBER.test(code) ? code : numberOf(code);
-    if (!number || !await openSale(number)) refuse("tillNoReceipt");
-  } else return false;
+  } else if (RECEIPT_CODE.test(code)) await openBarcode(code);
+  else if (NUMBER.test(code)) await openSale(code);
+  else return false;
   return true;
 }
 
@@ -65,9 +89,9 @@ export async function takeDocument(code) {
   else change(() => { slip.document = code; });
 }
 
-/** What is neither goods nor one of this till's receipts may be another till's. */
+/** Under Return, an unknown code may be an order's number or a sale's id. */
 export async function takeUnknown(code) {
   if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
     refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
-  } else if (!await openSale(code)) change(() => { slip.receipt = code; });
+  } else await openSale(code);
 }

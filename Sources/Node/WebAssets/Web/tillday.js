@@ -5,7 +5,7 @@ import { money, number, t } from "./text.js";
 import { failureText } from "./tillanswer.js";
 import { field } from "./tillask.js";
 import { barcode, PAYING } from "./tillbars.js";
-import { labelled, sum, today } from "./tillmoney.js";
+import { EXCHANGE, labelled, sum, today } from "./tillmoney.js";
 import { paperField, printOut, row } from "./tillpaper.js";
 
 /** The agent reads every receipt of the day, and its tills go first. */
@@ -15,12 +15,14 @@ const distinct = (list, name) => [...new Set(list.map((one) => one[name]))];
 
 function rows(day) {
   const net = [...day.taken, ...day.refunded.map((part) => ({ ...part, amount: -part.amount }))];
+  // An exchange is on both sides, and nobody counts it in the drawer.
+  const isMoney = (label) => label !== EXCHANGE;
   return [
     distinct(net, "currency").map((currency) => {
       const parts = net.filter((part) => part.currency === currency);
       const shown = (some) => money({ amount: sum(some), currency });
       return [
-        distinct(parts, "label").map((label) => row(labelled(label), shown(parts.filter((part) => part.label === label)))),
+        distinct(parts, "label").filter(isMoney).map((label) => row(labelled(label), shown(parts.filter((part) => part.label === label)))),
         row(t("tillTotal"), shown(parts), "large"), h("hr")];
     }),
     row(t("tillSales"), number(day.sales)), row(t("tillReturns"), number(day.returns)),

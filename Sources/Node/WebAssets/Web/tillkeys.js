@@ -3,8 +3,9 @@ import { complain } from "./tillanswer.js";
 import { home } from "./tillask.js";
 import { discardCount } from "./tillcount.js";
 import { askDiscount, methods } from "./tillmoney.js";
-import { isReviewing, send } from "./tillsend.js";
-import { nameReceipt, openSale, pick } from "./tillslip.js";
+import { nameReceipt, openSale, startExchange } from "./tillreturn.js";
+import { isReady, isReviewing, send } from "./tillsend.js";
+import { pick } from "./tillslip.js";
 import { change, empty, MODES, slip } from "./tillstate.js";
 import { closeTransfer, isTransferOpen } from "./tilltransfer.js";
 import { part } from "./tillview.js";
@@ -29,7 +30,7 @@ const KEYS = {
   },
   F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
-  F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
+  F8: () => inTurn(() => { document.querySelector("#pay > button:not([hidden])")?.click(); }),
   F9: () => document.querySelector(".offer")?.click(),
   Escape: home,
 };
@@ -40,12 +41,13 @@ export function startKeys() {
   on("do", "click", finish);
   on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("discount", "click", askDiscount);
-  for (const id of ["document", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  on("exchange", "click", () => { home(); inTurn(() => isReady() && startExchange()); });
+  for (const id of ["document", "disposition", "reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   onEnter("cash", finish);
   onEnter("receipt", home);
   onEnter("document", home);
   on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
-  on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
+  on("receipt", "blur", () => inTurn(() => !slip.sale && !slip.unknownTo && slip.receipt.trim() && openSale(slip.receipt.trim())));
   on("modes", "click", ({ target }) => {
     const mode = target.closest(".mode")?.dataset.mode;
     home();

@@ -6,23 +6,40 @@ import { priceOf } from "./tillmoney.js";
 import { quantityInput, readQuantity } from "./tillquantity.js";
 import { known } from "./tillshelf.js";
 import { least, most, remove, set } from "./tillslip.js";
-import { slip, soldLine } from "./tillstate.js";
+import { isPaying, slip, soldLine } from "./tillstate.js";
 import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
+
+/** @typedef {import("./tillstate.js").Line & {expected?: number, limit?: number}} Line */
+/** @typedef {"quantity" | "damaged"} Field */
+
+/**
+ * @typedef {object} Editor How lines are shown and edited. The slip has one, and a transfer has another.
+ * @property {(line: Line) => [string, boolean]} note The text under the title, and whether it is a warning.
+ * @property {(line: Line, units: number, field: Field) => boolean} set Returns whether the number was accepted.
+ * @property {(line: Line) => void} remove
+ * @property {() => number} least
+ * @property {(line: Line) => number} most
+ * @property {() => string} last
+ * @property {() => boolean} hasDamaged
+ * @property {(line: Line) => string} sum
+ */
 
 const list = document.getElementById("lines");
 const rows = new Map();
 
+/** @type {Editor["note"]} */
 function note(line) {
   const item = known.get(line.sku);
+  if (slip.order) return [t("tillOrdered", { count: most(line.sku) }), false];
+  if (slip.sale) return [soldLine(line.sku) ? t("tillSoldLine", soldLine(line.sku)) : t("tillNotSold"), line.quantity > most(line.sku)];
   if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
-  if (slip.sale) return [t("tillSoldLine", soldLine(line.sku)), false];
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
   if (slip.mode !== "sell") return [stockText(item), false];
   return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
 }
 
-/** How the slip's own lines are shown and edited. A transfer has an editor with the same members. */
+/** @type {Editor} */
 const slipEditor = {
   note,
   set: (line, units, field) => set(line, units, field),
@@ -31,31 +48,43 @@ const slipEditor = {
   most: (line) => most(line.sku),
   last: () => slip.last,
   hasDamaged: () => slip.mode === "count",
-  sum: (line) => (slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+  sum: (line) => (isPaying() && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
 };
 
+/**
+ * @param {Line} line
+ * @param {Editor} editor
+ */
 function makeRow(line, editor) {
   const hasDamaged = editor.hasDamaged();
+  /** @type {(label: string, sign: string, act: () => void, kind?: string) => HTMLElement} */
   const button = (label, sign, act, kind) => h("button", {
     type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
   }, sign);
+  /**
+   * @param {Field} field
+   * @param {string} label
+   * @param {string} less
+   * @param {string} more
+   */
   function stepper(field, label, less, more) {
     const input = quantityInput({
       role: "spinbutton", "aria-label": t(label, line),
       // Refused text stays in the field, and stops the large button until someone corrects it.
-      onblur: () => { if (rows.has(line)) input.ariaInvalid = String(!editor.set(line, readQuantity(input.value), field)); },
-      onkeydown: (event) => {
+      onblur: () => { if (rows.has(line)) input.setAttribute("aria-invalid", String(!editor.set(line, readQuantity(input.value), field))); },
+      onkeydown: (/** @type {KeyboardEvent} */ event) => {
         const act = { Enter: home, ArrowUp: step(1), ArrowDown: step(-1) }[event.key];
         if (act) { event.preventDefault(); act(); }
       },
     });
     const show = () => Object.assign(input, { value: line[field], ariaValueNow: line[field], ariaInvalid: "false" });
-    const step = (units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
-    return { field, input, show, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+    const step = (/** @type {number} */ units) => () => { editor.set(line, Math.max(editor.least(), line[field] + units), field); show(); };
+    return { field, input, show, shown: NaN, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
   }
   const steppers = hasDamaged
     ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
     : [stepper("quantity", "tillQuantity", "tillLess", "tillMoreOf")];
+  /** @param {{field: Field, node: HTMLElement}} stepper */
   const captioned = ({ field, node }) => h("div", { class: "captioned" },
     h("span", { "aria-hidden": "true" }, t(field === "damaged" ? "tillDamagedUnits" : "tillGood")), node);
   const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
@@ -63,6 +92,7 @@ function makeRow(line, editor) {
     h("div", { class: "line-tools" },
       hasDamaged ? steppers.map(captioned) : steppers[0].node,
       button("tillRemove", "×", () => editor.remove(line), "remove")));
+  /** @type {unknown[]} */
   let drawnOf = [];
   /** Whether its quantity is new. */
   function draw() {
@@ -90,9 +120,13 @@ function makeRow(line, editor) {
   return { node, draw, hasDamaged };
 }
 
-/** Returns the first field that still shows a refused quantity, or null. */
+/** @returns {HTMLInputElement | null} The first field that still shows a refused quantity. */
 export const refusedField = () => list.querySelector('input[aria-invalid="true"]');
 
+/**
+ * @param {Line[]} lines
+ * @param {Editor} editor
+ */
 export function drawLines(lines, editor = slipEditor) {
   for (const [line, row] of rows) {
     if (lines.includes(line) && row.hasDamaged === editor.hasDamaged()) continue;

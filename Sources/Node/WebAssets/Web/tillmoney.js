@@ -2,12 +2,15 @@
 import { h } from "./dom.js";
 import { money, t } from "./text.js";
 import { field, question } from "./tillask.js";
-import { change, slip, soldLine } from "./tillstate.js";
+import { exchanged, refundOf } from "./tillreturn.js";
+import { change, filled, isPaying, slip, soldLine } from "./tillstate.js";
 
 /** What the ledger is told, and how it is called here. */
 const METHODS = { CASH: "tillCash", CARD: "tillCard", PIX: "tillPix", VOUCHER: "tillVoucher", OTHER: "tillOther" };
 const DISCOUNTS = { promotion: "tillPromotion", damaged: "tillFlawed", staff: "tillStaff", goodwill: "tillGoodwill" };
-const LABELS = new Map(Object.entries({ ...METHODS, ...DISCOUNTS }));
+/** The label of the part of an exchange that the return pays for, so that no money changes hands. */
+export const EXCHANGE = "EXCHANGE";
+const LABELS = new Map(Object.entries({ ...METHODS, ...DISCOUNTS, [EXCHANGE]: "tillExchange" }));
 export const methods = Object.keys(METHODS);
 /** Other programs' labels are shown as they are. */
 export const labelled = (label) => (LABELS.has(label) ? t(LABELS.get(label)) : label);
@@ -16,57 +19,67 @@ export const sum = (list, amount = (part) => part.amount) => list.reduce((all, o
 export const today = () => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 /** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
-function amountOf(text, currency) {
+export function amountOf(text, currency) {
   const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
   const [, whole, part = ""] = /^(\d{1,9})(?:[.,](\d*))?$/.exec(text.trim()) ?? [];
   return whole && part.length <= decimals ? Number(whole + part.padEnd(decimals, "0")) : NaN;
 }
 
-export const priceOf = (line) => (slip.mode === "sell" ? line.price : slip.mode === "return" ? soldLine(line.sku)?.price : null);
+export const priceOf = (line) => (slip.mode === "sell" || slip.order ? line.price : soldLine(line.sku)?.price);
 
-/** The share of what was paid, rounded so that all returns of a sale add up to just that. */
-function refund(worth) {
-  const { lines, payment } = slip.sale;
-  const whole = sum(lines, (line) => line.price.amount * line.quantity);
-  const before = sum(lines, (line) => line.price.amount * line.returned);
-  const share = (part) => Math.round((part / (whole || 1)) * (whole - sum(payment?.discounts ?? [])));
-  return share(before + worth) - share(before);
-}
-
-/** Null where no money changes hands. `back` is the change, and NaN when the cash that was typed can't be right. */
+/**
+ * Null where no money changes hands. `credit` is the refund that an exchange deducts, so `due` can be negative.
+ * `back` is the change, and NaN when the cash that was typed can't be right.
+ */
 export function bill() {
-  const priced = slip.lines.filter(priceOf);
-  if (priced.length === 0) return null;
-  const { currency } = priceOf(priced[0]);
+  const refund = slip.mode === "return" && refundOf(slip);
+  if (refund) return { currency: refund.currency, worth: refund.amount, off: 0, credit: 0, due: refund.amount, back: 0 };
+  const priced = isPaying() ? filled().filter(priceOf) : [];
+  const returned = exchanged() && refundOf(exchanged());
+  const currency = (returned ?? priced[0]?.price)?.currency;
+  if (!currency) return null;
   const isMixed = priced.some((line) => priceOf(line).currency !== currency);
   const worth = sum(priced, (line) => priceOf(line).amount * line.quantity);
-  if (slip.mode === "return") return isMixed ? null : { currency, off: 0, due: refund(worth), back: 0 };
   const { percent = 0, amount = 0 } = slip.discount ?? {};
   const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
-  const due = worth - off;
-  const back = slip.method === "CASH" && slip.cash.trim() ? amountOf(slip.cash, currency) - due : 0;
-  return { currency, isMixed, off, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+  const credit = returned?.amount ?? 0;
+  const due = worth - off - credit;
+  const back = slip.method === "CASH" && slip.cash.trim() && due > 0 ? amountOf(slip.cash, currency) - due : 0;
+  return { currency, isMixed, worth, off, credit, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+}
+
+/** Returns the tenders of one side of the bill. Only an exchange has two sides, and the larger one gets the difference. */
+function tenders(amount) {
+  const { worth, off, credit } = bill();
+  const paid = { label: slip.method, amount };
+  return exchanged() ? [{ label: EXCHANGE, amount: Math.min(worth - off, credit) }, ...amount > 0 ? [paid] : []] : [paid];
 }
 
 export function payment() {
   if (!bill()) return undefined;
   const { currency, off, due, back } = bill();
   return {
-    day: today(), currency, tenders: [{ label: slip.method, amount: due + back }], change: back,
+    day: today(), currency, tenders: tenders(due + back), change: back,
     discounts: off ? [{ label: slip.discount.label, amount: off }] : [],
   };
 }
 
-const amountField = (isRight, more) => h("input", {
+/** Returns the payments of an exchange's sale and of its return. */
+export function exchangePayments() {
+  const sale = payment();
+  return [sale, { ...sale, tenders: tenders(-bill().due), change: 0, discounts: [] }];
+}
+
+export const amountField = (isRight, more) => h("input", {
   name: "amount", ...more, oninput: ({ target }) => target.setCustomValidity(isRight(target.value) ? "" : t("tillBadAmount")),
 });
 
 export async function askDiscount() {
-  const { currency, due, off } = bill();
+  const { currency, worth } = bill();
   function read(text) {
     const percent = Number(/^(\d+(?:\.\d+)?) ?%$/.exec(text.trim().replace(",", "."))?.[1]);
     const amount = amountOf(text || "0", currency);
-    return percent <= 100 ? { percent } : amount <= due + off ? { amount } : null;
+    return percent <= 100 ? { percent } : amount <= worth ? { amount } : null;
   }
   const said = await question(t("tillDiscount"), "tillApply", field("tillDiscountHow", amountField(read)),
     field("tillReason", h("select", { name: "label" }, Object.keys(DISCOUNTS).map((value) => h("option", { value }, labelled(value))))));

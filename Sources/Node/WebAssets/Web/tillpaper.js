@@ -3,7 +3,7 @@ import { h } from "./dom.js";
 import { currentLanguage, money, t } from "./text.js";
 import { field } from "./tillask.js";
 import { barcode, codeOf } from "./tillbars.js";
-import { labelled, sum } from "./tillmoney.js";
+import { EXCHANGE, labelled, sum } from "./tillmoney.js";
 import { titleOf } from "./tillshelf.js";
 import { shopName } from "./tillstatus.js";
 
@@ -31,20 +31,33 @@ export function printOut(...parts) {
 
 export const row = (name, value, kind = "") => h("p", { class: `row ${kind}` }, h("span", {}, name), " ", h("span", {}, value));
 
-export function paidRows({ sale, payment: { currency, tenders, change, discounts } }) {
+/** An exchange shows both halves, and then only the money that changed hands. */
+export function paidRows(receipt) {
+  const { kind, payment: { currency, tenders, change, discounts }, return: returned } = receipt;
   const shown = (amount) => money({ amount, currency });
+  const refunds = returned?.payment.tenders ?? [];
+  const due = sum(tenders) - change - sum(refunds);
   return [
     discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, shown(-part.amount))),
-    row(t(sale ? "tillTotal" : "tillRefund"), shown(sum(tenders) - change), "large"),
-    tenders.map((part) => row(labelled(part.label), shown(part.amount))),
+    returned && [row(t("tillNewProducts"), shown(due + sum(refunds))), row(t("tillReturnedProducts"), shown(-sum(refunds) || 0))],
+    row(t(kind === "RETURN" || due < 0 ? "tillRefund" : "tillTotal"), shown(Math.abs(due)), "large"),
+    [...tenders, ...refunds].filter((part) => !returned || part.label !== EXCHANGE).map((part) => row(labelled(part.label), shown(part.amount))),
     change > 0 ? row(t("tillChange"), shown(change), "large") : null,
   ];
 }
 
+/** A returned line has no amount, because its refund can be less than its price. */
+const lineRows = ({ lines, kind }) => lines.map((line) => {
+  const text = t("tillTimes", { count: line.quantity, title: titleOf(line.sku) });
+  return kind === "RETURN" ? row(`${t("tillReturn")}: ${text}`, "") : row(text, money(line.price, line.quantity));
+});
+
 export function printReceipt(receipt) {
+  const { time, order, kind, payment } = receipt;
   printOut(
-    h("p", { class: "centred" }, new Date(receipt.time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })), h("hr"),
-    receipt.lines.map((line) => row(t("tillTimes", { count: line.quantity, title: titleOf(line.sku) }), money(line.price, line.quantity))),
+    h("p", { class: "centred" }, new Date(time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })),
+    order && h("p", { class: "centred" }, `${t("tillOrder")} ${order}`), h("hr"),
+    lineRows(receipt), receipt.return && lineRows(receipt.return),
     h("hr"), paidRows(receipt),
-    receipt.sale ? barcode(codeOf(receipt.payment.receipt)) : null, h("p", { class: "centred" }, receipt.payment.receipt));
+    kind === "RETURN" ? null : barcode(codeOf(payment.receipt)), h("p", { class: "centred" }, payment.receipt));
 }

@@ -1,18 +1,20 @@
 // Sending a slip: one request under one name, until it is known what became of it.
-import { post, uuid } from "./api.js";
+import { post, segment, uuid } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
 import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
 import { areMeant } from "./tillask.js";
-import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
 import { refusedField } from "./tilllines.js";
-import { askPrice, bill, payment } from "./tillmoney.js";
+import { askPrice, bill, exchangePayments, payment } from "./tillmoney.js";
+import { askHandOver, handedOverLines, restOfOrder } from "./tillorder.js";
+import { exchanged, openSale, returnBody, settleRefund } from "./tillreturn.js";
 import { beep } from "./tillscanner.js";
 import { lookAll } from "./tillshelf.js";
-import { empty, filled, isLocked, MODES, now, slip, switchTo, tell } from "./tillstate.js";
+import { empty, filled, hasBasket, isLocked, isPaying, MODES, now, slip, switchTo, tell } from "./tillstate.js";
 import { isTransferOpen } from "./tilltransfer.js";
 import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
+import { askWaiting } from "./tillwaiting.js";
 
 /** The refusals of a sale that `inHand` overrides. */
 const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
@@ -24,36 +26,56 @@ export const settled = () => sending;
 /** Whether the open count stands in the slip's place. */
 export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
 export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
-  || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+  || Boolean(hasBasket() && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
 
 /** The ledger's references have no spaces, but numbers such as "GR 2026/15" are common on paper. */
 const documentNumber = () => slip.document.trim().replace(/\s+/g, "-");
 
-function body() {
+function path() {
+  if (slip.order) return `/v1/pickups/${segment(slip.order.id)}/fulfill`;
+  return exchanged() ? "/v1/exchanges" : MODES[slip.mode].path;
+}
+
+/** @param {object} [more] */
+function saleBody(more) {
+  const sale = { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), ...more };
+  if (!exchanged()) return { ...sale, payment: payment() };
+  const [paid, refunded] = exchangePayments();
+  return { sale: { ...sale, payment: paid }, return: { ...returnBody(exchanged()), payment: refunded } };
+}
+
+/** @param {object} [more] The members that staff decided on in a question. */
+function body(more) {
   const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
   switch (slip.mode) {
-    case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
-    case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
+    case "sell": return saleBody(more);
+    case "return": return { ...returnBody(slip), payment: payment() };
+    case "pickups": return { lines: handedOverLines(), payment: payment(), ...more };
     case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
     case "receive": return { lines, document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };
   }
 }
 
+/** @param {object} [more] */
 async function deliver(more) {
   const wasUnknown = slip.request !== null;
-  const { path, said } = MODES[slip.mode];
+  const said = exchanged() ? "tillExchanged" : slip.order && restOfOrder().length > 0 ? "tillPartHandedOver" : MODES[slip.mode].said;
   slip.request ??= uuid();
-  slip.body ??= { ...body(), ...more };
+  slip.body ??= body(more);
   now.isSending = true;
   tell(null);
   let told = null;
+  let isSaleOutdated = false;
   try {
-    const { data } = await post(path, slip.body, 10000, { "idempotency-key": slip.request });
-    const { document } = slip.body;
+    const { data } = await post(path(), slip.body, 10000, { "idempotency-key": slip.request });
+    const { document, releasesRest } = slip.body;
+    const { disposition } = exchanged() ?? slip;
+    if (slip.order) await askWaiting();
+    if (exchanged()) delete slip.parked.return;
     empty();
     if (slip.mode === "count") await askCount();
-    else told = () => done(said, { ...data, document });
+    else told = () => done(said, { ...data, document, releasesRest, disposition });
     announce(t(said ?? "tillDoHandIn"));
     // The next customer buys.
     if (slip.mode === "return") switchTo("sell");
@@ -63,35 +85,49 @@ async function deliver(more) {
     else {
       Object.assign(slip, { request: null, body: null });
       // The refusal is explained with the item's stock, which must be as recent as the refusal.
-      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((line) => line.sku)).catch(() => {});
+      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((/** @type {{sku: string}} */ { sku }) => sku)).catch(() => {});
+      // The order has changed, and the list shows what is left of it.
+      if (slip.order && failure.status !== 400 && !failure.isUncertain) {
+        await askWaiting();
+        empty();
+      }
+      isSaleOutdated = slip.mode === "return" && ["EXCEEDS_SOLD_QUANTITY", "EXCEEDS_PAYMENT"].includes(failure.reason);
       told = () => failed(failure, null, slip.mode === "sell" && OVERRIDABLE.includes(failure.reason) && offer("tillInHand", () => start({ inHand: true })));
     }
   }
   now.isSending = false;
+  if (isSaleOutdated) await openSale(slip.receipt).catch(() => {});
   tell(told);
 }
 
+/** @param {object} [more] */
 function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
 
 export const unknownView = () => failed({ isUncertain: true }, () => start());
 
 async function checkAndDeliver() {
   const { isMixed, back } = bill() ?? {};
-  const unpriced = slip.mode === "sell" && bill() && slip.lines.find((line) => !line.price);
+  const unpriced = isPaying() && bill() && filled().find((line) => !line.price);
   if (isReviewing()) await bookCount();
   else if (!/^[!-~]{0,64}$/.test(documentNumber())) refuse("tillBadDocument");
-  else if (isMixed) refuse("tillMixed");
+  else if (isMixed) refuse(slip.order ? "tillMixedOrder" : "tillMixed");
   else if (unpriced) await askPrice(unpriced);
   else if (Number.isNaN(back)) refuse("tillBadCash");
-  else if (slip.mode === "return" && !slip.sale && NUMBER.test(slip.receipt.trim())) refuse("tillNoReceipt");
-  else if (await areMeant(slip.lines)) await deliver();
+  else if (slip.order?.takesPayment && !bill()) refuse("tillOrderHasNoPrice");
+  else if (slip.order) {
+    const decided = await askHandOver();
+    if (decided) await deliver(decided);
+  } else if (await areMeant(slip.lines) && (slip.mode !== "return" || await settleRefund())) await deliver();
 }
 
-/** `refusal` is the shortage of a shipment that staff want to override. */
-export function send(refusal) {
-  if (isLocked()) return;
-  if (refusedField()) {
-    if (now.told) beep(); else refuse("tillFixQuantity");
-    refusedField().focus();
-  } else if (canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver();
+/** Returns whether the basket can be sent now, and points at a refused quantity if that is why it can't. */
+export function isReady() {
+  if (isLocked()) return false;
+  if (!refusedField()) return canSend();
+  if (now.told) beep(); else refuse("tillFixQuantity");
+  refusedField().focus();
+  return false;
 }
+
+/** @param {import("./tilltransferask.js").Shortage} [refusal] The shortage of a shipment that staff want to override. */
+export function send(refusal) { if (isReady()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }

@@ -1,32 +1,32 @@
 // What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
-import { get, segment } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
 import { quantityMax } from "./tillask.js";
 import { askCount, LINES_MAX } from "./tillcount.js";
-import { methods } from "./tillmoney.js";
 import { send, settled } from "./tillsend.js";
-import { look } from "./tillshelf.js";
-import { change, MODES, slip, soldLine, switchTo } from "./tillstate.js";
+import { known, titleOf } from "./tillshelf.js";
+import { change, hasBasket, slip, soldLine, switchTo } from "./tillstate.js";
 import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
-import { forgetWaiting } from "./tillwaiting.js";
 
 const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
 /** Price and book are those of the first scan: what the customer saw, and what counting began with. */
-const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0, damaged: 0 });
+export const newLine = (sku) => ({ sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0 });
 
-export const least = () => (slip.mode === "count" || slip.sale ? 0 : 1);
+export const least = () => (slip.mode === "count" || slip.sale || slip.order ? 0 : 1);
 
-/** Of a sale no more comes back than is left. */
+/** Returns the most units that the open basket accepts: what is left of a sale or an order, if it has one. */
 export function most(sku) {
+  if (slip.order) return slip.order.lines.find((line) => line.sku === sku)?.quantity ?? 0;
   const sold = soldLine(sku);
-  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : quantityMax();
+  return sold ? Math.max(0, sold.quantity - sold.returned) : slip.sale ? 0 : quantityMax();
 }
 
-function fits({ sku, title }, quantity) {
-  if (quantity >= least() && quantity <= most(sku)) return true;
-  refuse(slip.sale && quantity > 0 ? "tillNotOnReceipt" : "tillNoQuantity", { title, least: least(), count: most(sku) });
+function fits({ sku, title, quantity: before }, quantity) {
+  // A line that was scanned before its receipt can be over the limit, and may then be reduced step by step.
+  if (quantity >= least() && quantity <= Math.max(most(sku), before)) return true;
+  const limit = slip.order ? "tillNotInOrder" : slip.sale && "tillNotOnReceipt";
+  refuse(quantity > 0 && limit || "tillNoQuantity", { title, least: least(), count: most(sku) });
   return false;
 }
 
@@ -36,12 +36,16 @@ export function set(line, quantity, field) {
   return quantity === line[field];
 }
 
-export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
+/** A line of an order stays visible, with its agreed price. */
+export const remove = (line) => change(() => {
+  if (slip.order) line.quantity = 0;
+  else slip.lines = slip.lines.filter((one) => one !== line);
+});
 
 /** Puts units of an item on it. */
 export async function choose(item, units = 1) {
   if (isTransferOpen()) return addToTransfer(item, units);
-  if (!MODES[slip.mode].path) change(() => switchTo("sell"));
+  if (!hasBasket()) change(() => switchTo("sell"));
   const { condition } = slip;
   const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
   const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
@@ -50,7 +54,7 @@ export async function choose(item, units = 1) {
     await settled();
     slip.condition = condition;
   }
-  const line = lineOf(item.sku) ?? newLine(item);
+  const line = lineOf(item.sku) ?? newLine(item.sku);
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
   else if (fits(line, line[field] + units)) {
     change(() => {
@@ -62,34 +66,9 @@ export async function choose(item, units = 1) {
   }
 }
 
-/** What stands for the receipt, before a sale is found by it. */
-export function nameReceipt(receipt) {
-  Object.assign(slip, { receipt, sale: null, lines: slip.lines.filter((line) => line.quantity > 0) });
-}
-
 export function pick(mode) {
-  forgetWaiting();
   change(() => {
     switchTo(mode);
     if (mode === "count") askCount();
   });
-}
-
-/** Brings a sale back with its lines, of which those come back that are scanned; false when it isn't kept here. */
-export async function openSale(name) {
-  let sale;
-  try {
-    sale = (await get(`/v1/sales/${segment(name)}`)).data;
-  } catch (failure) {
-    if (failure.status === 404) return false;
-    throw failure;
-  }
-  const items = await Promise.all(sale.lines.map(async (line) => await look(line.sku) ?? line));
-  const paidBy = sale.payment?.tenders[0]?.label;
-  change(() => {
-    switchTo("return");
-    Object.assign(slip, { sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
-    slip.lines = items.map((item) => ({ ...newLine(item), quantity: Math.min(most(item.sku), lineOf(item.sku)?.quantity ?? 0) }));
-  });
-  return true;
 }

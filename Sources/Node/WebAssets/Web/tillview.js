@@ -6,12 +6,14 @@ import { counted, countView } from "./tillcount.js";
 import { dayView } from "./tillday.js";
 import { drawLines } from "./tilllines.js";
 import { bill } from "./tillmoney.js";
-import { paidRows, printReceipt } from "./tillpaper.js";
+import { paymentText } from "./tillorder.js";
+import { exchanged } from "./tillreturn.js";
+import { caution, cautionFor, exchangeView, purchaseView } from "./tillreturnview.js";
 import { canSend, isReviewing } from "./tillsend.js";
-import { basketOf, isLocked, MODES, now, slip } from "./tillstate.js";
+import { basketOf, hasBasket, isLocked, isPaying, MODES, now, slip } from "./tillstate.js";
 import { drawShelfNotes } from "./tillstock.js";
 import { isTransferOpen, transferEditor } from "./tilltransfer.js";
-import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
+import { drawWaiting, waitingCount } from "./tillwaiting.js";
 
 export const part = (id) => document.getElementById(id);
 
@@ -41,26 +43,31 @@ function drawModes() {
   }
 }
 
-const paidView = () => h("div", { class: "paid" }, paidRows(slip.sale),
-  h("button", { type: "button", class: "button quiet", onclick: () => { home(); printReceipt(slip.sale); } }, t("tillPrint")));
-
 function drawBody() {
   const { mode, lines, sale } = slip;
   const { waiting, hint } = MODES[mode];
-  if (isTransferOpen()) fill("view", null);
+  const warning = cautionFor(slip);
+  fill("caution", warning, warning && (() => caution(warning)));
+  if (isTransferOpen() || slip.order) fill("view", null);
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
   else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
-  else if (sale?.payment) fill("view", sale, paidView);
+  else if (sale) fill("view", sale, () => purchaseView(sale));
+  else if (exchanged()) fill("view", exchanged(), () => exchangeView(exchanged()));
   else if (lines.length === 0 && !now.told) fill("view", hint, () => h("p", { class: "slip-hint" }, t(hint)));
-  else if (mode === "return" && !sale && slip.receipt) fill("view", mode, () => h("p", { class: "slip-hint" }, t("tillOtherReceipt")));
   else fill("view", null);
-  if (waiting && !now.told) fill("answer", {}, () => waitingAnswer(mode));
-  else fill("answer", now.told, now.told);
+  fill("answer", now.told, now.told);
 }
 
 /** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
 function drawGuide() {
+  const { order } = slip;
+  if (order) {
+    part("guide").hidden = false;
+    say(part("guide-title"), `${t("tillOrder")} ${order.title} · ${paymentText(order)}`);
+    say(part("guide-text"), t(order.takesPayment && order.lines.some((line) => !line.price) ? "tillOrderGuideNoPrice" : "tillOrderGuide"));
+    return;
+  }
   const transfer = isTransferOpen() ? slip.transfer : null;
   const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
     : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
@@ -69,33 +76,47 @@ function drawGuide() {
   say(part("guide-text"), t(text));
 }
 
+/** Returns the key of the large button's text. */
+function action() {
+  if (now.isSending) return "tillDoing";
+  if (isTransferOpen()) return slip.transfer.act === "ship" ? "tillShip" : "tillBookArrival";
+  if (isReviewing()) return "tillDoCount";
+  if (exchanged()) return "tillDoExchange";
+  return slip.order?.takesPayment ? "tillDoPayAndHandOver" : MODES[slip.mode].go;
+}
+
 function drawEnd() {
-  const { currency, due, off, back, isMixed } = bill() ?? {};
+  const { currency, due, off, credit, back, isMixed } = bill() ?? {};
   const amount = (minor) => money({ amount: minor, currency });
   const isSale = slip.mode === "sell";
   const act = isTransferOpen() ? slip.transfer.act : null;
-  part("pay").hidden = part("total").hidden = !isSale && !slip.sale;
+  const isReturn = slip.mode === "return";
+  part("pay").hidden = part("total").hidden = !isPaying() && !isReturn;
   part("condition").parentNode.dataset.condition = slip.condition;
-  part("cash").parentNode.hidden = part("discount").hidden = !isSale;
-  part("cash").disabled = slip.method !== "CASH";
+  part("cash").parentNode.hidden = !isPaying();
+  part("discount").hidden = !isSale;
+  part("disposition").parentNode.hidden = part("exchange").hidden = !isReturn;
+  part("exchange").disabled = !canSend();
+  part("cash").disabled = slip.method !== "CASH" || due < 0;
   part("discount").disabled = !currency;
-  say(part("total-name"), t(isSale ? "tillTotal" : "tillRefund"));
-  say(part("total-note"), [off > 0 && `${t("tillDiscount")} ${amount(off)}`, back > 0 && `${t("tillChange")} ${amount(back)}`].filter(Boolean).join("\n"));
-  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(due) : "–");
-  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : { ship: "tillShip", arrive: "tillBookArrival" }[act] ?? MODES[slip.mode].go));
-  say(part("undo"), t(act ? "tillCancel" : "tillClear"));
+  say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
+  const notes = [["tillDiscount", off], ["tillReturnedProducts", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
+  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(Math.abs(due)) : "–");
+  say(part("do"), t(action()));
+  say(part("undo"), t(act ? "tillCancel" : slip.order ? "tillBack" : "tillClear"));
   part("do").disabled = !canSend();
 }
 
 export function draw() {
-  const hasLines = Boolean(MODES[slip.mode].path);
+  const hasLines = hasBasket();
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("document").parentNode.hidden = slip.mode !== "receive";
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
   part("end").hidden = !hasLines && !isTransferOpen();
-  for (const id of ["receipt", "document", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  for (const id of ["receipt", "document", "disposition", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
   drawGuide();
   if (!part("end").hidden) drawEnd();

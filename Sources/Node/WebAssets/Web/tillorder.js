@@ -1,0 +1,75 @@
+// Handing over an order: all or a part of it, with its payment if it is unpaid. It uses the basket of the Pick-ups tab.
+import { h } from "./dom.js";
+import { money, t, total } from "./text.js";
+import { field, question } from "./tillask.js";
+import { LINES_MAX } from "./tillcount.js";
+import { known, lookAll } from "./tillshelf.js";
+import { newLine } from "./tillslip.js";
+import { change, empty, filled, slip } from "./tillstate.js";
+
+/** @typedef {{sku: string, quantity: number, price: import("./tillreturn.js").Money | null}} OpenLine */
+/** @typedef {{id: string, title: string, isPaid: boolean, lines: OpenLine[]}} Card An order's units that wait at this store. */
+/** @typedef {Card & {takesPayment: boolean}} Order The value of `slip.order`. */
+
+/**
+ * Returns a text such as "Unpaid: €76.80".
+ * @param {Card} card
+ * @returns {string}
+ */
+export function paymentText({ isPaid, lines }) {
+  const amount = total(lines.map((line) => [line.price, line.quantity]));
+  return isPaid ? t("tillPaid") : amount ? t("tillUnpaid", { amount }) : t("tillUnpaidNoPrice");
+}
+
+/**
+ * Fills the basket with the order's open units. A line without an agreed price gets the shelf price.
+ * @param {Card} card
+ * @param {boolean} takesPayment
+ * @returns {Promise<void>}
+ */
+export async function openOrder({ id, title, isPaid, lines }, takesPayment) {
+  // One request has at most this many lines. The others stay in the list.
+  const first = lines.slice(0, LINES_MAX);
+  await lookAll(first.filter((line) => !line.price || !known.has(line.sku)).map((line) => line.sku));
+  if (slip.mode !== "pickups") return;
+  change(() => {
+    empty();
+    slip.order = { id, title, isPaid, lines, takesPayment };
+    slip.lines = first.map(({ sku, quantity, price }) => ({ ...newLine(sku), quantity, ...price && { price } }));
+    slip.last = first[0].sku;
+  });
+}
+
+/**
+ * Returns the order's units that the basket leaves behind.
+ * @returns {OpenLine[]}
+ */
+export function restOfOrder() {
+  const taken = new Map(slip.lines.map((line) => [line.sku, line.quantity]));
+  return slip.order.lines.map((line) => ({ ...line, quantity: line.quantity - (taken.get(line.sku) ?? 0) })).filter((line) => line.quantity > 0);
+}
+
+/**
+ * Asks before goods leave unpaid, and asks what becomes of the units that stay.
+ * @returns {Promise<{releasesRest?: true} | null>} Null if the answer is no.
+ */
+export async function askHandOver() {
+  const { title, isPaid, takesPayment, lines } = slip.order;
+  if (!isPaid && !takesPayment && !await question(t("tillAskUnpaid", { title }), "tillYesReally", h("p", { class: "summary-end" }, t("tillUnpaidHint")))) return null;
+  const rest = restOfOrder();
+  if (rest.length === 0 || lines.length > LINES_MAX) return {};
+  const amount = total(rest.map((line) => [line.price, line.quantity]));
+  const answer = await question(t("tillAskRest"), "tillDoHandOver",
+    h("ul", { class: "summary" }, rest.map(({ sku, quantity, price }) => (
+      h("li", { class: "row" }, h("span", {}, t("tillTimes", { title: newLine(sku).title, count: quantity })), " ", h("span", {}, money(price, quantity)))))),
+    field("tillRest", h("select", { name: "rest" },
+      h("option", { value: "keep" }, t("tillKeepRest")), h("option", { value: "cancel" }, t("tillCancelRest")))),
+    isPaid && h("p", { class: "summary-end" }, amount ? t("tillRestIsPaid", { amount }) : t("tillRestIsPaidNoPrice")));
+  return answer && (answer.rest === "cancel" ? { releasesRest: true } : {});
+}
+
+/**
+ * Returns the lines of `POST /v1/pickups/{id}/fulfill`.
+ * @returns {object[]}
+ */
+export const handedOverLines = () => filled().map(({ sku, quantity, price }) => ({ sku, quantity, price: slip.order.takesPayment ? price : undefined }));

@@ -1,0 +1,61 @@
+// Shows what a return refers to, and what the till could not check.
+import { h } from "./dom.js";
+import { calendarDay, money, t } from "./text.js";
+import { home } from "./tillask.js";
+import { inTurn } from "./tillkeys.js";
+import { paidRows, printReceipt, row } from "./tillpaper.js";
+import { refundOf } from "./tillreturn.js";
+import { pick } from "./tillslip.js";
+
+/** @typedef {import("./tillreturn.js").Purchase} Purchase */
+/** @typedef {import("./tillstate.js").Basket} Basket */
+
+/**
+ * @param {string} key
+ * @returns {HTMLElement}
+ */
+export const caution = (key) => h("p", { class: "caution" }, t(key));
+
+/**
+ * Returns the key of the text that staff must read before they accept a return, or null.
+ * @param {Basket} basket
+ * @returns {string | null}
+ */
+export function cautionFor({ sale, unknownTo }) {
+  if (!sale) return unknownTo && `tillUnknownTo_${unknownTo}`;
+  if (sale.lines.length === 0) return "tillNotHandedOver";
+  if (sale.lines.every((line) => line.returned >= line.quantity)) return "tillAllReturned";
+  if (!sale.checked) return "tillOwnReceiptOffline";
+  return sale.paid?.amount ? null : "tillNoPaymentRecorded";
+}
+
+/**
+ * Shows where and when the goods were bought, and what was paid and refunded.
+ * @param {Purchase} sale
+ * @returns {HTMLElement}
+ */
+export function purchaseView(sale) {
+  const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && calendarDay(new Date(sale.time))];
+  const print = () => { home(); printReceipt(sale); };
+  return h("div", { class: "paid" },
+    h("p", { class: "muted" }, origin.filter(Boolean).join(" · ")),
+    sale.payment && !sale.reservation ? paidRows(sale) : sale.paid && row(t("tillPaid"), money(sale.paid), "large"),
+    sale.refunded?.amount > 0 && row(t("tillRefundedSoFar"), money(sale.refunded)),
+    sale.payment && sale.epoch !== undefined && h("button", { type: "button", class: "button quiet", onclick: print }, t("tillPrint")));
+}
+
+/**
+ * Shows the returned half of an exchange, under the new products.
+ * @param {Basket} basket
+ * @returns {HTMLElement}
+ */
+export function exchangeView(basket) {
+  const lines = basket.lines.filter((line) => line.quantity > 0);
+  const warning = cautionFor(basket);
+  return h("div", { class: "exchange" },
+    row(h("b", {}, t("tillExchangeFor", { number: basket.receipt })), money(refundOf(basket), -1)),
+    h("ul", {}, lines.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity })))),
+    basket.disposition === "DAMAGED" && h("p", {}, t("tillDamagedUnits")),
+    warning && caution(warning),
+    h("button", { type: "button", class: "button", onclick: () => { home(); inTurn(() => pick("return")); } }, t("tillBackToReturn")));
+}

@@ -1,0 +1,121 @@
+"""Returns at the till that need more than a receipt: unknown numbers, damaged and archived goods, and exchanges."""
+import re
+
+from playwright.sync_api import expect
+
+from checks import asking
+from checks.runner import check, eventually
+from pages.shop import intercept
+from pages.till import Scanner, agree, till
+from pages.tillday import DONE, REFUSED, goods, item, ledger_rows
+from pages.tillorders import assert_readable, card_of, place_order, takings
+from pages.tilltransfers import ledger_level, record_writes
+
+
+def sell(page, *skus):
+    """Sells for cash, and returns the receipt's number and its barcode."""
+    page.get_by_role("radio", name="Sell").click()
+    Scanner(page).read(*skus)
+    page.keyboard.press("F2")
+    expect(page.locator(DONE)).to_contain_text("Sale complete")
+    return print_receipt(page)
+
+
+def print_receipt(page):
+    page.evaluate("window.print = () => {}")
+    page.locator(DONE).get_by_role("button", name="Print").click()
+    return page.locator(f"{DONE} .receipt").inner_text(), page.locator("#paper svg").get_attribute("aria-label")
+
+
+def type_number(page, number):
+    page.get_by_role("radio", name="Return").click()
+    page.get_by_label("Receipt or order number").fill(number)
+    page.keyboard.press("Enter")
+
+
+@check
+def the_till_accepts_a_return_with_an_unknown_number_only_after_a_question(shop):
+    with till(shop) as (page, tea, _):
+        writes = record_writes(page)
+        page.get_by_role("radio", name="Return").click()
+        Scanner(page).read(tea)
+        # No store could match these later: a number without its store, and text that is no number.
+        for number in ("261225-42", "my receipt"):
+            type_number(page, number)
+            page.keyboard.press("F2")
+            expect(page.locator(REFUSED)).to_contain_text("Receipt not found")
+        Scanner(page).read("98999926122500042000")
+        expect(page.locator(REFUSED)).to_contain_text("Type the number that is printed under it.")
+        type_number(page, "nowhere-261225-42")
+        expect(page.locator("#caution")).to_contain_text("Head office has no sale or order with this number.")
+        page.keyboard.press("F2")
+        question = page.get_by_role("dialog", name="Accept a return that can’t be checked?")
+        expect(question).to_contain_text("these products cost €3.50")
+        page.keyboard.press("Enter")
+        assert_readable(shop, page, "return-unknown")
+        assert writes == [], writes
+        question.get_by_label("Refund").fill("3,20")
+        agree(page, "Yes, continue")
+        expect(page.locator(DONE)).to_contain_text(re.compile("Refund €3.20.*matches no known sale"))
+        expect(takings(page)).to_contain_text("Total -€3.20")
+
+
+@check
+def the_till_takes_back_an_archived_item_as_damaged_and_refunds_only_paid_orders(shop):
+    with till(shop) as (page, tea, place):
+        jam, _ = goods(shop, page, place, "Fig jam", 499, 4)
+        _, barcode = sell(page, *[jam] * 4)
+        assert ledger_level(shop, page, jam, place) == (0, 0, 0)
+        asking.ask(shop.node, "UpsertItem", sku=jam, title="Fig jam", state=2, price=499, currency="EUR")
+        eventually(lambda: item(page, jam)["state"] == "ARCHIVED", 30, "the agent knows that the item is archived")
+        Scanner(page).read(barcode, jam)
+        page.get_by_label("Condition").select_option("Damaged")
+        page.keyboard.press("F2")
+        expect(page.locator(DONE)).to_contain_text(re.compile("Refund €4.99.*marked as damaged"))
+        assert ledger_level(shop, page, jam, place) == (1, 1, 0)
+
+        order, number = place_order(shop, place, {tea: 2})
+        expect(card_of(page, number)).to_be_visible()
+        type_number(page, number)
+        expect(page.locator("#caution")).to_contain_text("Nothing of this order has been handed over")
+        page.get_by_role("button", name="Clear").click()
+        asking.ask(shop.node, "Fulfill", reservation_id=order)
+        type_number(page, number)
+        Scanner(page).read(tea)
+        expect(page.locator("#caution")).to_have_text("No payment is recorded for these products.")
+        expect(page.locator("#due")).to_have_text("€0.00")
+        page.keyboard.press("F2")
+        expect(page.locator(DONE)).to_contain_text("Refund €0.00")
+
+
+@check
+def an_exchange_at_the_till_pays_out_only_the_difference_and_only_once(shop):
+    with till(shop) as (page, tea, place):
+        jam, _ = goods(shop, page, place, "Fig jam", 499, 5)
+        cork, _ = goods(shop, page, place, "Cork coaster", 200, 0)
+        _, barcode = sell(page, jam, tea)
+        read = Scanner(page).read
+        read(barcode, jam)
+        page.keyboard.press("F8")
+        read(cork)
+        expect(page.locator("#total")).to_have_text(re.compile("Refund.*Returned €4.99.*€2.99"))
+        page.keyboard.press("F2")
+        expect(page.locator(REFUSED)).to_contain_text("Not enough stock")
+        assert ledger_level(shop, page, jam, place) == (4, 0, 0), "a refused exchange returns nothing"
+        intercept(page, "**/v1/exchanges", lambda route: (route.fetch(), route.abort()), times=1)
+        page.keyboard.press("F9")
+        expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
+        page.reload()
+        page.get_by_role("button", name="Try again").click()
+        expect(page.locator(DONE)).to_contain_text(re.compile("Exchange complete.*Refund €2.99.*Cash €2.99"))
+
+        # The same product for the same price: no money changes hands.
+        read(barcode, tea)
+        page.get_by_label("Condition").select_option("Damaged")
+        page.get_by_role("button", name="Exchange").click()
+        read(tea)
+        page.keyboard.press("F2")
+        expect(page.locator(DONE)).to_contain_text("Total €0.00")
+        expect(takings(page)).to_contain_text(re.compile("^Cash €5.50.?Total €5.50"))
+        assert [ledger_level(shop, page, sku, place) for sku in (jam, tea)] == [(5, 0, 0), (19, 1, 0)]
+        assert [row["kind"] for row in ledger_rows(shop, page, sku=jam)].count("RETURN_GOODS") == 1
