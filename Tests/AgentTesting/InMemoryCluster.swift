@@ -52,7 +52,25 @@ package struct InMemoryCluster: Sendable {
             guard position <= state.header.position else { return .failed }
             let items = skus.compactMap { state.itemKey($0).flatMap { state.item($0) } }
             return .items(items, ofFirst: skus.count)
+        // A node of an earlier release can't find sales.
+        case .find(let number): return usesStoreLinks ? .found(find(number)) : .failed
         }
+    }
+
+    /// Finds a sale or an order by its id, its receipt number or its order number.
+    private func find(_ number: Reference) -> Document? {
+        if let found = state.document(withID: number) { return found }
+        for row in state.journal {
+            if let sale = row.madeSale, sale.receipt?.payment?.receipt == number {
+                return state.sale(sale.id).map { .sale($0) }
+            }
+            if let order = row.reservation,
+                order.orderReference == number || order.tillPayments.contains(where: { $0.receipt == number })
+            {
+                return state.reservation(order.id).map { .reservation($0) }
+            }
+        }
+        return nil
     }
 
     /// Applies a submission, after recomputing its hashes as a node does.

@@ -46,7 +46,10 @@ import Testing
         func pickUp(_ id: ReservationID) async throws(AgentStopped) -> Reservation? { nil }
         func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer? { nil }
         func offer(_ sku: SKU) async throws(AgentStopped) -> Offer? { nil }
-        func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt? { nil }
+        func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
+            .unknown(isChecked: false)
+        }
+        func locations() async throws(AgentStopped) -> [LocationID]? { nil }
         func takings(of day: String) async throws(AgentStopped) -> Takings { Takings() }
         func openCount(
             after name: String?,

@@ -50,6 +50,8 @@ actor TestClusterConnection: ClusterConnection {
         return answer
     }
 
+    func locations() -> [LocationID]? { isReachable ? [Self.location] : nil }
+
     func follow(
         after position: Position,
         onChanges: @escaping @Sendable ([FeedRow], Position) -> Bool

@@ -24,6 +24,8 @@ package struct AgentSettings: Equatable, Sendable {
     package var inFlightBytesMax = 16 << 10
     /// The longest that a till waits for a grant, after which it is answered as if the agent were offline.
     package var grantWait = Milliseconds(2_000)
+    /// The longest that a till waits for the ledger to find a sale or to decide a return.
+    package var returnWait = Milliseconds(4_000)
     /// The timeout for a call to the cluster.
     package var callTimeout = Milliseconds(10_000)
     /// How often an idle agent sends a heartbeat to the ledger.
@@ -55,7 +57,7 @@ package struct AgentSettings: Equatable, Sendable {
     package var outboxRowsMax: UInt64 = 200_000
     /// The maximum payload bytes of unacknowledged facts, at which the agent stops selling.
     package var outboxBytesMax: UInt64 = 256 << 20
-    /// The maximum number of till requests that wait for a grant.
+    /// The maximum number of till requests that wait for a grant, and also of those that wait for a return.
     package var waitingMax = 1_000
     /// The maximum number of price edits that wait to be sent.
     package var editsMax = 10_000

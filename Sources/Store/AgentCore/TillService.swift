@@ -30,8 +30,10 @@ package protocol TillService: Sendable {
     func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer?
     /// Returns the store's own price and attributes for an item, or nil if it has none.
     func offer(_ sku: SKU) async throws(AgentStopped) -> Offer?
-    /// Finds a receipt by its number or by its sale's id.
-    func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt?
+    /// Finds any store's sale or an order by its number or id, in the ledger if it can be reached.
+    func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup
+    /// Returns the ids of all locations, or nil if the ledger can't be reached.
+    func locations() async throws(AgentStopped) -> [LocationID]?
     /// Returns the totals of the receipts of a day (YYMMDD).
     func takings(of day: String) async throws(AgentStopped) -> Takings
     /// Returns a page of the lines that are counted but not yet booked, in SKU order after `name`.

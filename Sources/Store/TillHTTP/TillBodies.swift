@@ -7,30 +7,6 @@ import NIOCore
 
 /// Writes the responses of the till's API as JSON.
 extension ByteBuffer {
-    /// Writes the receipt of a till's request; with `sale`, each line also has its returned quantity.
-    mutating func writeTillReceipt(_ receipt: TillReceipt, of sale: Sale? = nil) {
-        writeStaticString("{\"epoch\":")
-        writeDecimal(UInt64(receipt.epoch))
-        writeStaticString(",\"sequence\":")
-        writeDecimal(receipt.sequence)
-        writeText(",\"sale\":", receipt.sale?.text)
-        writeText(",\"time\":", receipt.time.rfc3339)
-        writeList(",\"lines\":", receipt.lines) { body, line in
-            body.writeText("{\"sku\":", line.sku.text)
-            body.writeNumber("quantity", line.quantity)
-            body.writeStaticString(",\"price\":")
-            body.writePrice(line.price)
-            body.writeNumber("overdrawn", line.overdrawn)
-            body.writeNumber("onHand", line.onHand)
-            if let sold = sale?.lines.first(where: { $0.sku == line.sku }) {
-                body.writeNumber("returned", sold.returned)
-            }
-            body.writeStaticString("}")
-        }
-        writePayment(ifAny: receipt.payment)
-        writeStaticString("}\n")
-    }
-
     mutating func writeTakings(_ takings: Takings) {
         func write(_ body: inout ByteBuffer, _ sum: Takings.Sum) {
             body.writeText("{\"label\":", sum.label.text)
@@ -171,6 +147,13 @@ extension AgentUnavailability {
                 .diskFull,
                 detail:
                     "the disk that holds \(place) is full, so nothing was recorded; free some space and retry"
+            )
+        case .returnUndecided:
+            return HTTPProblem(
+                .outcomeUnknown,
+                detail:
+                    "the disk is full, and the ledger may have booked this return; "
+                    + "free some space and retry with the same Idempotency-Key"
             )
         case .tooManyWaiting:
             return HTTPProblem(

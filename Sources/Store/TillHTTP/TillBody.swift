@@ -35,6 +35,28 @@ enum TillBody {
         return request
     }
 
+    /// Parses `{"return":…,"sale":…}`, whose members are the bodies of a return and of a sale.
+    static func exchange(
+        _ value: BodyValue,
+        id: RequestID,
+        at location: LocationID
+    ) throws(HTTPProblem) -> TillRequest {
+        let members = try BodyMembers(value, allowing: ["return", "sale"])
+        func part(_ name: String, _ write: ShopWrite) throws(HTTPProblem) -> TillRequest {
+            guard let body = members.value(name), case .object = body else {
+                throw members.problem(name, "is required, as an object")
+            }
+            return try request(write, body, id: id, at: location)
+        }
+        let returned = try part("return", .returnGoods)
+        var sale = try part("sale", .sale)
+        guard case .returnGoods(let goods) = returned.command, let refund = returned.payment,
+            sale.payment != nil
+        else { throw .invalid("payment", "is required in both the return and the sale") }
+        sale.exchanged = ExchangedGoods(goods: goods, refund: refund)
+        return sale
+    }
+
     /// Converts a date like `2026-12-25` to the form in receipt numbers, `261225`.
     static func day(_ text: String, _ field: String) throws(HTTPProblem) -> String {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)

@@ -33,11 +33,12 @@ extension TillResponder {
             }
             body.writeTillStock(stock, units: stock.item.units(of: ItemCode(sku.text)))
             body.writeStaticString("\n")
-        case .sale(let name):
-            guard let receipt = try await agent.receipt(named: name), let id = receipt.sale else {
-                throw HTTPProblem(.saleNotFound, detail: "this store has no record of sale \(name)")
-            }
-            body.writeTillReceipt(receipt, of: try await agent.sale(id))
+        case .sale(let number):
+            body.writePurchase(try await purchase(numbered: number))
+            body.writeStaticString("\n")
+        case .locations:
+            body.writeList("{\"locations\":", try await locations()) { $0.writeJSONString($1.text) }
+            body.writeStaticString("}\n")
         case .day(let text):
             body.writeTakings(try await agent.takings(of: TillBody.day(text, "day")))
         case .openCount:
@@ -52,7 +53,7 @@ extension TillResponder {
             body.writeStaticString("}\n")
         case .pickUps:
             let found = try await agent.pickUps(after: listQuery.after, limit: listQuery.limit)
-            body.writeList("{\"pickups\":", found) { $0.writeReservation($1, namesRecipient: true) }
+            body.writeList("{\"pickups\":", found) { $0.writePickUp($1) }
             body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .transfers:
@@ -80,7 +81,7 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}\n")
-        case .write, .codes, .session, .file, .changes, .other: throw HTTPProblem.notFound
+        case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other: throw HTTPProblem.notFound
         }
         return Reply(status: 200, contentType: Self.json, body: body)
     }

@@ -66,7 +66,7 @@ final class TillResponder: HTTPResponder {
             throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
-        case .write, .codes:
+        case .write, .codes, .exchange, .refundQuote:
             guard query.isEmpty else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
@@ -92,19 +92,26 @@ final class TillResponder: HTTPResponder {
 
     private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
         try request.checkSendsJSON()
-        let id = try request.idempotencyKey()
+        let id = route == .refundQuote ? nil : try request.idempotencyKey()
         let held = writes.add(1, ordering: .relaxed).newValue
         defer { writes.subtract(1, ordering: .relaxed) }
         guard held <= limits.writesMax else {
             throw HTTPProblem(.overloaded, detail: "too many requests are in flight; retry shortly")
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
-        guard case .write(let write) = route else { return try await attachCode(value, id: id) }
-        let tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
+        guard let id else { return try await quoteRefund(value) }
+        let tillRequest: TillRequest
+        switch route {
+        case .write(let write):
+            tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
+        case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
+        default: return try await attachCode(value, id: id)
+        }
         switch try await answer(tillRequest) {
         case .done(let receipt):
             var body = ByteBuffer()
             body.writeTillReceipt(receipt)
+            body.writeStaticString("\n")
             return Reply(status: 200, contentType: Self.json, body: body)
         case .refused(let refusal): throw try await problem(refusal)
         case .unavailable(let trouble): throw trouble.problem

@@ -7,7 +7,12 @@ enum TillRoute: Equatable {
     case write(ShopWrite)
     /// Adds a barcode to an item.
     case codes
-    case sale(SaleID)
+    /// A return and a sale on one receipt.
+    case exchange
+    /// Works out a refund, without changing anything.
+    case refundQuote
+    case sale(Reference)
+    case locations
     /// The takings of a day.
     case day(String)
     case openCount
@@ -45,7 +50,7 @@ enum TillRoute: Equatable {
         case 3 where parts[0] == "v1" && parts[1] == "items":
             SKU(parts[2]).map(TillRoute.item) ?? .other
         case 3 where parts[0] == "v1" && parts[1] == "sales":
-            SaleID(parts[2]).map(TillRoute.sale) ?? .other
+            Reference(parts[2]).map(TillRoute.sale) ?? .other
         case 3 where parts[0] == "v1" && parts[1] == "days": .day(parts[2])
         case 3 where parts == ["v1", "counts", "open"]: .openCount
         case 4 where parts[0] == "v1": action(parts[1], parts[2], parts[3])
@@ -58,6 +63,9 @@ enum TillRoute: Equatable {
         case "sales": .write(.sale)
         case "receipts": .write(.receipt)
         case "returns": .write(.returnGoods)
+        case "exchanges": .exchange
+        case "refunds:quote": .refundQuote
+        case "locations": .locations
         case "counts": .write(.count)
         case "damage": .write(.damage)
         case "write-offs": .write(.writeOff)
@@ -87,7 +95,7 @@ enum TillRoute: Equatable {
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
-        case .write, .codes, .session: "POST"
+        case .write, .codes, .exchange, .refundQuote, .session: "POST"
         default: "GET, HEAD"
         }
     }
@@ -95,9 +103,9 @@ enum TillRoute: Equatable {
     /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
-        case .write, .codes: .shop
-        case .items, .item: .goods
-        case .pickUps, .transfers, .status, .changes, .sale, .day, .openCount: .books
+        case .write, .codes, .exchange: .shop
+        case .items, .item, .locations: .goods
+        case .pickUps, .transfers, .status, .changes, .sale, .refundQuote, .day, .openCount: .books
         case .metrics: .operations
         // The page is static and fetches its data separately, and health probes have no credentials.
         case .live, .session, .file, .other: .nothing

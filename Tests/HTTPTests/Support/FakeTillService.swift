@@ -143,9 +143,11 @@ final class FakeTillService: TillService {
         try look { $0.core.ownOffer(sku) }
     }
 
-    func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt? {
-        try look { $0.core.receipt(named: name) }
+    func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
+        try look { PurchaseLookup(own: $0.core.purchase(numbered: number), ledger: nil) }
     }
+
+    func locations() async throws(AgentStopped) -> [LocationID]? { nil }
 
     func takings(of day: String) async throws(AgentStopped) -> Takings {
         try walk(from: Takings()) { $0.core.addTakings(of: day, &$1) }

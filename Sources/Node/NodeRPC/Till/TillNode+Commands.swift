@@ -56,6 +56,7 @@ extension TillNode {
         case .unavailable(.frozen):
             .answered(try await answer(.refused(.storeFrozen(tillService.location))))
         case .unavailable(.notReady): .noLeader
+        case .unavailable(.returnUndecided): .unknown
         case .unavailable: .overloaded
         }
     }

@@ -62,6 +62,14 @@ package struct StoreProcess {
             [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
         )
         let agent = try makeAgent(cluster, binding, directory)
+        for path in AgentDirectory(configuration.data)
+            .eraseRecipientsOfReplacedDatabases(of: configuration.location)
+        {
+            logger.warning(
+                "a replaced database can't be cleaned and may hold customers' data; delete it after 'store salvage'",
+                metadata: ["directory": "\(path)"]
+            )
+        }
         let forward: TillServer.Forward = { await Self.forward($0, $1, through: cluster) }
         let till = TillNode(tillService: agent, on: loops.next(), forward: forward)
         let health = ServiceHealth(of: till, needsLeader: false)

@@ -14,7 +14,8 @@ extension AgentCore {
         if settings.has(.ignoresRecalls) { review.recalls = [:] }
         var given: [StockLine] = []
         for (sku, wanted) in review.recalls.sorted(by: { $0.key < $1.key }) {
-            let quantity = min(wanted, try allotment(sku).open, LedgerLimits.quantityMax)
+            let spare = try allotment(sku).open - returns.exchanged(sku)
+            let quantity = min(wanted, spare, LedgerLimits.quantityMax)
             if quantity > 0 {
                 given.append(StockLine(sku: sku, location: head.location, quantity: quantity))
             }

@@ -24,6 +24,7 @@ extension AgentCore {
         try answerRecalls()
         try rebalanceAllotments()
         try pumpFacts()
+        pumpReturns()
         try pumpItems()
         try pumpEdits()
         try pumpHead()
@@ -49,12 +50,13 @@ extension AgentCore {
         try lose()
     }
 
-    /// Goes offline: abandons the calls in flight, and decides all waiting sales locally.
+    /// Goes offline: abandons the calls in flight, and decides all waiting sales and returns locally.
     mutating func lose() throws(Rows.Failure) {
         link.renew()
         if !link.isCutOff { cutOffSince = clock.wall }
         link.isCutOff = true
         try endAllWaits()
+        try endReturns(all: true)
     }
 
     /// Registers again after a backoff, because the ledger and the agent disagree about the epoch or the chain.
@@ -81,6 +83,7 @@ extension AgentCore {
         case (.edit(let number), .applied(let answer, credit: _)):
             noteLogTime(answer)
             try finish(edit: number, answer.outcome)
+        case (.returnGoods(let request), _): try take(answer, forReturn: request)
         case (.page, .page(let page)): try take(page)
         case (.items(let edited), .items(let items, ofFirst: let count)):
             try take(items, for: edited.prefix(count))
@@ -105,7 +108,7 @@ extension AgentCore {
     /// Returns the time at which the next tick is due, if no other input arrives first.
     func nextWake() -> Milliseconds? {
         if let fullDisk { return fullDisk.nextRetry }
-        var times = waiting.map(\.deadline)
+        var times = waiting.map(\.deadline) + returns.all.map(\.deadline)
         times += link.calls.map { $0.since + settings.callTimeout }
         if link.isConnected, head.frozen == nil {
             if let retryAt = link.retryAt { times.append(retryAt) }

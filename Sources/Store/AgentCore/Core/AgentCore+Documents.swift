@@ -1,66 +1,16 @@
 import Ledger
 
-/// Plans the commands that refer to a ledger document: returns, pick-ups and transfers.
+/// Plans the commands that refer to a ledger document: pick-ups and transfers.
 ///
 /// They are checked against the mirror. The ledger judges whatever the mirror doesn't know yet.
 extension AgentCore {
-    mutating func plan(_ command: ReturnGoods) throws(Rows.Failure) -> Planned {
-        var normalized = command
-        var isNamed: Set<SKU> = []
-        var lines: [FactPlan.Line] = []
-        for (index, line) in command.lines.enumerated() {
-            guard isNamed.insert(line.sku).inserted else {
-                return .refuse(
-                    .malformed(
-                        FieldViolation(
-                            field: "lines",
-                            description: "must not contain the same item twice"
-                        )
-                    )
-                )
-            }
-            normalized.lines[index].location = head.location
-            let gained =
-                command.disposition == .restock
-                ? try coming(line.sku, line.quantity).allotmentUsed : 0
-            lines.append(
-                FactPlan.Line(sku: line.sku, quantity: line.quantity, allotmentUsed: gained)
-            )
-        }
-        var plan = FactPlan(command: .returnGoods(normalized), lines: lines)
-        if case .sale(let sale) = command.origin,
-            let row = try staged.fact(selling: sale),
-            case .sell(let sold)? = codec.decode(row.fact, at: head.location)?.command
-        {
-            plan.returnedSale = sale
-            if let refusal = try excess(of: lines, over: sold, sale) { return .refuse(refusal) }
-        }
-        return .accept(plan)
-    }
-
-    /// Returns a refusal if more units are returned than remain of this store's sale.
-    private mutating func excess(
-        of lines: [FactPlan.Line],
-        over sold: Sell,
-        _ sale: SaleID
-    ) throws(Rows.Failure) -> Refusal? {
-        var excesses: [Shortage] = []
-        for line in lines {
-            let sum = sold.lines.first { $0.sku == line.sku }?.quantity ?? 0
-            let left = sum - (try number(.returned(sale, line.sku)))
-            guard line.quantity > left else { continue }
-            excesses.append(shortage(line.sku, line.quantity, of: left))
-        }
-        return excesses.isEmpty ? nil : .exceedsSoldQuantity(excesses)
-    }
-
-    mutating func plan(_ command: Fulfill) throws(Rows.Failure) -> Planned {
-        guard let reservation = try reservation(command.reservation) else {
+    mutating func plan(_ command: Fulfill, _ request: TillRequest) throws(Rows.Failure) -> Planned {
+        guard let reservation = try pickUp(command.reservation) else {
             return .refuse(.reservationNotFound(command.reservation))
         }
-        let document = FactEffect.Document.reservation(reservation.id)
-        let here = reservation.lines.filter { $0.location == head.location }
-        let open = here.map { ($0.sku, $0.open - pending.moved(document, $0.sku)) }
+        let open = reservation.lines.filter { $0.location == head.location }.map {
+            ($0.sku, $0.open)
+        }
         var merged = MergedItems(command.lines)
         if merged.lines.isEmpty { merged = MergedItems(open.filter { $0.1 > 0 }) }
         guard !merged.lines.isEmpty else {
@@ -70,10 +20,34 @@ extension AgentCore {
         guard excesses.isEmpty else { return .refuse(.exceedsOpenQuantity(excesses)) }
         let normalized = Fulfill(
             reservation: reservation.id,
-            lines: merged.stock(at: head.location)
+            lines: merged.stock(at: head.location),
+            releasesRest: command.releasesRest
         )
-        let lines = merged.lines.map { FactPlan.Line(sku: $0.sku, quantity: $0.quantity) }
-        return .accept(FactPlan(command: .fulfill(normalized), lines: lines))
+        var agreed: [SKU: Money] = [:]
+        for (line, price) in zip(reservation.lines, reservation.terms?.prices ?? [])
+        where line.location == head.location {
+            agreed[line.sku] = price
+        }
+        var plan = FactPlan(
+            command: .fulfill(normalized),
+            lines: merged.lines.map {
+                FactPlan.Line(sku: $0.sku, quantity: $0.quantity, price: agreed[$0.sku])
+            },
+            detail: .handOver(reservation.id, number: reservation.orderReference)
+        )
+        guard request.payment != nil else { return .accept(plan) }
+        if let earlier = reservation.payment {
+            return .refuse(.alreadyPaid(reservation.id, earlier.reference))
+        }
+        for line in plan.lines {
+            let entered = request.prices.first { $0.sku == line.sku }?.price
+            let onShelf = try price(line.sku)
+            guard let price = line.price ?? entered ?? onShelf else {
+                return .refuse(.malformed("lines.price", "is required for \(line.sku), which has none"))
+            }
+            plan.prices.append(price)
+        }
+        return .accept(plan)
     }
 
     mutating func plan(_ command: ShipTransfer) throws(Rows.Failure) -> Planned {

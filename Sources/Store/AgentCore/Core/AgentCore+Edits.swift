@@ -55,15 +55,12 @@ extension AgentCore {
     }
 
     private mutating func fault(_ offer: SetOffer) throws(Rows.Failure) -> Refusal? {
-        func malformed(_ field: String, _ text: String) -> Refusal {
-            .malformed(FieldViolation(field: field, description: text))
-        }
         guard offer.location == head.location else {
-            return malformed("location_id", "must be the store of this agent")
+            return .malformed("location_id", "must be the store of this agent")
         }
         guard offer.fields == .price, offer.expectedVersion == nil, offer.basePrice == nil
         else {
-            return malformed(
+            return .malformed(
                 "fields",
                 "must contain only the price, without an expected version or a base price"
             )

@@ -23,6 +23,7 @@ extension AgentCore {
         for sale in before.waiting {
             for ticket in sale.tickets { try take(.till(ticket: ticket, sale.request)) }
         }
+        for call in before.returns.callers { try take(call.request, call.ticket) }
         for input in inputs { try take(input) }
     }
 
@@ -77,5 +78,6 @@ struct FullDisk: Sendable {
 /// The state at the start of a turn, to which the agent returns if the turn's commit finds the disk full.
 struct TurnStart: Sendable {
     let waiting: [WaitingSale]
+    let returns: OpenReturns
     let counts: AgentCounts
 }

@@ -10,7 +10,7 @@ extension AgentCore {
         var lines: [SaleLine] = []
         var version: UInt64 = 1
         for line in sell.lines {
-            let returned = try number(.returned(id, line.sku))
+            let returned = try number(.returned(.sale(id), line.sku))
             if returned > 0 { version += 1 }
             lines.append(
                 SaleLine(
@@ -26,11 +26,17 @@ extension AgentCore {
 
     /// Returns a mirrored reservation, including the pick-ups here that the mirror doesn't show yet.
     package mutating func pickUp(_ id: ReservationID) throws(Rows.Failure) -> Reservation? {
-        guard var found = try reservation(id) else { return nil }
-        for (index, line) in found.lines.enumerated() where line.location == head.location {
-            found.lines[index].fulfilled += pending.moved(.reservation(id), line.sku)
+        try reservation(id).map(withPendingChanges)
+    }
+
+    func withPendingChanges(_ order: Reservation) -> Reservation {
+        var order = order
+        let releasesRest = pending.releasesRest(of: order.id)
+        for (index, line) in order.lines.enumerated() where line.location == head.location {
+            order.lines[index].fulfilled += pending.moved(.reservation(order.id), line.sku)
+            if releasesRest { order.lines[index].released += max(0, order.lines[index].open) }
         }
-        return found
+        return order
     }
 
     /// Returns a mirrored transfer, including the shipments and arrivals here that the mirror doesn't show yet.

@@ -136,6 +136,7 @@ extension AgentCore {
         head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
         head.allotmentsUnknownThrough = nil
         staged.clear(session.dropped)
+        staged.set(.number(1), .followsErasures)
         staged.promote()
         try flush()
         self.session = nil
@@ -180,6 +181,7 @@ extension AgentCore {
         if let sku = row.editedItem { note(edited: sku, at: row.position) }
         if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
         if let found = row.reservation { try take(found, isNext) }
+        for order in row.erasedOrders { try eraseRecipient(of: order) }
         if let found = row.transfer { try take(found, isNext) }
         if let store = row.store, store.instance != head.instance || store.epoch > head.epoch {
             disagrees = true
@@ -234,6 +236,27 @@ extension AgentCore {
         let isOpen = found.state == .held || found.state == .confirmed
         let isHere = found.lines.contains { $0.location == head.location && $0.open > 0 }
         staged.set(isOpen && isHere ? .reservation(found) : nil, key)
+    }
+
+    private mutating func eraseRecipient(of order: ReservationID) throws(Rows.Failure) {
+        for key in [AgentKey(.reservation, order.text), AgentKey(.nextReservation, order.text)] {
+            guard case .reservation(let known)? = try staged.record(key) else { continue }
+            staged.set(.reservation(known.redacted), key)
+        }
+    }
+
+    /// Whether an earlier release, which ignores erasures, left a recipient in the mirror.
+    mutating func mayHaveErasedRecipients() throws(Rows.Failure) -> Bool {
+        guard try staged.record(.followsErasures) == nil else { return false }
+        var name: String?
+        repeat {
+            let page = try staged.records(.reservation, after: name, limit: 1_000)
+            for case .reservation(let order) in page.map(\.record) {
+                if order.recipient?.isRedacted == false { return true }
+            }
+            name = page.last?.name
+        } while name != nil
+        return false
     }
 
     private mutating func take(_ found: Transfer, _ isNext: Bool) throws(Rows.Failure) {

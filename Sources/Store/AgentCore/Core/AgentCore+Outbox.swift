@@ -123,9 +123,7 @@ extension AgentCore {
         // Delete a bounded number at a time. Later acknowledgements delete the rest.
         var end = min(through, head.firstRetained + UInt64(LedgerLimits.factsMax) * 2)
         for sequence in head.firstRetained...end {
-            guard let row = try staged.fact(sequence),
-                case .done(let receipt)? = row.till?.answer
-            else { continue }
+            guard let receipt = try staged.fact(sequence)?.till?.receipt else { continue }
             if let payment = receipt.payment {
                 // A receipt that a wrong clock has dated in the future must not block the deletion of later facts.
                 if (head.lastSeenTime.earlier(by: settings.receiptRetention)...head.lastSeenTime)
@@ -139,8 +137,7 @@ extension AgentCore {
                 }
                 staged.set(nil, AgentKey(.receipt, payment.receipt.text))
             }
-            guard let sale = receipt.sale else { continue }
-            for line in receipt.lines { staged.set(nil, .returned(sale, line.sku)) }
+            forgetPurchase(receipt)
         }
         staged.forgetFacts(through: end)
         head.firstRetained = end + 1

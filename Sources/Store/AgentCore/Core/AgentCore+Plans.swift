@@ -6,25 +6,20 @@ import Ledger
 /// from the allotment first, so that the cluster doesn't promise units that are gone.
 extension AgentCore {
     mutating func plan(_ request: TillRequest) throws(Rows.Failure) -> Planned {
-        let ledgerRequest = Request(
-            id: request.id,
-            actor: Actor(unchecked: head.location.text),
-            command: request.command
-        )
-        if let fault = ledgerRequest.validate().first ?? misplaced(request.command) {
-            return .refuse(.malformed(fault))
-        }
+        if let fault = fault(of: request.command, request.id) { return .refuse(.malformed(fault)) }
         if let refusal = try countOrBoundRefusal(to: request) { return .refuse(refusal) }
         switch request.command {
-        case .sell(let command): return try plan(command, request)
+        case .sell(let command):
+            guard let exchanged = request.exchanged else { return try plan(command, request) }
+            return try plan(command, inExchangeFor: exchanged, request)
         case .receive(let command): return try plan(command)
         case .adjust(let command): return try plan(command)
         case .count(let command):
             return try plan(command, fillsBook: request.countsAgainstBook)
         case .markUnavailable(let command): return try plan(command)
         case .writeOff(let command): return try plan(command)
-        case .returnGoods(let command): return try plan(command)
-        case .fulfill(let command): return try plan(command)
+        case .returnGoods(let command): return try plan(command, refund: request.payment)
+        case .fulfill(let command): return try plan(command, request)
         case .shipTransfer(let command): return try plan(command)
         case .receiveTransfer(let command): return try plan(command)
         default:
@@ -38,6 +33,35 @@ extension AgentCore {
                 )
             )
         }
+    }
+
+    private func fault(of command: Command, _ id: RequestID) -> FieldViolation? {
+        let request = Request(id: id, actor: Actor(unchecked: head.location.text), command: command)
+        return request.validate().first ?? misplaced(command)
+    }
+
+    private mutating func plan(
+        _ command: Sell,
+        inExchangeFor exchanged: ExchangedGoods,
+        _ request: TillRequest
+    ) throws(Rows.Failure) -> Planned {
+        if let fault = fault(of: .returnGoods(exchanged.goods), request.id) {
+            return .refuse(.malformed(fault))
+        }
+        guard exchanged.fits(request.payment) else {
+            return .refuse(
+                .malformed(
+                    "payment",
+                    "must have the same day, currency and \(ExchangedGoods.tender) tender in the return and the sale"
+                )
+            )
+        }
+        let returned = try plan(exchanged.goods, refund: exchanged.refund)
+        guard case .accept(let back) = returned else { return returned }
+        let sold = try plan(command, request)
+        guard case .accept(var plan) = sold else { return sold }
+        plan.returned = back.returned
+        return .accept(plan)
     }
 
     private mutating func countOrBoundRefusal(
@@ -78,7 +102,7 @@ extension AgentCore {
     ) throws(Rows.Failure) -> Planned {
         let merged = MergedItems(command.lines)
         if let sku = merged.overflow { return .refuse(.quantityOverflow(sku, head.location)) }
-        if let sale = command.sale, try staged.fact(selling: sale) != nil {
+        if let sale = command.sale, try staged.fact(selling: sale) != nil || returns.sells(sale) {
             return .refuse(.saleExists(sale))
         }
         var plan = FactPlan(command: .sell(command), lines: [])

@@ -22,30 +22,31 @@ extension AgentCore {
         return payment
     }
 
-    /// Assigns the day's next receipt number to the fact that is being recorded.
+    /// Uses up the day's next receipt number.
     mutating func takeReceiptNumber(of day: String) throws(Rows.Failure) {
-        let name = try nextReceiptNumber(of: day)
-        let counter = try number(AgentKey(.receipt, day))
-        staged.set(.number(Int64(head.sequence + 1)), AgentKey(.receipt, name))
-        staged.set(.number(counter + 1), AgentKey(.receipt, day))
+        staged.set(.number(try number(AgentKey(.receipt, day)) + 1), AgentKey(.receipt, day))
+    }
+
+    /// Frees the number of a refused return, unless a later number is in use.
+    mutating func giveBack(receiptNumber name: Reference) throws(Rows.Failure) {
+        let parts = name.text.dropFirst(shopPrefix.count).split { $0 == "-" || $0 == "." }
+        guard parts.count >= 2, let counter = Int64(parts[1]) else { return }
+        let key = AgentKey(.receipt, String(parts[0]))
+        if try number(key) == counter { staged.set(.number(counter - 1), key) }
     }
 
     /// Finds a receipt by sale id or by receipt number, with or without the store prefix.
     ///
     /// Returns nil if the receipt is another store's or too old.
     package mutating func receipt(named name: SaleID) throws(Rows.Failure) -> TillReceipt? {
-        if let row = try staged.fact(selling: name) { return row.receipt }
+        if let row = try staged.fact(selling: name) { return row.till?.receipt }
         let whole = name.text.hasPrefix(shopPrefix) ? name.text : shopPrefix + name.text
         return try receipt(at: number(AgentKey(.receipt, whole)))
     }
 
+    /// Returns the receipt of a fact, or that of a checked return if `sequence` is negative.
     mutating func receipt(at sequence: Int64) throws(Rows.Failure) -> TillReceipt? {
-        sequence > 0 ? try staged.fact(UInt64(sequence))?.receipt : nil
-    }
-}
-
-extension OutboxRow {
-    fileprivate var receipt: TillReceipt? {
-        if case .done(let receipt)? = till?.answer { receipt } else { nil }
+        guard sequence > 0 else { return try checkedReturn(-sequence)?.till?.receipt }
+        return try staged.fact(UInt64(sequence))?.till?.receipt
     }
 }

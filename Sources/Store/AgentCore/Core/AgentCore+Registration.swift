@@ -59,6 +59,7 @@ extension AgentCore {
             head.acknowledgements.removeAll { $0.sequence > agent.lastSequence }
             head.isRestored = false
             try reloadOutbox()
+            try repeatCheckedReturns(after: agent.lastSequence)
         }
         try acknowledge(through: agent.lastSequence)
         link.sentThrough = agent.lastSequence

@@ -30,12 +30,8 @@ extension AgentCore {
         try flush()
         let entries = try staged.records(.reservation, after: name, limit: limit)
         return entries.compactMap { entry in
-            guard case .reservation(var found) = entry.record else { return nil }
-            for (index, line) in found.lines.enumerated() where line.location == head.location {
-                found.lines[index].fulfilled +=
-                    pending.moved(.reservation(found.id), line.sku)
-            }
-            return found
+            guard case .reservation(let found) = entry.record else { return nil }
+            return withPendingChanges(found)
         }
     }
 
@@ -65,7 +61,7 @@ extension AgentCore {
             cutOffSince: cutOffSince,
             oldestUnacknowledged: oldest,
             outboxBytes: outbox.bytes,
-            waiting: waiting.count,
+            waiting: waiting.count + returns.all.count + returns.queue.count,
             edits: editCount,
             isSyncing: session != nil,
             trouble: trouble,
@@ -105,7 +101,7 @@ package struct AgentStatus: Equatable, Sendable {
     package var oldestUnacknowledged: LogTime?
     /// The payload bytes of the unacknowledged facts.
     package var outboxBytes: UInt64
-    /// The number of till requests that wait for a grant.
+    /// The number of till requests that wait for a grant or for the ledger to decide a return.
     package var waiting: Int
     /// The number of price edits that the ledger hasn't decided yet.
     package var edits: Int

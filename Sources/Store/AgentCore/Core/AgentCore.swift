@@ -39,6 +39,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var pending: PendingChanges
     var outbox: OutboxSizes
     var waiting: [WaitingSale] = []
+    var returns = OpenReturns()
     var edits: [SKU: NumberedEdit] = [:]
     var editCount = 0
     var demand: DemandMeter
@@ -116,7 +117,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             steady: max(clock.steady, self.clock.steady)
         )
         demand.turn(to: self.clock.steady)
-        let before = TurnStart(waiting: waiting, counts: counts)
+        let before = TurnStart(waiting: waiting, returns: returns, counts: counts)
         do throws(Rows.Failure) {
             try work(on: inputs)
         } catch {
@@ -133,6 +134,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         for input in inputs { try take(input) }
         guard fullDisk == nil else { return }
         try endWaits()
+        try endReturns()
         try pump()
         try flush()
     }
@@ -189,7 +191,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         try staged.flush()
     }
 
-    /// Rebuilds the in-memory state (pending changes, outbox sizes and price edits) from the rows.
+    /// Rebuilds the in-memory state (pending changes, outbox sizes, open returns and price edits) from the rows.
     mutating func load() throws(Rows.Failure) {
         var after = min(head.mirror?.known ?? 0, head.acknowledged)
         while after < head.sequence {
@@ -204,6 +206,8 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             }
             after = last.sequence
         }
+        try loadReturns()
+        if try mayHaveErasedRecipients() { needsResync = true }
         var name: String?
         while true {
             let entries = try staged.records(.edit, after: name, limit: 1_000)
@@ -233,12 +237,9 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         session = nil
         link.renew()
         link.isCutOff = true
-        for sale in waiting {
-            for ticket in sale.tickets {
-                effects.append(.answer(ticket: ticket, .unavailable(.frozen(reason))))
-            }
-        }
+        for sale in waiting { answer(sale.tickets, .unavailable(.frozen(reason))) }
         waiting = []
+        try endReturns(all: true)
     }
 }
 

@@ -11,6 +11,8 @@ package struct ClusterCall: Equatable, Sendable {
         case page(MirrorTable, token: String?, atLeast: Position)
         /// A request for items, no older than the position, whose answer may cover only the first SKUs.
         case items([SKU], atLeast: Position)
+        /// A linearizable read of the sale or order that has this number or id.
+        case find(Reference)
     }
 
     /// The maximum number of SKUs in one request for items.
@@ -19,6 +21,11 @@ package struct ClusterCall: Equatable, Sendable {
     /// The id of the call, which is unique within one run of the agent.
     package var id: UInt64
     package var payload: Payload
+
+    package init(id: UInt64, payload: Payload) {
+        self.id = id
+        self.payload = payload
+    }
 }
 
 /// A batch of facts to submit, in the agent's stored form, whose hashes the receiving node recomputes.
@@ -75,6 +82,10 @@ package enum ClusterAnswer: Equatable, Sendable {
     indirect case page(MirrorPage)
     /// The items that exist among the first `ofFirst` requested SKUs.
     case items([Item], ofFirst: Int)
+    /// The sale or order that was requested, or nil if the ledger has none with that number.
+    indirect case found(Document?)
+    /// The cluster did not accept a return, and certainly has not applied it.
+    case declined
     /// The call failed, and may or may not have been applied.
     case failed
 }

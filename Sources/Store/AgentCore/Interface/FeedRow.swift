@@ -17,6 +17,8 @@ package struct FeedRow: Equatable, Sendable {
     package var offer: Offer?
     /// The reservation after this row, if it names the location.
     package var reservation: Reservation?
+    /// The orders whose recipients this row erases, at any location.
+    package var erasedOrders: [ReservationID] = []
     /// The transfer after this row, if it is from or to the location.
     package var transfer: Transfer?
     /// The location's allotments after this row.
@@ -91,6 +93,7 @@ extension FeedRow {
                 isRecall: row.kind == .recallAllotment
             )
         case .store(let agent)? where agent.location == location: store = agent
+        case .erased(let orders)?: erasedOrders = orders
         default: break
         }
         if isEmpty { return nil }

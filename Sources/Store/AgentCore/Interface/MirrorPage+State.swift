@@ -85,3 +85,11 @@ private struct LocationTables: LedgerVisitor {
     mutating func visit(_ row: JournalRow) {}
     mutating func visit(_ header: LedgerHeader) {}
 }
+
+extension InMemoryLedgerState {
+    /// Answers `ClusterCall.Payload.find` for a sale's or an order's id; numbers need a node's database.
+    package func document(withID id: Reference) -> Document? {
+        sale(SaleID(unchecked: id.text)).map { .sale($0) }
+            ?? reservation(ReservationID(unchecked: id.text)).map { .reservation($0) }
+    }
+}

@@ -49,6 +49,9 @@ package struct AnsweredTill: Equatable, Sendable {
         self.digest = digest
         self.answer = answer
     }
+
+    /// The receipt, if the request succeeded.
+    var receipt: TillReceipt? { if case .done(let receipt) = answer { receipt } else { nil } }
 }
 
 /// The bytes of a fact.

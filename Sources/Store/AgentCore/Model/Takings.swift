@@ -9,6 +9,7 @@ package struct Takings: Equatable, Sendable {
         package var amount: Int64
     }
 
+    /// The number of sales and paid hand-overs.
     package private(set) var sales: Int64 = 0
     package private(set) var returns: Int64 = 0
     /// The units that were sold beyond the agent's allotment.
@@ -22,9 +23,10 @@ package struct Takings: Equatable, Sendable {
     package init() {}
 
     mutating func add(_ receipt: TillReceipt) {
+        if case .exchange(for: let returned)? = receipt.detail { add(returned) }
         guard let payment = receipt.payment else { return }
         let net = payment.tenders + [Payment.Part(label: Payment.cash, amount: -payment.change)]
-        guard receipt.sale != nil else {
+        guard receipt.origin != nil else {
             returns += 1
             return refunded.add(net, payment.currency)
         }

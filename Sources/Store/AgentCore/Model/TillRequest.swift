@@ -6,12 +6,14 @@ package struct TillRequest: Equatable, Sendable {
     package var id: RequestID
     /// A command that moves or counts goods (``Command/isPhysical``), or sets a price (`SetOffer`).
     package var command: Command
-    /// For a sale, the unit prices that override the shelf prices.
+    /// The unit prices that override the shelf prices, for a sale or for an order's lines without an agreed price.
     package var prices: [ItemPrice]
     /// For a count, whether to use the agent's current stock as the book quantity instead of the lines' own values.
     package var countsAgainstBook: Bool
-    /// The payment of a sale or a return, whose `receipt` holds only the day (YYMMDD) until the agent numbers it.
+    /// The payment or the refund, whose `receipt` holds only the day (YYMMDD) until the agent numbers it.
     package var payment: Payment?
+    /// For a sale, the goods that the customer returns on the same receipt.
+    package var exchanged: ExchangedGoods?
     /// For a sale or a shipment, whether someone has the goods in hand, so that they leave whatever the recorded stock.
     package var isInHand = false
     /// For a count that several people make, the action on the open count.
@@ -44,8 +46,36 @@ package struct TillRequest: Equatable, Sendable {
         if let countStep { remainder.append(countStep.rawValue) }
         for line in damaged { remainder += "\(line.sku.text)=\(line.quantity);".utf8 }
         payment?.encode(into: &remainder)
+        if let exchanged {
+            remainder += "\(Command.returnGoods(exchanged.goods).payloadDigest())".utf8
+            exchanged.refund.encode(into: &remainder)
+        }
         for byte in remainder { digest = (digest ^ UInt64(byte)) &* 0x100_0000_01B3 }
         return digest
+    }
+}
+
+/// The return within an exchange.
+package struct ExchangedGoods: Equatable, Sendable {
+    /// The label of the tender that moves a refund to the new sale, which both payments have with the same amount.
+    package static let tender = Reference(unchecked: "EXCHANGE")
+
+    package var goods: ReturnGoods
+    package var refund: Payment
+
+    package init(goods: ReturnGoods, refund: Payment) {
+        self.goods = goods
+        self.refund = refund
+    }
+
+    /// Whether the refund and the sale's payment can share one receipt.
+    func fits(_ payment: Payment?) -> Bool {
+        func credit(_ payment: Payment) -> Int128 {
+            payment.tenders.reduce(0) { $0 + ($1.label == Self.tender ? Int128($1.amount) : 0) }
+        }
+        guard let payment else { return false }
+        return payment.receipt == refund.receipt && payment.currency == refund.currency
+            && credit(payment) == credit(refund)
     }
 }
 
@@ -66,7 +96,7 @@ package enum TillAnswer: Equatable, Sendable {
     case done(TillReceipt)
     /// A rule refused the request, and a retry gets the same refusal.
     case refused(Refusal)
-    /// The agent can't accept the request now, and has neither applied nor remembered it.
+    /// The agent can't accept the request now, and hasn't applied it, unless the reason is `returnUndecided`.
     case unavailable(AgentUnavailability)
 }
 
@@ -84,30 +114,6 @@ package enum AgentUnavailability: Equatable, Sendable {
     case tooManyEdits
     /// The disk that holds this directory is full.
     case diskFull(String)
-}
-
-/// The result of a till's successful request.
-package struct TillReceipt: Equatable, Sendable {
-    package struct Line: Equatable, Sendable {
-        package var sku: SKU
-        package var quantity: Quantity
-        /// The unit price at which the item was sold.
-        package var price: Money?
-        /// The number of units that exceeded the agent's allotment.
-        package var overdrawn: Quantity
-        /// The store's units on hand after the request.
-        package var onHand: Quantity
-    }
-
-    /// The agent's epoch at the time of the request.
-    package var epoch: UInt32
-    /// The sequence of the fact, or 0 for a price edit or a partial count, which create no fact.
-    package var sequence: UInt64
-    /// The id of the sale, if the request was a sale.
-    package var sale: SaleID?
-    /// The time of the request by the agent's wall clock.
-    package var time: LogTime
-    /// One line for each item.
-    package var lines: [Line]
-    package var payment: Payment?
+    /// The disk is full, and the ledger may have booked this return, so the till must repeat its request.
+    case returnUndecided
 }

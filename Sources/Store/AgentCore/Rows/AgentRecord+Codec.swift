@@ -28,6 +28,17 @@ extension AgentRecord {
                 writer.add(damage.counted)
                 writer.add(damage.book)
             }
+        case .openReturn(let open):
+            writer.add(open.request)
+            writer.add(open.digest)
+            writer.add(open.returnID)
+            writer.add(open.goods)
+            writer.add(ifAny: open.sale) { $0.add($1) }
+        case .checkedReturn(let checked):
+            writer.add(checked.fact)
+            writer.add(checked.afterSequence)
+            writer.add(checked.time)
+            writer.add(ifAny: checked.till) { $1.write(to: &$0) }
         case .number(let number): writer.add(number)
         case .name(let name): writer.add(name)
         }
@@ -50,7 +61,7 @@ extension AgentRecord {
             }
             self = .allotment(allotment)
         case .answer: self = .answer(try AnsweredTill(from: &reader))
-        case .answerOrder: self = .name(try reader.text())
+        case .answerOrder, .handOvers: self = .name(try reader.text())
         case .edit:
             self = .edit(
                 PriceEdit(
@@ -78,100 +89,30 @@ extension AgentRecord {
                 ? nil
                 : OpenCountLine.Damage(counted: try reader.signed(), book: try reader.signed())
             self = .counted(OpenCountLine(total: total, damage: damage))
-        case .returned, .stale, .receipt: self = .number(try reader.signed())
-        }
-        try reader.end()
-    }
-}
-
-extension AnsweredTill {
-    /// Returns the encoding that is stored with the fact.
-    package func encoded() -> [UInt8] {
-        var writer = RecordWriter()
-        write(to: &writer)
-        return writer.bytes
-    }
-
-    /// Decodes a stored answer, and fails if any bytes are left over.
-    package init(_ bytes: [UInt8]) throws(AgentCodecError) {
-        var reader = try RecordReader(bytes)
-        try self.init(from: &reader)
-        try reader.end()
-    }
-
-    fileprivate func write(to writer: inout RecordWriter) {
-        writer.add(request)
-        writer.add(digest)
-        switch answer {
-        case .done(let receipt):
-            writer.add(ifAny: receipt) { $1.write(to: &$0) }
-            if let payment = receipt.payment { writer.add(payment) }
-        case .refused(let refusal):
-            writer.add(ifAny: TillReceipt?.none) { _, _ in }
-            writer.add(Outcome.refused(refusal))
-        case .unavailable: preconditionFailure("an answer of unavailable must not be stored")
-        }
-    }
-
-    fileprivate init(from reader: inout RecordReader) throws(AgentCodecError) {
-        let request: RequestID = try reader.identifier()
-        let digest = try reader.number()
-        let receipt = try reader.ifAny { reader throws(AgentCodecError) in
-            try TillReceipt(from: &reader)
-        }
-        if var receipt {
-            if !reader.isAtEnd { receipt.payment = try reader.record() as Payment }
-            self.init(request: request, digest: digest, answer: .done(receipt))
-            return
-        }
-        guard case .refused(let refusal) = try reader.record() as Outcome else {
-            throw AgentCodecError(what: "a stored answer is neither a receipt nor a refusal")
-        }
-        self.init(request: request, digest: digest, answer: .refused(refusal))
-    }
-}
-
-extension TillReceipt {
-    fileprivate func write(to writer: inout RecordWriter) {
-        writer.add(UInt64(epoch))
-        writer.add(sequence)
-        writer.add(ifAny: sale) { $0.add($1) }
-        writer.add(time)
-        writer.add(UInt64(lines.count))
-        for line in lines {
-            writer.add(line.sku)
-            writer.add(line.quantity)
-            writer.add(ifAny: line.price) { $0.add($1) }
-            writer.add(line.overdrawn)
-            writer.add(line.onHand)
-        }
-    }
-
-    fileprivate init(from reader: inout RecordReader) throws(AgentCodecError) {
-        self.init(
-            epoch: try reader.narrow(),
-            sequence: try reader.number(),
-            sale: try reader.ifAny { reader throws(AgentCodecError) in try reader.identifier() },
-            time: try reader.time(),
-            lines: []
-        )
-        let count = try reader.number()
-        guard count <= UInt64(LedgerLimits.linesMax) else {
-            throw AgentCodecError(what: "too many lines")
-        }
-        for _ in 0..<count {
-            lines.append(
-                Line(
-                    sku: try reader.identifier(),
-                    quantity: try reader.signed(),
-                    price: try reader.ifAny { reader throws(AgentCodecError) in
-                        try reader.money()
-                    },
-                    overdrawn: try reader.signed(),
-                    onHand: try reader.signed()
+        case .openReturn:
+            self = .openReturn(
+                StoredReturn(
+                    request: try reader.identifier(),
+                    digest: try reader.number(),
+                    returnID: try reader.identifier(),
+                    goods: try reader.fact(),
+                    sale: try reader.ifAny { reader throws(AgentCodecError) in try reader.fact() }
                 )
             )
+        case .checkedReturn:
+            self = .checkedReturn(
+                CheckedReturn(
+                    fact: try reader.fact(),
+                    afterSequence: try reader.number(),
+                    time: try reader.time(),
+                    till: try reader.ifAny { reader throws(AgentCodecError) in
+                        try AnsweredTill(from: &reader)
+                    }
+                )
+            )
+        case .returned, .stale, .receipt, .returnIndex, .followsErasures: self = .number(try reader.signed())
         }
+        try reader.end()
     }
 }
 

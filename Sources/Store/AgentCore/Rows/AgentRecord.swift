@@ -13,6 +13,8 @@ package enum AgentRecord: Equatable, Sendable {
     case edit(PriceEdit)
     indirect case location(Location)
     case counted(OpenCountLine)
+    indirect case openReturn(StoredReturn)
+    indirect case checkedReturn(CheckedReturn)
     /// A number, such as the returned units of a sale or the position at which an item was edited.
     case number(Int64)
     /// The name of another row.
@@ -35,7 +37,7 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         /// The request ids of stored answers, keyed by a counter so that the oldest can be deleted.
         case answerOrder = 9
         case edit = 10
-        /// The returned units of this store's sales, keyed by sale id and SKU.
+        /// The returned units and the refunds of this store's sales and hand-overs.
         case returned = 11
         /// The log position of the last edit of each item that must be fetched again, keyed by SKU.
         case stale = 12
@@ -44,6 +46,8 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         /// The totals of the open count, keyed by SKU.
         case counted = 14
         /// The sequence of each receipt's fact, keyed by receipt number, and each day's receipt count, keyed by day.
+        ///
+        /// The receipt of a checked return has that return's negated number instead.
         case receipt = 15
         // The rows of a new mirror whose download isn't complete.
         case nextItem = 18
@@ -51,10 +55,20 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case nextLevel = 20
         case nextReservation = 21
         case nextTransfer = 22
+        /// The returns that wait for the ledger, keyed by request id.
+        case openReturn = 23
+        /// The returns that the ledger booked as commands, keyed by a counter.
+        case checkedReturn = 24
+        /// The number of each checked return, keyed by request id, and the range of those numbers.
+        case returnIndex = 25
+        /// The sequences of an order's hand-overs, keyed by its id and also by its number.
+        case handOvers = 26
+        /// Marks a mirror that has received every erasure of a recipient.
+        case followsErasures = 27
 
         /// The kind that a row of a new mirror gets when the download is complete, or nil for other kinds.
         package var promoted: Kind? {
-            self.rawValue < 16 ? nil : Kind(rawValue: rawValue - 16)
+            Self.next.contains(self) ? Kind(rawValue: rawValue - 16) : nil
         }
 
         /// The kinds that hold a new mirror during its download.
@@ -75,6 +89,7 @@ package struct AgentKey: Hashable, Comparable, Sendable {
     /// The key of the single head record.
     package static let head = AgentKey(.head, "head")
     static let location = AgentKey(.location, "own")
+    static let followsErasures = AgentKey(.followsErasures, "mirror")
 
     /// Creates the key of a numbered row, padded with zeros so that keys sort in numeric order.
     package init(_ kind: Kind, number: UInt64) {

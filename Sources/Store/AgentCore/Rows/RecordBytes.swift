@@ -38,6 +38,11 @@ struct RecordWriter {
         bytes.append(value == nil ? 0 : 1)
         if let value { body(&self, value) }
     }
+    mutating func add(_ fact: EncodedFact) {
+        add(UInt64(fact.kind))
+        add(UInt64(fact.version))
+        add(fact.bytes)
+    }
     mutating func add(_ money: Money) {
         add(money.amount)
         add(money.currency)
@@ -115,7 +120,14 @@ struct RecordReader {
         return hash
     }
     mutating func record<Record: LedgerRecord>() throws(AgentCodecError) -> Record {
+        guard let record: Record = try recordUnlessEmpty() else {
+            throw AgentCodecError(what: "an empty record")
+        }
+        return record
+    }
+    mutating func recordUnlessEmpty<Record: LedgerRecord>() throws(AgentCodecError) -> Record? {
         let chunk = try chunk()
+        guard !chunk.isEmpty else { return nil }
         do throws(LedgerCodecError) {
             return try Record.decode(chunk.span.bytes)
         } catch {
@@ -130,6 +142,9 @@ struct RecordReader {
         case 1: return try body(&self)
         default: throw AgentCodecError(what: "an invalid marker for an optional value")
         }
+    }
+    mutating func fact() throws(AgentCodecError) -> EncodedFact {
+        EncodedFact(kind: try narrow(), version: try narrow(), bytes: try chunk())
     }
     mutating func money() throws(AgentCodecError) -> Money {
         Money(amount: try signed(), currency: try text())

@@ -11,6 +11,8 @@ struct ClusterLink: Sendable {
         case page
         case items([EditedItem])
         case edit(UInt64)
+        /// A step of the open return with this request id.
+        case returnGoods(RequestID)
     }
 
     struct OpenCall: Sendable {

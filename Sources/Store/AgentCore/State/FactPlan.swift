@@ -8,6 +8,8 @@ struct FactPlan: Sendable {
         let quantity: Quantity
         /// The units taken from the allotment, or a negative number for units gained.
         var allotmentUsed: Quantity = 0
+        /// The unit price that only the receipt shows, because the fact has no prices.
+        var price: Money?
     }
 
     var command: Command
@@ -15,8 +17,9 @@ struct FactPlan: Sendable {
     /// The unit price of each line, or an empty array if any line has no price.
     var prices: [Money] = []
     var sale: SaleID?
-    /// For a return, this store's sale from which the goods came.
-    var returnedSale: SaleID?
+    /// For a return or an exchange, the return.
+    var returned: ReturnGoods?
+    var detail: TillReceipt.Detail?
     /// For a sale or a shipment, the lines that the allotment doesn't cover.
     var shortages: [Shortage] = []
 
@@ -32,6 +35,12 @@ struct FactPlan: Sendable {
 enum Planned: Sendable {
     case accept(FactPlan)
     case refuse(Refusal)
+}
+
+extension Refusal {
+    static func malformed(_ field: String, _ description: String) -> Refusal {
+        .malformed(FieldViolation(field: field, description: description))
+    }
 }
 
 /// Lines merged by SKU, because a fact must not name an item twice.

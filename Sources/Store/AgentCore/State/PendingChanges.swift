@@ -24,6 +24,8 @@ struct FactEffect: Equatable, Sendable {
 
     var lines: [Line] = []
     var document: Document?
+    /// Whether the fact cancels the units of its order that it doesn't hand over.
+    var releasesRest = false
     /// The epoch of the allotments that the lines used.
     var epoch: UInt32 = 0
 
@@ -61,6 +63,7 @@ struct FactEffect: Equatable, Sendable {
             lines = command.lines.map { Line(sku: $0.sku, onHand: $0.counted - $0.book) }
         case .fulfill(let command):
             document = .reservation(command.reservation)
+            releasesRest = command.releasesRest
             lines = command.lines.map {
                 Line(sku: $0.sku, onHand: -$0.quantity, ofDocument: $0.quantity)
             }
@@ -116,6 +119,7 @@ struct PendingChanges: Sendable {
     private var used: [AllotmentLine: Quantity] = [:]
     private var handedOver: [SKU: Quantity] = [:]
     private var ofDocuments: [DocumentLine: Quantity] = [:]
+    private var releases: [FactEffect.Document: Quantity] = [:]
 
     /// Creates an empty set of changes, whose first fact will be `known + 1`.
     init(after known: UInt64) { first = known + 1 }
@@ -133,6 +137,9 @@ struct PendingChanges: Sendable {
     func moved(_ document: FactEffect.Document, _ sku: SKU) -> Quantity {
         ofDocuments[DocumentLine(document: document, sku: sku)] ?? 0
     }
+
+    /// Whether a pending fact cancels the rest of an order.
+    func releasesRest(of order: ReservationID) -> Bool { releases[.reservation(order)] != nil }
 
     /// Adds the next fact's effect, where nil stands for a fact that can't be decoded.
     mutating func add(_ effect: FactEffect?) {
@@ -156,6 +163,7 @@ struct PendingChanges: Sendable {
     }
 
     private mutating func count(_ effect: FactEffect, _ sign: Quantity) {
+        if effect.releasesRest, let order = effect.document { Self.add(sign, to: &releases, order) }
         for line in effect.lines {
             Self.add(sign * line.onHand, to: &onHand, line.sku)
             Self.add(sign * line.unavailable, to: &unavailable, line.sku)

@@ -44,6 +44,7 @@ extension FeedRow {
                 isRecall: entry.kind == "RECALL_ALLOTMENT"
             )
         case .store(let agent) where agent.location == location: store = agent
+        case .erased(let orders): erasedOrders = orders
         default: break
         }
     }

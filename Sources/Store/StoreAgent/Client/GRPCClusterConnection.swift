@@ -65,6 +65,17 @@ package final class GRPCClusterConnection: ClusterConnection {
         try await client.location(location, timeout: timeout).value
     }
 
+    package func locations() async -> [LocationID]? {
+        var ids: [LocationID] = []
+        var request = PageRequest(timeout: timeout)
+        repeat {
+            guard let page = try? await client.locations(request).value else { return nil }
+            ids += page.rows.map(\.id)
+            request.token = page.nextPageToken
+        } while request.token != nil
+        return ids
+    }
+
     /// Returns the cluster's id, from the cache or else from the leader.
     package func find() async throws -> Reference? {
         let (id, doubts) = known.withLock { ($0.id, $0.doubts) }
@@ -98,7 +109,10 @@ package final class GRPCClusterConnection: ClusterConnection {
         } catch {
             known.withLock { $0.doubt() }
             note(error.refused == nil ? error : nil)
-            return error.refused.map { .applied($0) } ?? .failed
+            if let refused = error.refused { return .applied(refused) }
+            guard case .command(let request) = call.payload, request.command.kind == .returnGoods
+            else { return .failed }
+            return error.isOutcomeUnknown ? .failed : .declined
         }
     }
 
@@ -112,6 +126,17 @@ package final class GRPCClusterConnection: ClusterConnection {
         case .page(let table, let token, atLeast: let position):
             .page(try await page(table, token, position))
         case .items(let skus, atLeast: let position): try await items(skus, position)
+        case .find(let number): .found(try await document(numbered: number))
+        }
+    }
+
+    private func document(numbered number: Reference) async throws(EstoqueError) -> Document? {
+        do throws(EstoqueError) {
+            let found = try await client.findSale(number, .linearizable, timeout: timeout).value
+            return found.sale.map { .sale($0) } ?? found.order.map { .reservation($0) }
+        } catch {
+            guard error.reason == .saleNotFound else { throw error }
+            return nil
         }
     }
 

@@ -113,6 +113,12 @@ package enum AgentFile {
         if checksIntegrity {
             try check(head, rows: rows, path)
             try rows.readCodes()
+            do throws(DatabaseError) {
+                try rows.eraseOldRecipients()
+            } catch {
+                // The agent must start on a full disk too. The next start tries again.
+                guard error.code == .full else { throw error }
+            }
             // Remove what a crash left after the end of the write-ahead log. If the next transaction were torn too,
             // those frames would look like a later transaction. On a full disk this fails, and they stay.
             try? connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
@@ -127,7 +133,7 @@ package enum AgentFile {
         _ path: String
     ) throws(DatabaseError) {
         try connection.transaction { () throws(DatabaseError) in
-            try connection.execute(schema)
+            try connection.execute(schema + RecipientTable.schema)
             try connection.execute("PRAGMA application_id = \(applicationID)")
             try connection.execute("PRAGMA user_version = \(schemaVersion)")
             let rows = try SQLiteAgentRows(connection, path)

@@ -6,16 +6,18 @@ package import SQLiteSupport
 package struct SQLiteAgentRows: AgentRows {
     package typealias Failure = DatabaseError
 
-    private let connection: Connection
+    let connection: Connection
     private let path: String
     private let statements: Statements
     private let watermark: FactWatermark?
     private let codes = CodeIndex()
+    let recipients: RecipientTable
 
     init(_ connection: Connection, _ path: String) throws(DatabaseError) {
         self.connection = connection
         self.path = path
         statements = try Statements(connection)
+        recipients = try RecipientTable(connection)
         watermark = FactWatermark(beside: path)
     }
 
@@ -38,10 +40,10 @@ package struct SQLiteAgentRows: AgentRows {
         statement.bind(1, Int64(key.kind.rawValue))
         statement.bind(2, key.name)
         guard try statement.step() else { return nil }
-        return try Self.record(key.kind, statement.bytes(0))
+        return try joiningRecipient(Self.record(key.kind, statement.bytes(0)))
     }
 
-    private static func record(
+    static func record(
         _ kind: AgentKey.Kind,
         _ bytes: [UInt8]
     ) throws(DatabaseError) -> AgentRecord {
@@ -65,7 +67,7 @@ package struct SQLiteAgentRows: AgentRows {
         statement.bind(3, Int64(limit))
         var entries: [AgentEntry] = []
         while try statement.step() {
-            let record = try Self.record(kind, statement.bytes(1))
+            let record = try joiningRecipient(Self.record(kind, statement.bytes(1)))
             entries.append(AgentEntry(name: statement.text(0), record: record))
         }
         return entries
@@ -179,6 +181,7 @@ package struct SQLiteAgentRows: AgentRows {
             try write(writes)
         }
         if case .head(let head)?? = writes.records[.head] { watermark?.note(head) }
+        recipients.clearLog()
     }
 
     /// Returns the sequence of the last fact that the watermark records for this database.
@@ -193,6 +196,7 @@ package struct SQLiteAgentRows: AgentRows {
     }
 
     private func write(_ writes: AgentWrites) throws(DatabaseError) {
+        if !recipients.exists { try moveRecipients() }
         try connection.transaction { () throws(DatabaseError) in
             for kind in writes.cleared.sorted(by: { $0.rawValue < $1.rawValue }) {
                 try clear(kind)
@@ -212,6 +216,7 @@ package struct SQLiteAgentRows: AgentRows {
                 try statements.forget.run()
             }
             if writes.promotesMirror { try promote() }
+            try eraseRecipients(deletedBy: writes)
         }
     }
 
@@ -223,7 +228,7 @@ package struct SQLiteAgentRows: AgentRows {
         if case .item(let item) = record { label = AgentSearch.label(item) }
         codes.note(label: label, of: key.name)
         statement.bind(3, label)
-        statement.bind(4, record.encoded())
+        statement.bind(4, try settingRecipientAside(record).encoded())
         try statement.run()
     }
 

@@ -2,7 +2,7 @@ import RaftLog
 package import SQLiteSupport
 import Threads
 
-/// The directory that holds a store agent's database, from which this type never deletes anything.
+/// The directory that holds a store agent's database, from which this type never deletes a fact.
 package struct AgentDirectory: Sendable {
     package let path: String
     private let files = PosixFileSystem()

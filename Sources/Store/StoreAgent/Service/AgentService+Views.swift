@@ -2,7 +2,7 @@ package import AgentCore
 package import Ledger
 import SQLiteSupport
 
-/// The agent's read-only queries, none of which contacts the cluster.
+/// The agent's read-only queries, of which only those for purchases and locations contact the cluster.
 extension AgentService {
     /// The maximum number of rows in one answer.
     package static var rowsMax: Int { 500 }
@@ -63,8 +63,32 @@ extension AgentService {
         try await query { core throws(DatabaseError) in try core.ownOffer(sku) }
     }
 
-    package func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt? {
-        try await query { core throws(DatabaseError) in try core.receipt(named: name) }
+    package func purchase(numbered number: Reference) async throws(AgentStopped) -> PurchaseLookup {
+        let own = try await query { core throws(DatabaseError) in
+            try core.purchase(numbered: number)
+        }
+        let call = ClusterCall(id: 0, payload: .find(own?.id ?? number))
+        return PurchaseLookup(own: own, ledger: try await ask { await $0.answer(call) })
+    }
+
+    package func locations() async throws(AgentStopped) -> [LocationID]? {
+        try await ask { await $0.locations() }
+    }
+
+    /// Reads from the cluster for a till, and returns nil if the store is offline or the answer takes too long.
+    private func ask<Value: Sendable>(
+        _ read: @escaping @Sendable (any ClusterConnection) async -> Value?
+    ) async throws(AgentStopped) -> Value? {
+        guard try await !status().isCutOff else { return nil }
+        return await withTaskGroup(of: Value?.self) { [cluster, settings] group in
+            group.addTask { await read(cluster) }
+            group.addTask {
+                try? await Task.sleep(for: .milliseconds(settings.returnWait.rawValue))
+                return nil
+            }
+            defer { group.cancelAll() }
+            return await group.next() ?? nil
+        }
     }
 
     package func openCount(

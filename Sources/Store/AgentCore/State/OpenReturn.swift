@@ -1,0 +1,101 @@
+import Ledger
+
+/// A return or an exchange that waits for the ledger's decision.
+struct OpenReturn: Sendable {
+    enum Stage: Equatable, Sendable {
+        /// The ledger has yet to say which sale or order the till's number means.
+        case finding
+        /// The ledger has yet to decide these lines, which name the locations that sold them.
+        case deciding([ReturnLine])
+        /// The ledger has booked the return at this position, which the mirror hasn't reached yet.
+        case booked(at: Position)
+    }
+
+    let request: RequestID
+    let digest: UInt64
+    /// The id by which the ledger recognizes the return, unless the till chose one.
+    let returnID: Reference
+    var goods: ReturnGoods
+    /// The refund, with its receipt number.
+    var refund: Payment?
+    /// For an exchange, the sale with its prices and its payment.
+    var sale: Fact?
+    /// The calls that sent this request, each of which gets the answer.
+    var callers: [TillCall] = []
+    var deadline: Milliseconds
+    /// The sequence of the last fact that the ledger must have first, because it may be the sale.
+    let afterSequence: UInt64
+    var stage = Stage.finding
+    /// The sale or order, once it is known.
+    var purchase: Purchase?
+    /// The number of commands that were sent without a definite answer, each of which may have booked the return.
+    var unanswered = 0
+
+    var items: [SKU] { goods.lines.map(\.sku) + (sale?.command.items ?? []) }
+}
+
+/// One call of a till.
+struct TillCall: Sendable {
+    let ticket: UInt64
+    let request: TillRequest
+}
+
+/// The open returns, and the requests that wait for them because they concern the same items.
+///
+/// A till may send a return and then a write-off or a sale of the returned unit without waiting in between.
+struct OpenReturns: Sendable {
+    /// The open returns, oldest first.
+    var all: [OpenReturn] = []
+    /// The waiting requests in order, each with the returns that were open when it arrived.
+    var queue: [(call: TillCall, behind: Set<RequestID>)] = []
+
+    func index(of request: RequestID) -> Int? { all.firstIndex { $0.request == request } }
+
+    /// All calls that have no answer yet.
+    var callers: [TillCall] { all.flatMap(\.callers) + queue.map(\.call) }
+
+    /// Whether a request must wait; a return never does, because the ledger orders returns.
+    func delays(_ request: TillRequest) -> Bool {
+        guard !all.isEmpty, request.command.kind != .returnGoods else { return false }
+        let items = Set(request.command.items)
+        return all.contains { !items.isDisjoint(with: $0.items) }
+            || queue.contains { !items.isDisjoint(with: $0.call.request.command.items) }
+    }
+
+    mutating func enqueue(_ call: TillCall) { queue.append((call, Set(all.map(\.request)))) }
+
+    /// Removes and returns the oldest waiting request, if its returns have ended.
+    mutating func dequeue() -> TillCall? {
+        guard let first = queue.first, !all.contains(where: { first.behind.contains($0.request) })
+        else { return nil }
+        return queue.removeFirst().call
+    }
+
+    /// Returns the units of an item that open exchanges are going to sell.
+    func exchanged(_ sku: SKU) -> Quantity {
+        all.reduce(0) { sum, open in
+            guard case .sell(let sell)? = open.sale?.command else { return sum }
+            return sum + (sell.lines.first { $0.sku == sku }?.quantity ?? 0)
+        }
+    }
+
+    /// Whether an open exchange is going to use this sale id.
+    func sells(_ id: SaleID) -> Bool {
+        all.contains { if case .sell(let sell)? = $0.sale?.command { sell.sale == id } else { false } }
+    }
+}
+
+extension Command {
+    /// The items of a command whose result depends on the store's stock.
+    fileprivate var items: [SKU] {
+        switch self {
+        case .sell(let command): command.lines.map(\.sku)
+        case .adjust(let command): command.lines.map(\.sku)
+        case .count(let command): command.lines.map(\.sku)
+        case .markUnavailable(let command): command.lines.map(\.sku)
+        case .writeOff(let command): command.lines.map(\.sku)
+        case .shipTransfer(let command): command.lines.map(\.sku)
+        default: []
+        }
+    }
+}

@@ -1,0 +1,104 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+
+/// Writes receipts, purchases and orders as JSON.
+extension ByteBuffer {
+    mutating func writeTillReceipt(_ receipt: TillReceipt) {
+        writeStaticString("{\"epoch\":")
+        writeDecimal(UInt64(receipt.epoch))
+        writeStaticString(",\"sequence\":")
+        writeDecimal(receipt.sequence)
+        writeText(",\"sale\":", receipt.sale?.text)
+        writeText(",\"time\":", receipt.time.rfc3339)
+        writeList(",\"lines\":", receipt.lines) { body, line in
+            body.writeLineStart(line.sku, line.quantity, line.price)
+            body.writeStock(after: line)
+            body.writeStaticString("}")
+        }
+        writePayment(ifAny: receipt.payment)
+        switch receipt.detail {
+        case nil: if receipt.sale != nil { writeText(",\"kind\":", "SALE") }
+        case .handOver(let id, let number):
+            writeText(",\"kind\":", "HAND_OVER")
+            writeText(",\"reservation\":", id.text)
+            writeText(",\"order\":", number?.text)
+        case .returned(let check):
+            writeText(",\"kind\":", "RETURN")
+            writeStaticString(",\"checked\":")
+            writeJSONBool(check == .checked)
+            if check != .checked {
+                writeText(",\"unchecked\":", check == .offline ? "OFFLINE" : "NOT_FOUND")
+            }
+        case .exchange(for: let returned):
+            writeText(",\"kind\":", "EXCHANGE")
+            writeStaticString(",\"return\":")
+            writeTillReceipt(returned)
+        }
+        writeStaticString("}")
+    }
+
+    /// Writes a sale or an order with what can be returned; the store's own sale also has the members of its receipt.
+    mutating func writePurchase(_ found: FoundPurchase) {
+        let isSale = if case .sale = found.origin { true } else { false }
+        writeText("{\"sale\":", isSale ? found.id.text : nil)
+        writeText(",\"reservation\":", isSale ? nil : found.id.text)
+        writeText(",\"order\":", found.orderNumber?.text)
+        let lines = found.purchase.lines.filter { $0.units > 0 }
+        let locations = Set(lines.map(\.location))
+        writeText(",\"location\":", locations.count == 1 ? locations.first?.text : nil)
+        writeText(",\"time\":", found.receipt?.time.rfc3339)
+        if let receipt = found.receipt {
+            writeNumber("epoch", Int64(receipt.epoch))
+            writeNumber("sequence", Int64(clamping: receipt.sequence))
+        }
+        writeStaticString(",\"checked\":")
+        writeJSONBool(found.isChecked)
+        writeList(",\"lines\":", lines) { body, line in
+            body.writeLineStart(line.sku, line.units, line.price)
+            if let own = found.receipt?.lines.first(where: { $0.sku == line.sku }) {
+                body.writeStock(after: own)
+            }
+            body.writeText(",\"soldAt\":", line.location.text)
+            body.writeNumber("returned", line.returned)
+            body.writeStaticString("}")
+        }
+        writePayment(ifAny: found.payment)
+        let paid = found.purchase.paid?.count == 1 ? found.purchase.paid?.first : nil
+        writeStaticString(",\"paid\":")
+        writePrice(paid)
+        writeStaticString(",\"refunded\":")
+        writePrice(paid.map { found.purchase.refunded(in: $0.currency) })
+        writeStaticString("}")
+    }
+
+    /// Writes an order as a node does, with one more member that says whether it is paid.
+    mutating func writePickUp(_ order: Reservation) {
+        writeReservation(order, namesRecipient: true)
+        moveWriterIndex(to: writerIndex - 1)
+        writeStaticString(order.payment == nil ? ",\"paid\":false}" : ",\"paid\":true}")
+    }
+
+    private mutating func writeLineStart(_ sku: SKU, _ quantity: Quantity, _ price: Money?) {
+        writeText("{\"sku\":", sku.text)
+        writeNumber("quantity", quantity)
+        writeStaticString(",\"price\":")
+        writePrice(price)
+    }
+
+    private mutating func writeStock(after line: TillReceipt.Line) {
+        writeNumber("overdrawn", line.overdrawn)
+        writeNumber("onHand", line.onHand)
+    }
+}
+
+extension Purchase {
+    fileprivate func refunded(in currency: String) -> Money {
+        let amounts = refunds.compactMap(\.amount).filter { $0.currency == currency }
+        let sum = amounts.reduce(0) { $0 + Int128($1.amount) }
+        return Money(amount: Int64(clamping: sum), currency: currency)
+    }
+}

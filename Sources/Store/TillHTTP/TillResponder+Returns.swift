@@ -1,0 +1,59 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+
+/// The routes that a till uses before a return, which ask the ledger while the store is connected.
+extension TillResponder {
+    func purchase(numbered number: Reference) async throws -> FoundPurchase {
+        switch try await agent.purchase(numbered: number) {
+        case .found(let found): return found
+        case .unknown(let isChecked):
+            var problem = HTTPProblem(
+                .saleNotFound,
+                detail: isChecked
+                    ? "no sale or order has the number \(number)"
+                    : "this store has no record of sale \(number), and can't ask the ledger now"
+            )
+            problem.members = [
+                HTTPProblem.Member(name: "checked", value: .text(isChecked ? "LEDGER" : "STORE"))
+            ]
+            throw problem
+        }
+    }
+
+    /// Answers with the refund that some units of a sale or an order would get.
+    func quoteRefund(_ value: BodyValue) async throws -> Reply {
+        let request = try TillBody.request(
+            .returnGoods,
+            value,
+            id: RequestID(unchecked: "quote"),
+            at: agent.location
+        )
+        guard case .returnGoods(let goods) = request.command else { throw HTTPProblem.notFound }
+        guard Set(goods.lines.map(\.sku)).count == goods.lines.count else {
+            throw HTTPProblem.invalid("lines", "must not contain the same item twice")
+        }
+        let found = try await purchase(numbered: goods.origin.id)
+        switch found.quote(goods.lines) {
+        case .refused(let refusal): throw HTTPProblem(refusal)
+        case .refund(let refund):
+            var body = ByteBuffer(string: "{\"refund\":")
+            body.writePrice(refund)
+            body.writeString(",\"checked\":\(found.isChecked)}\n")
+            return Reply(status: 200, contentType: Self.json, body: body)
+        }
+    }
+
+    func locations() async throws -> [LocationID] {
+        guard let found = try await agent.locations() else {
+            throw HTTPProblem(
+                .notReady,
+                detail: "the store is offline; ask for the locations once it has reconnected"
+            )
+        }
+        return found
+    }
+}
