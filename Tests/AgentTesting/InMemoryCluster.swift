@@ -65,7 +65,8 @@ package struct InMemoryCluster: Sendable {
                 return state.sale(sale.id).map { .sale($0) }
             }
             if let order = row.reservation,
-                order.orderReference == number || order.tillPayments.contains(where: { $0.receipt == number })
+                order.orderReference == number
+                    || order.tillPayments.contains(where: { $0.receipt == number })
             {
                 return state.reservation(order.id).map { .reservation($0) }
             }

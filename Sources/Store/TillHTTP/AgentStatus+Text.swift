@@ -11,7 +11,8 @@ extension AgentStatus {
         case .notReady: "NOT_READY"
         case .outboxFull: "OUTBOX_FULL"
         case .diskFull: "DISK_FULL"
-        case .tooManyWaiting, .tooManyEdits, .returnUndecided, nil: isCutOff ? "CUT_OFF" : "CONNECTED"
+        case .tooManyWaiting, .tooManyEdits, .returnUndecided, nil:
+            isCutOff ? "CUT_OFF" : "CONNECTED"
         }
     }
 

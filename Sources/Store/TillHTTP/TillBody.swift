@@ -14,7 +14,7 @@ enum TillBody {
     ) throws(HTTPProblem) -> TillRequest {
         let body = try ShopBody(write, value, at: location)
         var request = TillRequest(id: id, command: try body.command(write))
-        if write == .sale { request.prices = try body.prices() }
+        if [.sell, .fulfill].contains(request.command.kind) { request.prices = try body.prices() }
         if write == .count {
             request.countsAgainstBook = try body.countsAgainstBook()
             request.damaged = try body.damaged()
@@ -73,30 +73,16 @@ enum TillBody {
                 allowing: ["day", "currency", "tenders", "change", "discounts"]
             )
         else { return nil }
-        func parts(_ name: String) throws(HTTPProblem) -> [Payment.Part] {
-            try (members.objects(ifAny: name, allowing: ["label", "amount"]) ?? []).map {
-                part throws(HTTPProblem) in
-                Payment.Part(
-                    label: try part.identifier("label"),
-                    amount: try part.integer("amount")
-                )
-            }
-        }
-        return Payment(
-            receipt: Reference(unchecked: try day(members.text("day"), "payment.day")),
-            currency: try members.text("currency"),
-            tenders: try parts("tenders"),
-            change: try members.integer(ifAny: "change") ?? 0,
-            discounts: try parts("discounts")
-        )
+        let day = try day(members.text("day"), "payment.day")
+        return try members.payment(receipt: Reference(unchecked: day))
     }
 }
 
 extension ShopBody {
-    /// Returns the sale prices of the lines for which the till sent one.
+    /// Returns the prices of the lines for which the till sent one.
     func prices() throws(HTTPProblem) -> [ItemPrice] {
         var prices: [ItemPrice] = []
-        for line in try lines(saleMembers) {
+        for line in try lines(saleMembers, isOptional: true) {
             guard let price = try line.price() else { continue }
             let sku: SKU = try line.identifier("sku")
             guard !prices.contains(where: { $0.sku == sku && $0.price != price }) else {

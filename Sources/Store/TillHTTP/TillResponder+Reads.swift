@@ -81,7 +81,8 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}\n")
-        case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other: throw HTTPProblem.notFound
+        case .write, .codes, .exchange, .refundQuote, .session, .file, .changes, .other:
+            throw HTTPProblem.notFound
         }
         return Reply(status: 200, contentType: Self.json, body: body)
     }

@@ -138,7 +138,9 @@ package struct ShopBody {
 
     /// Parses a pickup's lines; an empty list hands over everything that is open, at any location.
     private func pickedUp() throws(HTTPProblem) -> [StockLine] {
-        guard try itemLines(isOptional: true).isEmpty else { return try stockLines() }
+        guard try itemLines(saleMembers, isOptional: true).isEmpty else {
+            return try stockLines(saleMembers)
+        }
         if members.has("location") {
             throw members.problem("lines", "are required with a location")
         }

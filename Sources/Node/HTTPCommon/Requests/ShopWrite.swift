@@ -36,7 +36,7 @@ package enum ShopWrite: Equatable {
     var tillMembers: Set<String> {
         switch self {
         case .sale: ["payment", "inHand"]
-        case .returnGoods: ["payment"]
+        case .returnGoods, .pickUp: ["payment"]
         case .count: ["step"]
         case .ship: ["inHand"]
         default: []

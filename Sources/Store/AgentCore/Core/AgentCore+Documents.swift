@@ -43,7 +43,9 @@ extension AgentCore {
             let entered = request.prices.first { $0.sku == line.sku }?.price
             let onShelf = try price(line.sku)
             guard let price = line.price ?? entered ?? onShelf else {
-                return .refuse(.malformed("lines.price", "is required for \(line.sku), which has none"))
+                return .refuse(
+                    .malformed("lines.price", "is required for \(line.sku), which has none")
+                )
             }
             plan.prices.append(price)
         }

@@ -3,7 +3,8 @@ package import Ledger
 /// The sales and hand-overs of this store with the returns that it accepted, which is all that an offline agent knows.
 extension AgentCore {
     /// Finds a purchase at this store by its receipt number, sale id, order number or reservation id.
-    package mutating func purchase(numbered name: Reference) throws(Rows.Failure) -> FoundPurchase? {
+    package mutating func purchase(numbered name: Reference) throws(Rows.Failure) -> FoundPurchase?
+    {
         var receipt = try self.receipt(named: SaleID(unchecked: name.text))
         if receipt == nil { receipt = try handOvers(of: name.text).last }
         guard let receipt, let origin = receipt.origin, var found = try ownPurchase(origin) else {
@@ -67,7 +68,9 @@ extension AgentCore {
             }
         if let own {
             goods.origin = own.origin
-            if let refusal = own.refusal(of: goods.lines, refund: refund) { return .refuse(refusal) }
+            if let refusal = own.refusal(of: goods.lines, refund: refund) {
+                return .refuse(refusal)
+            }
         }
         return .accept(FactPlan(command: .returnGoods(goods), lines: [], returned: goods))
     }
@@ -122,7 +125,9 @@ extension FoundPurchase {
     /// Returns the refusal of a return that exceeds what the store knows of this purchase.
     fileprivate func refusal(of lines: [ReturnLine], refund: Payment?) -> Refusal? {
         // Other locations may have handed over more of an order, so only a second return of it is refused here.
-        if case .reservation = origin, purchase.lines.allSatisfy({ $0.returned == 0 }) { return nil }
+        if case .reservation = origin, purchase.lines.allSatisfy({ $0.returned == 0 }) {
+            return nil
+        }
         let excesses = purchase.excesses(lines)
         guard excesses.isEmpty else { return .exceedsSoldQuantity(excesses) }
         guard let refund, let left = purchase.refundable(in: refund.currency) else { return nil }

@@ -6,7 +6,9 @@ extension AgentCore {
     mutating func finish(_ open: OpenReturn, _ check: ReturnCheck) throws(Rows.Failure) {
         staged.set(nil, AgentKey(.openReturn, open.request.text))
         var goods = open.goods
-        if check == .checked || open.unanswered > 0 { goods.returnID = goods.returnID ?? open.returnID }
+        if check == .checked || open.unanswered > 0 {
+            goods.returnID = goods.returnID ?? open.returnID
+        }
         let plan = try returnPlan(goods, open)
         let fact = fact(of: plan, paid: open.refund ?? open.goods.refund)
         let encoded = codec.encode(fact, occurredAt: clock.wall)
@@ -15,7 +17,8 @@ extension AgentCore {
         var receipt = try receipt(plan, open.refund)
         receipt.detail = .returned(check)
         if check == .checked { receipt.sequence = 0 }
-        if case .booked(at: let position) = open.stage, head.mirror?.position ?? position < position {
+        if case .booked(at: let position) = open.stage, head.mirror?.position ?? position < position
+        {
             for index in receipt.lines.indices {
                 receipt.lines[index].onHand += receipt.lines[index].quantity
             }
@@ -44,7 +47,9 @@ extension AgentCore {
         var command = goods
         command.refund = nil
         var plan = FactPlan(command: .returnGoods(command), lines: [])
-        let prices = Dictionary((open.purchase?.lines ?? []).map { ($0.sku, $0.price) }) { $0 ?? $1 }
+        let prices = Dictionary((open.purchase?.lines ?? []).map { ($0.sku, $0.price) }) {
+            $0 ?? $1
+        }
         // If a command has booked the return, its units may be promised to somebody else already.
         let joinsAllotment = goods.disposition == .restock && goods.returnID == nil
         for line in goods.lines {

@@ -147,7 +147,9 @@ extension AgentCore {
         let goods = returns.all[index].goods
         // Only an unknown sale id may stand for a number. Sales and orders can have the same ids.
         let isExact =
-            if case .sale(let id) = goods.origin { try staged.fact(selling: id) != nil } else { true }
+            if case .sale(let id) = goods.origin { try staged.fact(selling: id) != nil } else {
+                true
+            }
         guard let found = FoundPurchase(document), !isExact || found.origin == goods.origin else {
             returns.all[index].stage = .deciding(goods.lines)
             return

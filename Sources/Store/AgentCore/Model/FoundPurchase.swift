@@ -108,7 +108,8 @@ extension Purchase {
         for line in requested {
             let all = (sold[line.sku] ?? []).filter { $0.units > 0 }
             let candidates =
-                all.filter { $0.location == line.soldAt } + all.filter { $0.location != line.soldAt }
+                all.filter { $0.location == line.soldAt }
+                + all.filter { $0.location != line.soldAt }
             if candidates.isEmpty { matched.append(line) }
             var wanted = line.quantity
             for (index, candidate) in candidates.enumerated() {

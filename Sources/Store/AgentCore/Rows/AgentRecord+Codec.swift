@@ -110,7 +110,8 @@ extension AgentRecord {
                     }
                 )
             )
-        case .returned, .stale, .receipt, .returnIndex, .followsErasures: self = .number(try reader.signed())
+        case .returned, .stale, .receipt, .returnIndex, .followsErasures:
+            self = .number(try reader.signed())
         }
         try reader.end()
     }

@@ -81,7 +81,9 @@ struct OpenReturns: Sendable {
 
     /// Whether an open exchange is going to use this sale id.
     func sells(_ id: SaleID) -> Bool {
-        all.contains { if case .sell(let sell)? = $0.sale?.command { sell.sale == id } else { false } }
+        all.contains {
+            if case .sell(let sell)? = $0.sale?.command { sell.sale == id } else { false }
+        }
     }
 }
 

@@ -132,8 +132,10 @@ package final class GRPCClusterConnection: ClusterConnection {
 
     private func document(numbered number: Reference) async throws(EstoqueError) -> Document? {
         do throws(EstoqueError) {
-            let found = try await client.findSale(number, .linearizable, timeout: timeout).value
-            return found.sale.map { .sale($0) } ?? found.order.map { .reservation($0) }
+            return switch try await client.findSale(number, .linearizable, timeout: timeout).value {
+            case .sale(let sale): .sale(sale)
+            case .order(let order): .reservation(order)
+            }
         } catch {
             guard error.reason == .saleNotFound else { throw error }
             return nil

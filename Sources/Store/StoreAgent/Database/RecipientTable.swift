@@ -32,7 +32,8 @@ final class RecipientTable {
         self.connection = connection
         try connection.execute("PRAGMA secure_delete = ON")
         exists =
-            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'recipient'") > 0
+            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'recipient'")
+            > 0
     }
 
     /// Runs `body` in a transaction that first creates the table if necessary.
@@ -50,8 +51,11 @@ final class RecipientTable {
         )
         statement.bind(1, order)
         guard try statement.step() else { return nil }
-        let parts = statement.bytes(0).split(separator: Self.separator, omittingEmptySubsequences: false)
-            .map { String(decoding: $0, as: UTF8.self) }
+        let parts = statement.bytes(0).split(
+            separator: Self.separator,
+            omittingEmptySubsequences: false
+        )
+        .map { String(decoding: $0, as: UTF8.self) }
         guard parts.count == 3 else { throw DatabaseError(.corrupt, "an invalid recipient") }
         return Recipient(name: parts[0], contact: parts[1], address: parts[2])
     }
@@ -147,7 +151,8 @@ final class RecipientTable {
         let marks = "SELECT count(*) FROM recipient WHERE reservation = '\(Self.unclean)'"
         guard try connection.integer(marks) > 0 else { return }
         try connection.execute("VACUUM")
-        try connection.transaction { () throws(DatabaseError) in try rewrite(without: Self.unclean) }
+        try connection.transaction { () throws(DatabaseError) in try rewrite(without: Self.unclean)
+        }
         needsCheckpoint = true
         clearLog()
     }
