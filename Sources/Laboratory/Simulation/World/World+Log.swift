@@ -55,6 +55,7 @@ extension World {
                 let span = node.chance.span(in: 1...Span.microseconds(60))
                 schedule(.logCompacted(node.life, through: base.index), after: span)
             }
+        case .purge: preconditionFailure("simulated nodes compact their logs, but never purge them")
         case .reset(let base): try log.reset(to: base)
         }
         node.nextCommand += 1

@@ -6,6 +6,8 @@ package enum LogCommand: Hashable, Sendable {
     case persist(PersistBatch)
     /// Deletes the segments whose entries are all at or below this index.
     case compact(through: LogIndex)
+    /// Takes the next step towards removing the entries up to an index from every file; `limit` bounds the compaction.
+    case purge(through: LogIndex, limit: LogIndex)
     /// Discards the whole log and restarts it after a snapshot's position.
     case reset(to: LogPosition)
 }

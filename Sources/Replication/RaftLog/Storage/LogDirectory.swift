@@ -90,6 +90,13 @@ struct LogDirectory: Sendable {
         try fileSystem.syncDirectory(path)
     }
 
+    /// Deletes the spare files, which still contain the entries of the segments that they were.
+    func removeSpares() throws(FileSystemError) {
+        let spares = try numbers(Self.spareSuffix)
+        for number in spares { try fileSystem.remove(path(number, Self.spareSuffix)) }
+        if !spares.isEmpty { try fileSystem.syncDirectory(path) }
+    }
+
     /// Removes segments, oldest first; a crash in between leaves some to be removed on the next start.
     func removeSegments(_ numbers: some Sequence<UInt64>) throws(FileSystemError) {
         var hasRemoved = false

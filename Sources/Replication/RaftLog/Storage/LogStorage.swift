@@ -247,24 +247,60 @@ package final class LogStorage {
     }
 }
 
+// MARK: - Purging
+
+extension LogStorage {
+    /// Takes the next step towards removing the entries up to `last` from every file, spares included.
+    ///
+    /// Compaction alone can't do this, because it never drops the newest segment. So the purge ends that segment
+    /// early, and drops it once all its entries are at or below `limit`. Call this until it reports `isDone`. `base` is
+    /// the log's new base if segments were dropped. Throws as ``appendGroup(of:startingAt:)`` does.
+    package func purge(
+        through last: LogIndex,
+        limit: LogIndex
+    ) throws(LogError) -> (base: LogPosition?, isDone: Bool) {
+        try frames.checkAlive()
+        guard last <= lastIndex else { return (nil, false) }
+        var base: LogPosition?
+        if let segment = index.withLock({ $0.newestSegment(reaching: last) }) {
+            if segment.number == frames.segment { try beginSegment() }
+            guard segment.lastIndex <= limit else { return (nil, false) }
+            base = try compact(through: segment.lastIndex)
+            guard oldestSegment > segment.number else { return (base, false) }
+        }
+        do { try preallocator.removeSpares() } catch { throw frames.fail(LogError(error)) }
+        return (base, true)
+    }
+
+    /// Requests the segment that a purge would start, and returns false while the purge would have to wait for it.
+    func prepareToPurge(through last: LogIndex) -> Bool {
+        guard index.withLock({ $0.newestSegment(reaching: last) })?.number == frames.segment
+        else { return true }
+        preallocator.prepareAhead(frames.segment + 1)
+        return preallocator.isReady
+    }
+}
+
 // MARK: - Writing a frame
 
 extension LogStorage {
     /// Makes sure that the current segment has space for the next frame, starting a new segment if needed.
     private func ensureSpace(for frameBytes: Int, reserve: Int) throws(LogError) {
-        if frames.needsSegment(for: frameBytes, reserve: reserve) {
-            try sync()
-            let file = try frames.beginSegment(
-                from: preallocator,
-                hardState: hardState,
-                terms: terms,
-                oldestSegment: oldestSegment
-            )
-            let number = frames.segment
-            index.withLock { $0.beginSegment(number, file: file) }
-            counters.segments += 1
-        }
+        if frames.needsSegment(for: frameBytes, reserve: reserve) { try beginSegment() }
         try frames.makeSpace(for: frameBytes)
+    }
+
+    private func beginSegment() throws(LogError) {
+        try sync()
+        let file = try frames.beginSegment(
+            from: preallocator,
+            hardState: hardState,
+            terms: terms,
+            oldestSegment: oldestSegment
+        )
+        let number = frames.segment
+        index.withLock { $0.beginSegment(number, file: file) }
+        counters.segments += 1
     }
 
     /// Writes the builder's frame, and updates the in-memory state to match.

@@ -19,6 +19,8 @@ struct OffsetIndex: Sendable {
         let number: UInt64
         let file: any LogFile
         var firstIndex: LogIndex
+        /// A lower bound on the indexes whose bytes are in the file, including entries that were discarded.
+        var lowestIndex: LogIndex
         var locations: [RecordLocation] = []
 
         var endIndex: LogIndex { firstIndex.advanced(by: locations.count) }
@@ -36,7 +38,8 @@ struct OffsetIndex: Sendable {
 
     /// Adds a new, empty segment that starts after the last entry.
     mutating func beginSegment(_ number: UInt64, file: any LogFile) {
-        segments.append(Segment(number: number, file: file, firstIndex: terms.last.next))
+        let first = terms.last.next
+        segments.append(Segment(number: number, file: file, firstIndex: first, lowestIndex: first))
     }
 
     /// Adds the next entry, which is in the newest segment.
@@ -55,6 +58,7 @@ struct OffsetIndex: Sendable {
             segments[position].locations.removeLast(Swift.min(surplus, count))
             // A segment that was emptied now starts at the new end of the log.
             segments[position].firstIndex = Swift.min(segments[position].firstIndex, index)
+            segments[position].lowestIndex = Swift.min(segments[position].lowestIndex, index)
         }
     }
 
@@ -70,6 +74,7 @@ struct OffsetIndex: Sendable {
         segments.removeFirst(Swift.max(0, segments.count - 1))
         for position in segments.indices {
             segments[position].firstIndex = base.index.next
+            segments[position].lowestIndex = Swift.min(segments[position].lowestIndex, firstIndex)
             segments[position].locations = []
         }
     }
@@ -92,6 +97,11 @@ extension OffsetIndex {
         guard let term = terms.term(at: lastDropped) else { return nil }
         let base = LogPosition(index: lastDropped, term: term)
         return (base, segments[droppable.endIndex].number)
+    }
+
+    /// Returns the number and the last index of the newest segment whose file may hold an entry up to `index`.
+    func newestSegment(reaching index: LogIndex) -> (number: UInt64, lastIndex: LogIndex)? {
+        segments.last { $0.lowestIndex <= index }.map { ($0.number, $0.endIndex.previous) }
     }
 
     /// A byte range of a segment that is read in one call, with the entries that it contains.

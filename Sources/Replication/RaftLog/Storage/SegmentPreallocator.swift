@@ -35,6 +35,19 @@ final class SegmentPreallocator: Sendable {
         }
     }
 
+    /// Whether the next segment is allocated, so that ``take(_:)`` returns at once.
+    var isReady: Bool {
+        if case .ready = monitor.current { true } else { false }
+    }
+
+    /// Deletes the spare files, after waiting for an allocation that may be reusing one of them.
+    func removeSpares() throws(FileSystemError) {
+        try monitor.wait { state -> Result<Void, FileSystemError>? in
+            if case .preparing = state { return nil }
+            return Result { () throws(FileSystemError) in try directory.removeSpares() }
+        }.get()
+    }
+
     /// The error of the last attempt to allocate the next segment, if that attempt failed.
     var failure: FileSystemError? {
         if case .failed(_, let error) = monitor.current { error } else { nil }

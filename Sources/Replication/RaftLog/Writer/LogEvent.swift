@@ -6,6 +6,8 @@ package enum LogEvent: Hashable, Sendable {
     case durable(through: Ticket)
     /// The log now starts after this position, and older segments have been dropped.
     case compacted(to: LogPosition)
+    /// No file of the log contains an entry up to this index.
+    case purged(through: LogIndex)
     /// The log was emptied and begins after this position.
     case reset(to: LogPosition)
     /// The disk is full, so the writer keeps its commands and retries until there is space.

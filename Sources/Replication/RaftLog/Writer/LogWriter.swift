@@ -57,6 +57,11 @@ package final class LogWriter: Sendable {
     /// Queues a compaction, which drops the segments whose entries are all at or below `index`.
     package func compact(through index: LogIndex) { submit([.compact(through: index)]) }
 
+    /// Queues one step of ``LogStorage/purge(through:limit:)``; repeat it until the writer reports `purged`.
+    package func purge(through last: LogIndex, limit: LogIndex) {
+        submit([.purge(through: last, limit: limit)])
+    }
+
     /// Queues a reset, which discards the log and restarts it after a snapshot's position.
     package func reset(to base: LogPosition) { submit([.reset(to: base)]) }
 

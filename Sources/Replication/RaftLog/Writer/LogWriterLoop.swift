@@ -87,6 +87,12 @@ final class LogWriterLoop {
             return next
         case .compact(let index):
             if let base = try storage.compact(through: index) { report(.compacted(to: base)) }
+        case .purge(let last, let limit):
+            // Allocating a segment on this thread would delay the writes behind this command.
+            guard storage.prepareToPurge(through: last) else { break }
+            let (base, isDone) = try storage.purge(through: last, limit: limit)
+            if let base { report(.compacted(to: base)) }
+            if isDone { report(.purged(through: last)) }
         case .reset(let base):
             try storage.reset(to: base)
             report(.reset(to: base))
