@@ -1,5 +1,5 @@
 package import Ledger
-import LedgerDatabase
+package import LedgerDatabase
 package import SQLiteSupport
 
 /// The lookups that several kinds of query share.
@@ -46,11 +46,14 @@ extension DatabaseReader {
         return agent.lastSeen
     }
 
-    /// Adds SKUs and location ids to a row's movements; `skus` and `locations` supply names that SQLite may lack.
+    /// Adds SKUs and location ids to a row's movements, and the recipients' text to its orders.
+    ///
+    /// `skus`, `locations` and `recipients` supply the changes that SQLite may lack.
     package func entry(
         _ row: JournalRow,
         skus: [ItemKey: SKU] = [:],
-        locations: [LocationKey: LocationID] = [:]
+        locations: [LocationKey: LocationID] = [:],
+        recipients: (ReservationID) -> RecipientStatus = { _ in .unknown }
     ) throws(DatabaseError) -> HistoryEntry {
         var movements: [NamedMovement] = []
         movements.reserveCapacity(row.movements.count)
@@ -66,7 +69,14 @@ extension DatabaseReader {
             }
             movements.append(NamedMovement(sku: sku, location: location, movement: movement))
         }
-        return HistoryEntry(row: row, movements: movements)
+        let joined = try row.replacingRecipients { (order) throws(DatabaseError) in
+            switch recipients(order.id) {
+            case .stored(let recipient): recipient
+            case .erased: order.recipient?.redacted
+            case .unknown: try currentRecipient(of: order)
+            }
+        }
+        return HistoryEntry(row: joined, movements: movements)
     }
 
     /// Returns a location's id, looking first in `fresh`, which holds locations that SQLite may not have yet.

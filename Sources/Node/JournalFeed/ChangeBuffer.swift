@@ -89,6 +89,10 @@ struct ChangeBuffer: Sendable {
         let last = tail.last
         for batch in updates.batches {
             names.add(batch.names, at: batch.position)
+            // A cached row may have the text of a recipient that is now erased.
+            if batch.names.recipients.contains(where: { $0.recipient == nil }) {
+                recent = RecentChanges()
+            }
             for rows in batch.rows { tail.append(rows) }
         }
         applied = updates.applied
@@ -177,7 +181,12 @@ struct ChangeBuffer: Sendable {
         if let change = recent[sequence] { return change }
         let row = try tail.batch(of: sequence).row(sequence)
         let change = SharedChange(
-            try reader.entry(row, skus: names.skus, locations: names.locations)
+            try reader.entry(
+                row,
+                skus: names.skus,
+                locations: names.locations,
+                recipients: names.recipient
+            )
         )
         recent.insert(change)
         return change
@@ -261,7 +270,11 @@ struct ChangeBuffer: Sendable {
                 case .sequence(let sequence): sequence
                 case .position(let position): try ChangeReader(reader).sequence(at: position)
                 }
-            let entries = try ChangeReader(reader).changes(after: sequence, limit: query.limit)
+            let entries = try ChangeReader(reader).changes(
+                after: sequence,
+                limit: query.limit,
+                recipients: names.recipient
+            )
             steps += entries.count
             guard let last = entries.last?.row else {
                 // Rows are dropped from memory only after they are committed, so SQLite must have them.

@@ -19,7 +19,7 @@ extension HistoryEntry {
     /// The locations whose agents need this row.
     ///
     /// A row concerns a location if it changes the location itself, or its stock, reservations, offers or agent. An
-    /// edit of an item concerns all locations.
+    /// edit of an item concerns all locations, and so does an erasure, whose row doesn't say where its orders are.
     package var audience: ChangeAudience {
         var locations = Set(movements.map(\.location))
         switch row.cause {
@@ -29,7 +29,7 @@ extension HistoryEntry {
         }
         if let reservation = row.reservation {
             locations.formUnion(reservation.lines.map(\.location))
-        } else if row.isEditOfItem {
+        } else if row.concernsAllLocations {
             return .everybody
         } else {
             locations.formUnion(row.edited)
@@ -39,8 +39,12 @@ extension HistoryEntry {
 }
 
 extension JournalRow {
-    fileprivate var isEditOfItem: Bool {
-        if case .version? = outcome { kind == .upsertItem } else { false }
+    fileprivate var concernsAllLocations: Bool {
+        switch outcome {
+        case .version?: kind == .upsertItem
+        case .erased?: true
+        default: false
+        }
     }
 
     /// The locations that this row changed without a stock movement; for most refusals there are none.
@@ -56,7 +60,7 @@ extension JournalRow {
         case .store(let agent)?: [agent.location]
         case .facts(let receipt)?: [receipt.location]
         case .refused(.forked(let store, sequence: _))?: [store]
-        case .reservation?, .done?, .batch?, .refused?, nil: []
+        case .reservation?, .done?, .erased?, .batch?, .refused?, nil: []
         }
     }
 }

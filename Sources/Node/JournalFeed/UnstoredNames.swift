@@ -1,10 +1,13 @@
 import DequeModule
 package import Ledger
+import LedgerDatabase
 
-/// The names of items and locations that may not be in the database yet.
+/// The names of items, locations and recipients that may not be in the database yet.
 struct UnstoredNames: Sendable {
     private(set) var skus: [ItemKey: SKU] = [:]
     private(set) var locations: [LocationKey: LocationID] = [:]
+    /// The newest change of each recipient, with its position; nil stands for an erasure.
+    private var recipients: [ReservationID: (position: Position, recipient: Recipient?)] = [:]
     /// The names in the order of their log positions, so that they can be dropped once stored.
     private var batches = Deque<(position: Position, names: ChangedNames)>()
 
@@ -13,7 +16,13 @@ struct UnstoredNames: Sendable {
         // A key's name never changes, so either value is correct in a conflict.
         skus.merge(names.skus) { $1 }
         locations.merge(names.locations) { $1 }
+        for change in names.recipients { recipients[change.order] = (position, change.recipient) }
         batches.append((position, names))
+    }
+
+    func recipient(of order: ReservationID) -> RecipientStatus {
+        guard let change = recipients[order] else { return .unknown }
+        return change.recipient.map(RecipientStatus.stored) ?? .erased
     }
 
     /// Forgets the names that SQLite has stored.
@@ -21,20 +30,25 @@ struct UnstoredNames: Sendable {
         while let first = batches.first, first.position <= stored {
             for key in first.names.skus.keys { skus[key] = nil }
             for key in first.names.locations.keys { locations[key] = nil }
+            for change in first.names.recipients
+            where recipients[change.order]?.position == first.position {
+                recipients[change.order] = nil
+            }
             batches.removeFirst()
         }
     }
 }
 
-/// The SKUs and location ids of the rows that one turn of the node's loop created or changed.
+/// The SKUs, location ids and recipients that one turn of the node's loop created or changed.
 package struct ChangedNames: Sendable {
     package var skus: [ItemKey: SKU] = [:]
     package var locations: [LocationKey: LocationID] = [:]
+    package var recipients: [RecipientChange] = []
 
     package init(skus: [ItemKey: SKU] = [:], locations: [LocationKey: LocationID] = [:]) {
         self.skus = skus
         self.locations = locations
     }
 
-    var isEmpty: Bool { skus.isEmpty && locations.isEmpty }
+    var isEmpty: Bool { skus.isEmpty && locations.isEmpty && recipients.isEmpty }
 }

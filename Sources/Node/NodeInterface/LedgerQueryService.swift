@@ -64,6 +64,8 @@ package struct VerifyRun: Sendable {
 /// Every method may be called from any thread, and none runs on the node's event loop. A result may lag by one
 /// database transaction, as its stamp says; only changes are current to the last applied entry. Completions run on
 /// any thread and must not block.
+///
+/// Orders have their recipient's text unless it was erased, so a service must hide what its caller may not see.
 package protocol LedgerQueryService: AnyObject, Sendable {
     /// Reads a page of history that includes everything up to `minPosition`.
     func history(
@@ -138,6 +140,36 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, QueryFailure>) -> Void
     )
 
+    /// Finds a sale or order by its sale id, reservation id, order number or receipt number; nil if there is none.
+    func findSale(
+        _ number: String,
+        consistency: Consistency,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<FoundSale?>, QueryFailure>) -> Void
+    )
+
+    /// Finds an order by its reservation id or its number; nil if there is none.
+    func findOrder(
+        _ number: String,
+        consistency: Consistency,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<Reservation?>, QueryFailure>) -> Void
+    )
+
+    /// Reads a customer's orders with their recipients, oldest first, including all acknowledged writes.
+    func orders(
+        of customer: CustomerKey,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<[Reservation]>, QueryFailure>) -> Void
+    )
+
+    /// Reads which of a customer's orders still have a recipient, including all acknowledged writes.
+    func orderIDs(
+        of customer: CustomerKey,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<[ReservationID]>, QueryFailure>) -> Void
+    )
+
     /// Long-polls for the applied changes after a cursor: about `limit` rows (1 to 5,000), or fewer if they are large.
     ///
     /// With a `location`, only the changes that its agent needs are returned. The rows of one entry are never split
@@ -169,6 +201,32 @@ package protocol LedgerQueryService: AnyObject, Sendable {
         deadline: NIODeadline,
         report: @escaping @Sendable (BackupEvent) -> Void
     ) -> any BackupRun
+}
+
+extension LedgerQueryService {
+    /// The default misses an order whose number is also the id of a sale.
+    package func findOrder(
+        _ number: String,
+        consistency: Consistency,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<Reservation?>, QueryFailure>) -> Void
+    ) {
+        findSale(number, consistency: consistency, deadline: deadline) { result in
+            completion(result.map { Stamped(value: $0.value?.order, stamp: $0.stamp) })
+        }
+    }
+
+    package func findSale(
+        _ number: String,
+        _ consistency: Consistency,
+        _ deadline: NIODeadline
+    ) async -> Result<Stamped<FoundSale?>, QueryFailure> {
+        await withCheckedContinuation { continuation in
+            findSale(number, consistency: consistency, deadline: deadline) {
+                continuation.resume(returning: $0)
+            }
+        }
+    }
 }
 
 extension QueryFailure {

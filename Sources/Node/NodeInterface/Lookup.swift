@@ -9,6 +9,7 @@ package enum RowName: Sendable {
     case level(SKU, LocationID)
     case location(LocationID)
     case items([SKU])
+    case orderPolicy
 }
 
 /// The result of looking up an item's stock level at a location.
@@ -84,6 +85,12 @@ package struct Lookup<Row: Sendable>: Sendable {
                 }
             }
             return items as? Row
+        case .orderPolicy: return try rows.orderPolicy() as? Row
         }
     }
+}
+
+extension Lookup where Row == OrderPolicy {
+    /// Looks up the order policy, which always exists.
+    package static var orderPolicy: Self { Self(name: .orderPolicy) }
 }

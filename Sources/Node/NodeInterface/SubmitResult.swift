@@ -12,4 +12,9 @@ package enum SubmitResult: Equatable, Sendable {
     case unreadable(ReadFailure)
     /// The request may have been written, or may still be; retry with the same request id.
     case unknown
+
+    /// Whether the request was applied, and no rule refused it.
+    package var isAccepted: Bool {
+        if case .answered(let answer) = self { !answer.outcome.isRefusal } else { false }
+    }
 }

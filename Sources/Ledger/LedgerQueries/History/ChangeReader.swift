@@ -15,10 +15,12 @@ package struct ChangeReader {
 
     /// Returns the next page of about `limit` journal rows after `sequence`, or nothing at the journal's end.
     ///
-    /// A page is limited by a ``JournalPageBudget``, but never ends in the middle of a log entry.
+    /// A page is limited by a ``JournalPageBudget``, but never ends in the middle of a log entry. `recipients`
+    /// supplies the changes of recipients that SQLite may lack.
     package func changes(
         after sequence: UInt64,
-        limit: Int
+        limit: Int,
+        recipients: (ReservationID) -> RecipientStatus = { _ in .unknown }
     ) throws(DatabaseError) -> [HistoryEntry] {
         try reader.snapshot { (reader) throws(DatabaseError) in
             guard sequence >= (try reader.rows.cut().sequence) else { throw Self.cutOff }
@@ -39,7 +41,7 @@ package struct ChangeReader {
             }
             var entries: [HistoryEntry] = []
             entries.reserveCapacity(rows.count)
-            for row in rows { entries.append(try reader.entry(row)) }
+            for row in rows { entries.append(try reader.entry(row, recipients: recipients)) }
             return entries
         }
     }

@@ -33,6 +33,7 @@ extension Outcome {
         case .offer(let offer): 2 * offer.attributes.count
         case .reservation(let reservation): reservation.lines.count
         case .refused(.insufficientStock(let shortages)): shortages.count
+        case .erased(let orders): orders.count
         case .batch(let outcomes): outcomes.reduce(0) { $0 + $1.lineCount }
         case .version, .store, .facts, .done, .refused: 0
         }

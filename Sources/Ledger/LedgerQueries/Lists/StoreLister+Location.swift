@@ -100,7 +100,7 @@ extension StoreLister {
         guard created.lines.contains(where: { $0.location == location }) else { return nil }
         let newest = try reader.newest(key) ?? created
         let holds = newest.lines.contains { $0.location == location && $0.open > 0 }
-        return newest.isOpen && holds ? newest : nil
+        return newest.isOpen && holds ? try reader.withRecipient(newest) : nil
     }
 
     /// Returns a page of the open transfers from or to a location, found by scanning all transfers.

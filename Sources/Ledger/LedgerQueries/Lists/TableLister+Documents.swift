@@ -107,7 +107,7 @@ extension TableLister {
             last + 1
         )
         let kinds: [JournalRow.Kind] =
-            section == .transfers ? [.createTransfer] : [.reserve, .reopen]
+            section == .transfers ? [.createTransfer] : [.reserve, .bookPaidOrder, .reopen]
         let statement = try reader.prepare(
             """
             SELECT sequence, body FROM journal WHERE sequence >= ?1 AND sequence < ?2

@@ -51,7 +51,7 @@ package struct TableLister {
         case .reservations:
             let (found, next) = try documents(.reservations, from: first, limit, header)
             let rows = found.compactMap { if case .reservation(let row) = $0 { row } else { nil } }
-            return (.reservations(rows), next)
+            return (.reservations(try rows.map(reader.withRecipient)), next)
         case .transfers:
             let (found, next) = try documents(.transfers, from: first, limit, header)
             let rows = found.compactMap { if case .transfer(let row) = $0 { row } else { nil } }
