@@ -58,6 +58,8 @@ final class NodeLoop {
     private(set) lazy var heartbeats = StoreHeartbeats(self)
     private(set) lazy var recalls = Recalls(self)
     private(set) lazy var volumeTransfer = VolumeTransfer(self)
+    private(set) lazy var sweeper = OrderSweeper(self)
+    private(set) lazy var purge = ErasurePurge(self)
     private(set) lazy var reads = StateReads(self)
 
     private lazy var applying = makeGroup()
@@ -182,6 +184,8 @@ final class NodeLoop {
         snapshotSource.tick()
         snapshotReceiver.tick()
         logDriver.compactIfDue()
+        purge.tick()
+        sweeper.sweepIfDue()
         heartbeats.sendContacts()
         storeLinks.watchStoreLinks()
         recalls.endOverdueRecalls()

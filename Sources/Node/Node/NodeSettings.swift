@@ -125,6 +125,10 @@ package struct NodeLimits: Sendable {
     package var logBytesMax = 1 << 30
     /// The minimum interval between checks for log segments to compact.
     package var compactionMilliseconds: UInt64 = 1_000
+    /// The delay between an erasure and the purge of the log, in which a restarting peer can still catch up from it.
+    package var purgeDelayMilliseconds: UInt64 = 10_000
+    /// The interval at which the leader searches for unpaid orders and recipients that have expired.
+    package var sweepMilliseconds: Int64 = 5_000
 
     package init() {}
 

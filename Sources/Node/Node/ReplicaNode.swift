@@ -50,18 +50,11 @@ package final class ReplicaNode: LedgerNode {
     ) {
         let level = shared.featureVersion.load(ordering: .relaxed)
         guard level < FeatureVersion.storeLinks.rawValue,
-            requests.contains(where: { $0.command.kind == .setAccess })
+            case let isWanted = requests.contains(where: \.command.adoptsStoreLinks),
+            isWanted || shared.adoption.isInFlight
         else { return submit(requests, options, at: level, deadline: deadline, completion) }
-        // Try to raise the feature version so that the journal records the grant, but submit the request either way: a
-        // member that runs an older release must not block a revocation.
-        raise(
-            to: FeatureVersion.storeLinks.rawValue,
-            for: requests,
-            options,
-            deadline: deadline,
-            completion
-        ) {
-            self.submit(requests, options, at: level, deadline: deadline, completion)
+        afterAdoptingStoreLinks(starting: isWanted, deadline: deadline) { [self] level in
+            submit(requests, options, at: level, deadline: deadline, completion)
         }
     }
 
@@ -72,16 +65,21 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        requestFeatureVersion(for: requests, at: level, deadline: deadline)
+        requestPacedExpiry(for: requests, at: level, deadline: deadline)
         let requests = movingKeptLines(requests, at: level)
         if level < FeatureVersion.newest.rawValue,
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
         {
-            raise(to: needed, for: requests, options, deadline: deadline, completion)
+            raise(to: needed, deadline: deadline) { [self] failure in
+                guard let failure else {
+                    return submit(requests, options, at: needed, deadline: deadline, completion)
+                }
+                for index in requests.indices { completion(index, failure) }
+            }
         } else if level >= FeatureVersion.retention.rawValue,
             requests.contains(where: { !$0.command.returnedTo.isEmpty })
         {
-            attachDocuments(to: requests, deadline: deadline) { [self] _, result in
+            attachDocuments(to: requests, at: level, deadline: deadline) { [self] _, result in
                 switch result {
                 case .success(let requests):
                     commit(requests, options, deadline: deadline, completion)
@@ -94,7 +92,7 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
-    func commit(
+    private func commit(
         _ requests: [Request],
         _ options: SubmitOptions,
         deadline: NIODeadline,
@@ -141,7 +139,8 @@ package final class ReplicaNode: LedgerNode {
         onLoop { loop in
             loop.reads.whenReadable(.linearizable, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
-                self.attachDocuments(to: [request], deadline: deadline) { loop, result in
+                let level = loop.core.featureVersion
+                self.attachDocuments(to: [request], at: level, deadline: deadline) { loop, result in
                     switch result {
                     case .success(let whole):
                         loop.reads.validate(whole[0], deadline: deadline, completion)
@@ -157,11 +156,9 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
     ) {
-        requestFeatureVersion(
-            for: [request],
-            at: shared.featureVersion.load(ordering: .relaxed),
-            deadline: deadline
-        )
+        if shared.featureVersion.load(ordering: .relaxed) < FeatureVersion.storeLinks.rawValue {
+            afterAdoptingStoreLinks(starting: true, deadline: deadline) { _ in }
+        }
         onLoop { loop in
             let confirm = { loop.reads.whenReadable(.linearizable, deadline: $0, $1) }
             loop.heartbeats.confirmations.request(until: deadline, by: confirm) { failure in

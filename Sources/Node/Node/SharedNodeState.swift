@@ -31,6 +31,7 @@ final class SharedNodeState: Sendable {
     let featureVersion = Atomic<UInt8>(0)
     /// The uptime, in seconds, at which a higher feature version was last requested in the background.
     let featureVersionRequestedAt = Atomic<UInt64>(0)
+    let adoption = FeatureAdoption()
     private let published: Mutex<Published>
     private let locations = Mutex<Set<LocationID>>([])
     private let locationsMax: Int

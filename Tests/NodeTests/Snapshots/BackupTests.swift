@@ -29,7 +29,7 @@ import Testing
         let (log, found) = try RecoveredFiles.recover(settings, logger: Logger(label: "test"))
         try log.close()
         #expect(found.restored.configuration.configuration.voters == [cluster.node])
-        #expect(found.header.ledger.position.rawValue > ClusterBootstrap.positionsSkipped)
+        #expect(found.header.ledger.position.rawValue > Position.restoreGap)
         #expect(log.base.index.rawValue == found.header.ledger.position.rawValue)
         let reader = try found.databaseFile.openReader()
         let tea = try #require(try reader.itemKey(SKU(unchecked: "tea")))

@@ -31,6 +31,11 @@ extension ReplicaNode {
         )
     }
 
+    /// Allows the log to be compacted through an index, because the archive has those entries.
+    package func noteArchived(through index: LogIndex) {
+        onLoop { $0.logDriver.archivedThrough = index }
+    }
+
     /// Returns the next committed entries after `archived`, and allows the log to be compacted through `archived`.
     ///
     /// If the entry after `archived` has been compacted already, the result starts at the log's first entry.

@@ -17,12 +17,6 @@ package struct ClusterBootstrap: Sendable {
     /// The address at which other nodes will reach this node.
     package let address: PeerAddress
 
-    /// The gap between the old cluster's last known position and the start of the new log.
-    ///
-    /// It is more than a year of 20,000 entries a second. A client that stores positions in a `Double` can still
-    /// represent thousands of such gaps exactly.
-    package static let positionsSkipped: UInt64 = 1 << 40
-
     package init(node: NodeID, address: PeerAddress) {
         id = ClusterID(high: .random(in: .min ... .max), low: .random(in: .min ... .max))
         self.node = node
@@ -101,7 +95,7 @@ package struct ClusterBootstrap: Sendable {
             )
         else { throw DatabaseError(.unrecognizedFile, "the address \(address) is too long") }
         let last = LogPosition(
-            index: LogIndex(header.ledger.position.rawValue + Self.positionsSkipped),
+            index: LogIndex(header.ledger.position.rawValue + Position.restoreGap),
             term: Term(max(header.term, term.rawValue) + 1)
         )
         return SnapshotInstall(

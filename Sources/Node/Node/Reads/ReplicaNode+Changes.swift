@@ -25,7 +25,9 @@ extension ReplicaNode {
                 location: location,
                 limit: limit,
                 deadline: .now() + timeout,
-                completion: completion
+                completion: { result in
+                    completion(result.map { batch in location.map(batch.shown(at:)) ?? batch })
+                }
             )
         )
     }

@@ -133,10 +133,11 @@ final class ViewUpdater {
         return changes
     }
 
-    /// The names of items and locations that the turn has created or changed.
+    /// The names of items, locations and recipients that the turn has created or changed.
     private func changedNames() -> ChangedNames {
         var names = ChangedNames()
         let changes = node.core.machine.changes
+        names.recipients = changes.recipients
         guard !node.isStateUnavailable, !changes.items.isEmpty || !changes.locations.isEmpty
         else { return names }
         do {

@@ -27,12 +27,10 @@ final class SnapshotReceiver {
     /// Deletes a partly received snapshot whose transfer has been idle for too long.
     func tick() {
         let now = SystemClock.monotonic()
+        let timeout = node.purge.shortening(node.limits.snapshots.incomingIdleMilliseconds)
         if node.core.isFetching || pendingInstall != nil {
             incomingSeenAt = now
-        } else if let seen = incomingSeenAt,
-            now.nanoseconds(since: seen) >= node.limits.snapshots.incomingIdleMilliseconds
-                * 1_000_000
-        {
+        } else if let seen = incomingSeenAt, now.nanoseconds(since: seen) >= timeout * 1_000_000 {
             incomingSeenAt = nil
             node.snapshots.dropIncoming()
         }

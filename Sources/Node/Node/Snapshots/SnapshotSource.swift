@@ -24,7 +24,9 @@ final class SnapshotSource {
     }
 
     func tick() {
-        node.snapshots.remove(cache.expire(now: SystemClock.monotonic(), node.limits.snapshots))
+        var limits = node.limits.snapshots
+        limits.snapshotIdleMilliseconds = node.purge.shortening(limits.snapshotIdleMilliseconds)
+        node.snapshots.remove(cache.expire(now: SystemClock.monotonic(), limits))
         // The core must not give up on a peer while its snapshot is being taken.
         for peer in cache.inProgress?.peers ?? [] { node.step(.snapshotBeingTaken(peer: peer)) }
     }

@@ -25,7 +25,7 @@ struct NodeFiles: Sendable {
         )
         var found = recovered
         let reports = DiskReports()
-        let database = try openDatabase(&found, settings.limits, reports)
+        let database = try openDatabase(&found, settings, reports)
         let exchange = SnapshotInstaller(
             fileSystem: PosixFileSystem(),
             directory: found.directory,
@@ -64,20 +64,21 @@ struct NodeFiles: Sendable {
 
     private static func openDatabase(
         _ found: inout RecoveredFiles,
-        _ limits: NodeLimits,
+        _ settings: NodeSettings,
         _ reports: DiskReports
     ) throws(NodeStartError) -> NodeDatabase {
         do throws(DatabaseError) {
             let header = found.damage == nil ? found.header : nil
             return try NodeDatabase(
                 found.databaseFile,
+                of: settings.id,
                 header: header,
-                limits: limits,
+                limits: settings.limits,
                 reports: reports
             )
         } catch {
             try found.tolerate(error)
-            return try openDatabase(&found, limits, reports)
+            return try openDatabase(&found, settings, reports)
         }
     }
 }

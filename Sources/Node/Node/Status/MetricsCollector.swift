@@ -118,6 +118,8 @@ final class MetricsCollector {
                 .help("Snapshots cached for other nodes."),
             .gauge("estoque_log_bytes", node.logDriver.compaction.logBytes)
                 .help("Size of the log's segment files at the last compaction check."),
+            .gauge("estoque_erasure_pending", node.purge.isPending)
+                .help("1 while a file of this node may still contain an erased recipient."),
             .gauge("estoque_log_first_index", node.log.firstIndex.rawValue)
                 .help("First index that has not been compacted from the log."),
         ]

@@ -49,6 +49,8 @@ final class DiskReports: Sendable {
                 loop.health.isLogFull = false
                 loop.step(.compacted(through: position.index))
             }
+        case .purged(let index):
+            send { $0.purge.logPurged(through: index) }
         case .reset:
             break
         }

@@ -67,6 +67,13 @@ final class LogDriver {
         if elapsed >= node.limits.compactionMilliseconds * 1_000_000 { compactLog() }
     }
 
+    /// The last index that neither this node, nor a live peer, nor a snapshot, nor the archive still needs.
+    var unneededThrough: LogIndex {
+        [node.core.neededByPeers, node.snapshotSource.cache.floor, archivedThrough]
+            .compactMap { $0 }
+            .reduce(LogIndex(node.writeBack.checkpointedPosition.rawValue), min)
+    }
+
     /// Compacts the entries that neither this node nor a live peer needs, and more if the log exceeds its size limit.
     func compactLog() {
         compaction.triedAt = SystemClock.monotonic()
@@ -74,11 +81,8 @@ final class LogDriver {
         guard !node.isStopped, !node.isStateUnavailable, !compaction.isRunning, allowed > 0 else {
             return
         }
-        let needed = [
-            allowed, node.core.neededByPeers, node.snapshotSource.cache.floor, archivedThrough,
-        ].compactMap { $0 }
         let plan = LogCompaction(
-            wanted: needed.min() ?? allowed,
+            wanted: unneededThrough,
             allowed: allowed,
             retainedBytes: node.limits.logBytesRetained,
             bytesMax: node.limits.logBytesMax

@@ -17,6 +17,7 @@ import Threads
 /// to the new one.
 final class NodeDatabase: Sendable {
     private let file: DatabaseFile
+    private let node: NodeID
     private let reports: DiskReports
     let readers: NIOThreadPool
     /// The timeout for the database writer to wait until a digest has started.
@@ -57,18 +58,20 @@ final class NodeDatabase: Sendable {
     /// Opens the database; a nil `header` means that it is damaged, and it stays closed until a snapshot is installed.
     init(
         _ file: DatabaseFile,
+        of node: NodeID,
         header: DatabaseHeader?,
         limits: NodeLimits,
         reports: DiskReports
     ) throws(DatabaseError) {
         self.file = file
+        self.node = node
         self.reports = reports
         readers = NIOThreadPool(numberOfThreads: 1)
         timeout = .milliseconds(Int(clamping: limits.databaseStallMilliseconds))
         let epoch = DatabaseEpoch(number: header == nil ? 2 : 1)
         var threads: Threads?
         if let header {
-            threads = try Self.threads(file, header, epoch, readers, timeout, reports)
+            threads = try Self.threads(file, node, header, epoch, readers, timeout, reports)
         }
         readers.start()
         state = Mutex(State(threads: threads, epoch: epoch))
@@ -84,6 +87,7 @@ final class NodeDatabase: Sendable {
 
     private static func threads(
         _ file: DatabaseFile,
+        _ node: NodeID,
         _ header: DatabaseHeader,
         _ epoch: DatabaseEpoch,
         _ readers: NIOThreadPool,
@@ -134,7 +138,9 @@ final class NodeDatabase: Sendable {
                     loop.counters.scrubs += 1
                 }
             }
-            let volumeManager = VolumeManager(file, writer: writer) {
+            let members = Membership.decode(header.membership)?.configuration.members ?? []
+            let turn = members.count { $0 < node }
+            let volumeManager = VolumeManager(file, writer: writer, turn: turn) {
                 volume,
                 node,
                 offset,
@@ -242,6 +248,7 @@ final class NodeDatabase: Sendable {
                 let header = try file.prepare()
                 let threads = try Self.threads(
                     file,
+                    node,
                     header,
                     epoch,
                     readers,

@@ -122,13 +122,6 @@ final class Recalls {
 extension Request {
     /// Returns a request that the node itself issues, with a random id and the actor `cluster`.
     static func ofCluster(_ command: Command) -> Request {
-        let id = (0..<2).map { _ in String(UInt64.random(in: 0...UInt64.max), radix: 36) }.joined(
-            separator: "-"
-        )
-        return Request(
-            id: RequestID(unchecked: id),
-            actor: Actor(unchecked: "cluster"),
-            command: command
-        )
+        Request(id: .random(), actor: Actor(unchecked: "cluster"), command: command)
     }
 }

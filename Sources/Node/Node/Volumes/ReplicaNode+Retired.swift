@@ -9,25 +9,28 @@ import SQLiteSupport
 
 /// Access to retired documents, which returns and lookups by id may still need.
 extension ReplicaNode {
-    /// Attaches to each return a copy of the document that it refers to, and then calls `then` on the node's loop.
+    /// Attaches to each request a copy of any retired document that it needs, and then calls `then` on the node's loop.
     ///
+    /// `level` is the cluster's feature version, which decides what a copy may contain.
     /// If no old journal rows must be searched, the requests keep their order relative to other calls.
     func attachDocuments(
         to requests: [Request],
+        at level: UInt8,
         deadline: NIODeadline,
         _ then: @escaping @Sendable (NodeLoop, Result<[Request], ReadFailure>) -> Void
     ) {
+        let version = FeatureVersion(rawValue: level) ?? .newest
         onLoop(inOrder: true) { [self] loop in
             var requests = requests
             let found = loop.reads.stamped { () throws(DatabaseError) in
-                try loop.attachCachedDocuments(to: &requests)
+                try loop.attachCachedDocuments(to: &requests, version)
             }
             guard case .success(let read) = found else { return then(loop, .failure(.notReady)) }
             guard !read.value.isEmpty else { return then(loop, .success(requests)) }
             onReader(
                 deadline,
                 then: { [self, requests, horizon = loop.horizon] reader in
-                    let result = Self.search(read.value, for: requests, horizon, reader)
+                    let result = Self.search(read.value, for: requests, version, horizon, reader)
                     onLoop { then($0, result) }
                 },
                 orFail: { [self] failure in onLoop { then($0, .failure(failure.ofRead)) } }
@@ -38,13 +41,16 @@ extension ReplicaNode {
     private static func search(
         _ wanted: [(request: Int, name: Document.Name)],
         for requests: [Request],
+        _ version: FeatureVersion,
         _ horizon: LogTime,
         _ reader: DatabaseReader
     ) -> Result<[Request], ReadFailure> {
         var requests = requests
         for (index, name) in wanted {
             do {
-                if let copy = try reader.retired(name, by: horizon) { requests[index].add(copy) }
+                if let copy = try reader.retired(name, by: horizon) {
+ requests[index].add(copy.prepared(for: version))
+ }
             } catch {
                 // If the search fails, book the fact as a correction without its sale, rather than block the store's
                 // later facts.
@@ -88,7 +94,8 @@ extension ReplicaNode {
 extension NodeLoop {
     /// Attaches the documents that are still in the state, and returns those that must be searched for in old rows.
     fileprivate func attachCachedDocuments(
-        to requests: inout [Request]
+        to requests: inout [Request],
+        _ version: FeatureVersion
     ) throws(DatabaseError) -> [(request: Int, name: Document.Name)] {
         var wanted: [(request: Int, name: Document.Name)] = []
         for index in requests.indices {
@@ -96,7 +103,7 @@ extension NodeLoop {
             for name in requests[index].command.returnedTo where seen.insert(name).inserted {
                 switch try core.machine.state.copyNeed(of: name, now: ledgerTime) {
                 case .none: break
-                case .this(let copy): requests[index].add(copy)
+                case .this(let copy): requests[index].add(copy.prepared(for: version))
                 case .search: wanted.append((index, name))
                 }
             }

@@ -7,21 +7,17 @@ import Synchronization
 
 /// Handling of requests that need a higher feature version, which earlier releases can't read.
 extension ReplicaNode {
-    /// Raises the feature version to `level` and then commits the requests, or refuses them if a member is too old.
+    /// The longest time for which calls are held back because the cluster might adopt a feature version.
+    private static let adoptionTimeout = TimeAmount.seconds(2)
+
+    /// Raises the feature version to `level`, and passes nil to `done`, or the result for the requests that need it.
     ///
-    /// For requests that also work at the current version, pass `otherwise`, which runs instead of any refusal.
+    /// Only the refusal because a member is too old is an answer. Any other failure may pass.
     func raise(
         to level: UInt8,
-        for requests: [Request],
-        _ options: SubmitOptions,
         deadline: NIODeadline,
-        _ completion: @escaping @Sendable (Int, SubmitResult) -> Void,
-        otherwise: (@Sendable () -> Void)? = nil
+        _ done: @escaping @Sendable (_ failure: SubmitResult?) -> Void
     ) {
-        let refuse = { @Sendable (result: SubmitResult) in
-            if let otherwise { return otherwise() }
-            for index in requests.indices { completion(index, result) }
-        }
         administer(.change(.raise(level: level), expecting: nil), deadline: deadline) { result in
             switch result {
             case .accepted(let index):
@@ -30,16 +26,46 @@ extension ReplicaNode {
                 self.onLoop { loop in
                     let session = Consistency.session(minPosition: Position(index.rawValue))
                     loop.reads.whenReadable(session, deadline: deadline) { failure in
-                        guard failure == nil else { return refuse(.noLeader) }
-                        self.commit(requests, options, deadline: deadline, completion)
+                        done(failure == nil ? nil : .noLeader)
                     }
                 }
             case .refused(let refusal) where refusal.reason == .memberBehind:
-                refuse(.answered(self.answer(refusal, level)))
+                done(.answered(self.answer(refusal, level)))
             case .refused, .transferring, .noLeader, .unknown:
                 // The requests weren't written, so report a retryable failure; a retry may find a stable leader.
-                refuse(.noLeader)
+                done(.noLeader)
             }
+        }
+    }
+
+    /// Calls `resume` with the feature version, after any attempt to adopt ``FeatureVersion/storeLinks`` has ended.
+    ///
+    /// With `starting`, such an attempt begins unless one has just failed. A failure never refuses a request: a member
+    /// that runs an older release must not block an order, a return or a revocation.
+    func afterAdoptingStoreLinks(
+        starting: Bool,
+        deadline: NIODeadline,
+        _ resume: @escaping @Sendable (_ level: UInt8) -> Void
+    ) {
+        let now = NIODeadline.now()
+        switch shared.adoption.join(starting: starting, now: now, resume) {
+        case .none: resume(shared.featureVersion.load(ordering: .relaxed))
+        case .joined: break
+        case .started:
+            adopt(until: now + min(Self.adoptionTimeout, .nanoseconds((deadline - now).nanoseconds / 2)))
+        }
+    }
+
+    private func adopt(until deadline: NIODeadline) {
+        let wanted = FeatureVersion.storeLinks.rawValue
+        raise(to: wanted, deadline: deadline) { [self] failure in
+            // A leader refuses for a moment after its election, and while it commits another node's same request.
+            if failure == .noLeader, .now() < deadline, !loop.value.isStopped {
+                eventLoop.scheduleTask(in: .milliseconds(20)) { [self] in adopt(until: deadline) }
+                return
+            }
+            let level = failure == nil ? wanted : shared.featureVersion.load(ordering: .relaxed)
+            shared.adoption.end(at: level, isAdopted: failure == nil)
         }
     }
 
@@ -55,25 +81,16 @@ extension ReplicaNode {
         }
     }
 
-    /// Requests, in the background, a feature version that these requests benefit from but don't need.
+    /// Requests ``FeatureVersion/pacedExpiry`` in the background, which holds benefit from but don't need.
     ///
     /// Holds never raise a ledger from the first version, because that would prevent a downgrade to the first release.
-    /// A store's agent does, because allotments can't be reserved below ``FeatureVersion/storeLinks``.
     /// The request is made at most once a second, because it is refused while any member is too old, and it occupies a
     /// slot in the admin queue.
-    func requestFeatureVersion(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
-        guard level < FeatureVersion.storeLinks.rawValue else { return }
-        let wanted: UInt8
-        if requests.contains(where: { [.registerStore, .submitFacts].contains($0.command.kind) }) {
-            wanted = FeatureVersion.storeLinks.rawValue
-        } else if level > FeatureVersion.first.rawValue,
-            level < FeatureVersion.pacedExpiry.rawValue,
+    func requestPacedExpiry(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
+        let wanted = FeatureVersion.pacedExpiry.rawValue
+        guard level > FeatureVersion.first.rawValue, level < wanted,
             requests.contains(where: \.command.reserves)
-        {
-            wanted = FeatureVersion.pacedExpiry.rawValue
-        } else {
-            return
-        }
+        else { return }
         let second = NIODeadline.now().uptimeNanoseconds / 1_000_000_000
         guard shared.featureVersionRequestedAt.exchange(second, ordering: .relaxed) != second else {
             return
@@ -99,5 +116,17 @@ extension ReplicaNode {
             logTime: status.clocks.ledgerTime ?? LogTime(microseconds: 0),
             outcome: .refused(.malformed(violation))
         )
+    }
+}
+
+extension Command {
+    /// Whether the command works at older feature versions, but better at ``FeatureVersion/storeLinks``.
+    ///
+    /// Only that version records an order's prices, a refund and a grant's role, and can reserve allotted units.
+    var adoptsStoreLinks: Bool {
+        switch self {
+        case .setAccess, .registerStore, .submitFacts: true
+        default: prefersStoreLinks
+        }
     }
 }
