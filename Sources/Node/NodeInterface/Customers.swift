@@ -47,7 +47,8 @@ extension LedgerNode {
         }
         var erasure: Erasure
         switch found {
-        case .success(let read): erasure = Erasure(orders: read.value, position: read.stamp.position)
+        case .success(let read):
+            erasure = Erasure(orders: read.value, position: read.stamp.position)
         case .failure(let failure): return .failure(.query(failure))
         }
         let chunkSize = LedgerLimits.linesMax

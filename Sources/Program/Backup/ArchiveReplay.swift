@@ -120,6 +120,18 @@ package struct ArchiveReplay {
         return entries
     }
 
+    /// Returns the erasures after the last entry that was applied, including those beyond a gap.
+    package func remainingErasures() -> [Request] {
+        var erasures: [Request] = []
+        forEachRemaining { _, entry in
+            guard case .request(let request, _) = entry.content,
+                request.command.kind == .eraseRecipients
+            else { return }
+            erasures.append(request)
+        }
+        return erasures
+    }
+
     /// Visits each readable entry after the last one that was applied, in order, skipping over gaps.
     func forEachRemaining(_ visit: (LogIndex, LedgerEntry) throws -> Void) rethrows {
         var through = reached

@@ -154,6 +154,8 @@ package final class ArchiveService: Service {
             through = segment.range.upperBound
             progress.withLock { $0.through = through }
             try await write(Array("\(through.rawValue)".utf8), to: data.archived, in: data.path)
+            // A purge after an erasure waits for this, and must not have to wait for another interval.
+            node.noteArchived(through: through)
         } while through.rawValue < status.applied.rawValue
         progress.withLock { $0.completeAt = now }
     }

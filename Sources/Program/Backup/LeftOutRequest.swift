@@ -43,21 +43,29 @@ extension LeftOutRequest {
     }
 
     /// Writes a line for each request that a replay has not applied, and returns their number.
+    ///
+    /// The file has no recipient that one of `erasures` names.
     package static func write(
         _ replay: ArchiveReplay,
         after database: DatabaseFile,
+        erasures: [Request],
         to path: String
     ) throws -> Int {
         guard replay.hasMore else { return 0 }
         let refused = try refusals(in: replay, after: database)
         let file = try AtomicFile(path, isPrivate: true)
+        let erased = Set(erasures.flatMap(\.command.erasedOrders))
         var count = 0
         try replay.forEachRemaining { position, entry in
-            guard case .request(let request, _) = entry.content,
-                request.command.kind != .disconnectStore
+            guard case .request(var request, _) = entry.content, request.command.isListedIfLeftOut
             else { return }
+            let wasRefused = refused.contains(position.rawValue)
+            // A refused request made no order that an erasure could name, but it may be the same customer's.
+            request.command = request.command.removingRecipients {
+                erased.contains($0) || wasRefused && !erased.isEmpty
+            }
             let (kind, json) = try request.described()
-            let mark = refused.contains(position.rawValue) ? #""refused":true,"# : ""
+            let mark = wasRefused ? #""refused":true,"# : ""
             let line = """
                 {"position":\(position),"time":"\(entry.stamp.text)","kind":"\(kind)",\(mark)"request":\(json)}
 
@@ -96,5 +104,35 @@ extension LeftOutRequest {
             )
         }
         return refused
+    }
+}
+
+extension Command {
+    /// False for what the restore repeats itself, and for what the new cluster decides again by its own clock.
+    fileprivate var isListedIfLeftOut: Bool {
+        switch self {
+        case .disconnectStore, .eraseRecipients: false
+        case .release(let release): !release.ifOverdue
+        default: true
+        }
+    }
+
+    fileprivate var erasedOrders: [ReservationID] {
+        if case .eraseRecipients(let erasure) = self { erasure.orders } else { [] }
+    }
+
+    fileprivate func removingRecipients(where isErased: (ReservationID) -> Bool) -> Command {
+        switch self {
+        case .confirm(var confirm) where isErased(confirm.reservation):
+            confirm.recipient = nil
+            return .confirm(confirm)
+        case .bookPaidOrder(var order) where isErased(order.reservation):
+            order.recipient = nil
+            return .bookPaidOrder(order)
+        case .batch(var batch):
+            batch.commands = batch.commands.map { $0.removingRecipients(where: isErased) }
+            return .batch(batch)
+        default: return self
+        }
     }
 }

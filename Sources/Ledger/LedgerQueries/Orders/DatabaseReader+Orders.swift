@@ -31,7 +31,11 @@ extension DatabaseReader {
         var search = VolumeSearch<[Reservation]>()
         for floor in cut > 0 ? [cut, 0] : [0] {
             try search.attempt {
-                guard case .reservation(let order)? = try newestDocument(.reservation(id), after: floor)
+                guard
+                    case .reservation(let order)? = try newestDocument(
+                        .reservation(id),
+                        after: floor
+                    )
                 else { return nil }
                 return order.isOrder ? [order] : nil
             }

@@ -47,7 +47,9 @@ extension DatabaseFile {
                 level: max(old.level, version.rawValue),
                 ledger: old.ledger
             )
-        else { throw DatabaseError(.corrupt, "the membership in the database header can't be read") }
+        else {
+            throw DatabaseError(.corrupt, "the membership in the database header can't be read")
+        }
         return Membership.encode(LoggedConfiguration(index: logged.index, configuration: raised))
     }
 }

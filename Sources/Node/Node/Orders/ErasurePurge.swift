@@ -56,7 +56,9 @@ final class ErasurePurge {
     /// Ends the purge if, besides the log, no snapshot and no unmoved row of an earlier release can have the text.
     func logPurged(through index: LogIndex) {
         guard !node.isStopped, current?.through.rawValue == index.rawValue else { return }
-        let report = node.callback { $0.purge.finish(through: Position(index.rawValue), isMoving: $1) }
+        let report = node.callback {
+            $0.purge.finish(through: Position(index.rawValue), isMoving: $1)
+        }
         _ = node.database.queryReaders.run { reader in
             if let isMoving = try? reader.get().isMovingRecipients() { report(isMoving) }
         }

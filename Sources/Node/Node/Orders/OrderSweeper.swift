@@ -23,7 +23,8 @@ final class OrderSweeper {
 
     func sweepIfDue() {
         guard .now() >= nextSweep, !node.isStateUnavailable,
-            node.withCore({ $0.isLeader && $0.featureVersion >= FeatureVersion.storeLinks.rawValue })
+            node.withCore({ $0.isLeader && $0.featureVersion >= FeatureVersion.storeLinks.rawValue }
+            )
         else { return }
         nextSweep = .distantFuture
         // Wait for the database, or it would list the orders of the previous sweep again.
@@ -66,7 +67,10 @@ final class OrderSweeper {
 
     private func submit(_ found: Result<[Command], DatabaseError>) {
         if case .failure(let error) = found, error.code != .cancelled {
-            node.logger.warning("could not search for expired orders", metadata: ["error": "\(error)"])
+            node.logger.warning(
+                "could not search for expired orders",
+                metadata: ["error": "\(error)"]
+            )
         }
         guard case .success(let commands) = found, !commands.isEmpty else {
             return finish(hasProgressed: false)

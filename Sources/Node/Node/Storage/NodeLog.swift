@@ -62,7 +62,9 @@ final class NodeLog: Sendable {
     }
 
     /// Queues the next step towards removing the entries up to `last` from every file of the log.
-    func purge(through last: LogIndex, limit: LogIndex) { writer.purge(through: last, limit: limit) }
+    func purge(through last: LogIndex, limit: LogIndex) {
+        writer.purge(through: last, limit: limit)
+    }
 
     /// Runs a short file operation on the reader thread, which completes it before the log releases its directory lock.
     func runOnReader(_ work: @escaping @Sendable () -> Void) {

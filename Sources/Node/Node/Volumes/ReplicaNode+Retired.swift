@@ -49,8 +49,8 @@ extension ReplicaNode {
         for (index, name) in wanted {
             do {
                 if let copy = try reader.retired(name, by: horizon) {
- requests[index].add(copy.prepared(for: version))
- }
+                    requests[index].add(copy.prepared(for: version))
+                }
             } catch {
                 // If the search fails, book the fact as a correction without its sale, rather than block the store's
                 // later facts.

@@ -52,7 +52,10 @@ extension ReplicaNode {
         case .none: resume(shared.featureVersion.load(ordering: .relaxed))
         case .joined: break
         case .started:
-            adopt(until: now + min(Self.adoptionTimeout, .nanoseconds((deadline - now).nanoseconds / 2)))
+            adopt(
+                until: now
+                    + min(Self.adoptionTimeout, .nanoseconds((deadline - now).nanoseconds / 2))
+            )
         }
     }
 

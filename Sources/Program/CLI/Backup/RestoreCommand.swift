@@ -22,8 +22,8 @@ struct RestoreCommand: AsyncParsableCommand {
 
             Given a directory, the command restores the newest backup and then applies the log entries that nodes \
             have archived there since. To stop before a mistake, use --to-position or --until. The requests that this \
-            leaves out are listed in left-out.jsonl in --data, for 'estoque resend'. Volumes are copied from the \
-            folder 'volumes' beside the backup.
+            leaves out are listed in left-out.jsonl in --data, for 'estoque resend'. Erasures of customers are \
+            never left out. Volumes are copied from the folder 'volumes' beside the backup.
 
             Example: estoque restore ledger.backup --data /var/lib/estoque --id n1 --peer-address 10.0.0.1:7001
             """
@@ -117,8 +117,12 @@ struct RestoreCommand: AsyncParsableCommand {
         let database = DatabaseFile(path: directory.database, cluster: label.cluster)
         let replay = try replay(after: label, into: database)
         let list = "\(data)/left-out.jsonl"
+        let erasures = replay?.remainingErasures() ?? []
         let leftOut =
-            try replay.map { try LeftOutRequest.write($0, after: database, to: list) } ?? 0
+            try replay.map {
+                try LeftOutRequest.write($0, after: database, erasures: erasures, to: list)
+            } ?? 0
+        try database.repeatErasures(erasures)
         let restoredPosition = replay?.reached.rawValue ?? label.position
         let position = try cluster.found(in: directory)
 
@@ -145,6 +149,9 @@ struct RestoreCommand: AsyncParsableCommand {
                 "Requests left out: \(leftOut), listed in \(list). See: estoque resend --help"
             )
         }
+        if !erasures.isEmpty {
+            notes.append("Later erasures of customers, which were repeated: \(erasures.count).")
+        }
         if let foreign = replay?.foreignCount, foreign > 0 {
             notes.append(
                 "Archive files of other clusters or ledgers, which were ignored: \(foreign)."
@@ -165,6 +172,7 @@ struct RestoreCommand: AsyncParsableCommand {
         let json: JSONValue = [
             "restoredPosition": .number(restoredPosition), "restoredTime": .string(time),
             "leftOut": .number(UInt64(leftOut)),
+            "erasuresRepeated": .number(UInt64(erasures.count)),
         ]
         return settings.report(
             starting: cluster,
