@@ -122,7 +122,7 @@ extension FakeNode {
         return rows.map { HistoryEntry(row: $0, movements: [movement]) }
     }
 
-    private static func row(
+    static func row(
         _ index: Int,
         _ kind: JournalRow.Kind,
         _ cause: JournalRow.Cause

@@ -13,6 +13,11 @@ struct FakeQueries: Sendable {
     var transfer: Transfer?
     var sale: Sale?
     var offer: Offer?
+    var orderPolicy: OrderPolicy?
+    /// The sales and orders that can be found, by number.
+    var numbered: [String: FoundSale] = [:]
+    var customerOrders: Result<[Reservation], QueryFailure> = .success([])
+    var customers: [CustomerKey] = []
     /// The pages to return, by page token; any other token is rejected as malformed.
     var history: [String?: HistoryPage] = [:]
     var items: [String?: ItemPage] = [:]

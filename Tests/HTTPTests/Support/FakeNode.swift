@@ -192,6 +192,7 @@ final class FakeNode: LedgerNode {
                 var location = state.locations.contains(id) ? place(id.text) : nil
                 location?.version = state.locationVersion
                 found = location as? Row
+            case .orderPolicy: found = books.orderPolicy as? Row
             case .level, .items: break
             }
             return Stamped(value: found, stamp: state.stamp)

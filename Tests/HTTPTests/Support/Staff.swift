@@ -8,6 +8,8 @@ import Logging
 /// One test user with a token for each role; the store user's location is `s1`.
 struct Staff {
     let tokens = Dictionary(uniqueKeysWithValues: AccessRole.allCases.map { ($0, BearerToken()) })
+    /// The role of callers without credentials, if they have one.
+    var anonymous: AccessRole?
 
     /// An authorizer that knows each user by the name `the-ROLE`.
     var authorizer: Authorizer {
@@ -21,6 +23,9 @@ struct Staff {
                     tokens: [token.digest]
                 )
             }
+                + [anonymous].compactMap { role in
+                    role.map { AccessGrant(name: .anonymous, role: $0, locations: [], tokens: []) }
+                }
         )
         var logger = Logger(label: "test")
         logger.logLevel = .critical

@@ -37,6 +37,8 @@ import Testing
             #expect(policy.contains("frame-ancestors 'none'"))
             #expect(!policy.contains("unsafe"))
             #expect(response.headers["x-content-type-options"] == "nosniff")
+            let position = path == "/ops" ? "geolocation=()" : "geolocation=(self)"
+            #expect(response.headers["permissions-policy"]?.contains(position) == true)
             #expect(response.headers["referrer-policy"] == "no-referrer")
             #expect(response.headers["access-control-allow-origin"] == nil)
         }

@@ -188,7 +188,7 @@ extension ConnectionHandler {
         }
         if current.route.isFeed { return follow(current, target) }
         let uri = current.head.uri
-        let request: ReadRequest
+        var request: ReadRequest
         do throws(HTTPProblem) {
             try Self.checkMethodAndType(current)
             if let reply = service.cachedReply(for: uri) { return answer(reply, current) }
@@ -201,6 +201,9 @@ extension ConnectionHandler {
             service.cache(&reply, to: request, for: uri)
             return answer(reply, current)
         }
+        request.isAnonymous =
+            service.configuration.authorizer != nil
+            && !current.head.headers.contains(name: HTTPCaller.nameField)
         let deadline = service.deadline(for: request)
         phase = .waiting(current, request)
         // The node enforces the read's deadline. This later one is a fallback in case the node never replies.

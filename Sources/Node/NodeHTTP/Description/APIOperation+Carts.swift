@@ -34,7 +34,8 @@ extension APIOperation {
             summary: "Extends, confirms or releases a hold",
             description: """
                 End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes \
-                `order` or `recipient`, and reserves an expired hold's stock again if it is still available.
+                `order` or `recipient`, and reserves an expired hold's stock again if it is still available. It records \
+                the current prices with the order, and fails with PRICE_CHANGED if one differs from `expectedPrices`.
                 """,
             example: "/v1/holds/2c80e766-d348-43e6-847c-fe45112c746e:extend",
             content: .json("HoldAnswer"),

@@ -8,6 +8,7 @@ struct APIOperation: Sendable {
         case channel = "Digital channel"
         case carts = "Carts"
         case shops = "Shops"
+        case orders = "Orders"
         case staff = "Staff"
         case operations = "Operations"
         case pages = "Pages"
@@ -21,6 +22,11 @@ struct APIOperation: Sendable {
                 """
                 A store's sales and stock changes. Any node accepts them from authenticated callers, or at its staff \
                 address.
+                """
+            case .orders:
+                """
+                Orders, receipts and customers' data. Any node answers authenticated callers, or at its staff address. \
+                Every answer includes all earlier writes.
                 """
             case .staff: "Exact stock, documents and history."
             case .operations: "The node's health, its cluster's status and this reference."

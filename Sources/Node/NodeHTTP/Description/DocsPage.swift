@@ -72,9 +72,10 @@ struct DocsPage {
     }
 
     private mutating func article(_ operation: APIOperation) {
+        let writes = operation.route.isWrite && operation.route != .exportCustomer
         html += """
             <article class="panel" id="\(operation.id)" data-example="\(Self.text(operation.example))" \
-            data-body="\(operation.body ?? "")"\(operation.route.isWrite ? " data-writes" : "")>
+            data-body="\(operation.body ?? "")"\(writes ? " data-writes" : "")>
             <h3>\(Self.name(operation))</h3>
             <p><strong>\(Self.words(operation.summary)).</strong> \
             \(Self.words(operation.description))</p>

@@ -27,9 +27,14 @@ extension OpenAPI {
         "HoldChange": closed(
             [
                 "requestId": uuid, "cart": secret, "ttlMs": ttl, "order": ref("Identifier"),
-                "recipient": recipient,
+                "recipient": ref("Recipient"),
+                "expectedPrices": [
+                    "type": "array",
+                    "items": closed(["sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price")]),
+                    "description": "The unit prices that the customer has seen.",
+                ],
             ],
-            optional: ["ttlMs", "order", "recipient"]
+            optional: ["ttlMs", "order", "recipient", "expectedPrices"]
         ),
         "HoldAnswer": answer,
         "SessionRequest": closed([
@@ -173,14 +178,6 @@ extension OpenAPI {
         "type": "integer", "minimum": 1, "maximum": 1_800_000,
         "description": "The hold's lifetime from now, in ms. The default is ten minutes.",
     ]
-
-    private static let recipient = closed(
-        [
-            "name": ["type": "string"], "contact": ["type": "string"],
-            "address": typed("string", "The delivery address. Omit it for a pickup."),
-        ],
-        optional: ["address"]
-    )
 
     private static let answer = closed([
         "hold": ref("Reservation"),

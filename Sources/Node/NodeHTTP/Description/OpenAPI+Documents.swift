@@ -20,19 +20,30 @@ extension OpenAPI {
                 "state": oneOf(["HELD", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED"]),
                 "lines": [
                     "type": "array",
-                    "items": amounts(
-                        locationFields,
-                        ["requested", "fulfilled", "released", "returned"]
-                    ),
+                    "items": pricedLine(["requested", "fulfilled", "released", "returned"]),
                 ],
                 "expireTime": ref("Time"),
                 "maxExpireTime": ref("Time"),
                 "order": optionalText,
                 "handover": oneOf(["PICKUP", "DELIVERY"]),
-                "payment": closed(["reference": ref("Identifier"), "time": ref("Time")]),
+                "recipient": ref("Recipient"),
+                "agreedTotal": totals("The total as agreed, for each currency. Absent if the order has no recorded price."),
+                "currentTotal": totals("The total without the cancelled units."),
+                "amountDue": totals("What is still to be paid."),
+                "payBy": ref("Time"),
+                "expired": typed("boolean", "Whether the order was cancelled because it wasn't paid by `payBy`."),
+                "payment": closed(["reference": ref("Identifier"), "time": ref("Time")])
+                    + ["description": "Present once the whole order is paid."],
+                "tillPayments": [
+                    "type": "array", "items": closed(["receipt": ref("Identifier"), "amount": ref("Price")]),
+                    "description": "What stores' tills have taken for the order, after discounts.",
+                ],
+                "refunds": list(of: "Refund"),
                 "version": ref("Version"),
             ],
-            optional: ["handover", "payment"]
+            optional: [
+                "handover", "recipient", "agreedTotal", "currentTotal", "amountDue", "payBy", "expired", "payment", "tillPayments", "refunds",
+            ]
         ),
         "Transfer": closed([
             "transfer": ref("Identifier"),
@@ -49,11 +60,16 @@ extension OpenAPI {
             "document": optionalText,
             "version": ref("Version"),
         ]),
-        "Sale": closed([
-            "sale": ref("Identifier"),
-            "lines": ["type": "array", "items": amounts(locationFields, ["sold", "returned"])],
-            "version": ref("Version"),
-        ]),
+        "Sale": closed(
+            [
+                "sale": ref("Identifier"),
+                "lines": ["type": "array", "items": pricedLine(["sold", "returned"])],
+                "payment": ref("Payment"),
+                "refunds": list(of: "Refund"),
+                "version": ref("Version"),
+            ],
+            optional: ["payment", "refunds"]
+        ),
     ]
 
     /// The schemas of journal entries.
@@ -78,6 +94,8 @@ extension OpenAPI {
                 "movements": list(of: "Movement"),
                 "reservation": ref("Reservation"),
                 "sale": ref("Sale"),
+                "refund": ref("Refund"),
+                "erasedOrders": list(of: "Identifier"),
                 "transfer": ref("Transfer"),
                 "offer": ref("Offer"),
                 "fact": ref("Fact"),
@@ -85,7 +103,7 @@ extension OpenAPI {
             ],
             optional: [
                 "batchIndex", "refusal", "reservation", "sale", "transfer", "offer", "fact",
-                "curedBy",
+                "curedBy", "refund", "erasedOrders",
             ]
         ),
         "Movement": amounts(
@@ -102,6 +120,16 @@ extension OpenAPI {
         _ last: JSONValue = [:]
     ) -> JSONValue {
         closed(first.adding(names.map { .init(name: $0, value: ref("Quantity")) }) + last)
+    }
+
+    /// Returns the schema of a line with these quantities, and with its unit price if that was recorded.
+    private static func pricedLine(_ names: [String]) -> JSONValue {
+        let quantities = locationFields.adding(names.map { .init(name: $0, value: ref("Quantity")) })
+        return closed(quantities + ["price": ref("Price")], optional: ["price"])
+    }
+
+    private static func totals(_ description: String) -> JSONValue {
+        list(of: "Price") + ["description": .text(description)]
     }
 
     private static let versionField: JSONValue = ["version": ref("Version")]

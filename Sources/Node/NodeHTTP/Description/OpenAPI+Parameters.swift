@@ -12,7 +12,7 @@ extension OpenAPI {
         var result: JSONValue = [
             "name": .text(name), "in": .text(place), "description": .text(meaning(of: name, route)),
         ]
-        if place != "query" || name == "sku" && route == .availability {
+        if place != "query" || name == "number" || name == "sku" && route == .availability {
             result += ["required": true]
         }
         var schema = schema(of: name)
@@ -71,6 +71,8 @@ extension OpenAPI {
         case "request": "The id of a request."
         case "sale": "The id of a sale."
         case "transfer": "The id of a transfer."
+        case "number" where route == .order: "An order's number, or its reservation's id."
+        case "number": "A receipt's number, an order's number, or the id of a sale or a reservation."
         case "hold": "The reservation's id (a UUID), followed by a colon and the action."
         case "Idempotency-Key":
             """

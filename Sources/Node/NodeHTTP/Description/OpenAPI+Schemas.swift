@@ -3,7 +3,7 @@ import LedgerAPI
 
 extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
-    static let schemas = basics + catalogue + documents + movements + stores + carts + shops
+    static let schemas = basics + catalogue + documents + movements + stores + carts + shops + orders
 
     private static let basics: JSONValue = [
         "Identifier": [
@@ -80,6 +80,14 @@ extension OpenAPI {
                     "type": "array", "items": shortage,
                     "description": "With INSUFFICIENT_STOCK: the lines that lack stock.",
                 ],
+                "prices": [
+                    "type": "array",
+                    "items": closed([
+                        "sku": ref("SKU"), "location": ref("Identifier"),
+                        "amount": ["type": ["integer", "null"]], "currency": optionalText,
+                    ]),
+                    "description": "With PRICE_CHANGED: the current prices of the lines that differ.",
+                ],
                 "sku": ref("SKU"),
                 "location": ref("Identifier"),
                 "reservation": ref("Identifier"),
@@ -90,7 +98,7 @@ extension OpenAPI {
                 ),
             ],
             optional: [
-                "detail", "parameter", "stalenessMs", "position", "violations", "lines", "sku",
+                "detail", "parameter", "stalenessMs", "position", "violations", "lines", "prices", "sku",
                 "location", "reservation", "state", "limit",
             ]
         ),

@@ -26,10 +26,22 @@ extension OpenAPI {
             "sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price"),
         ]),
         "PickUpRequest": closed(
-            ["location": ref("Identifier"), "lines": lines(of: line)],
-            optional: ["location", "lines"]
+            ["location": ref("Identifier"), "lines": lines(of: line), "releasesRest": ["type": "boolean"]],
+            optional: ["location", "lines", "releasesRest"]
         ),
         "MarkPaidRequest": closed(["payment": ref("Identifier")]),
+        "PaidOrderRequest": closed(
+            [
+                "source": typed("string", "Where the order was placed, such as a marketplace's name. It must not contain a colon."),
+                "number": ref("Identifier"),
+                "lines": lines(
+                    of: closed(["sku": ref("SKU"), "location": ref("Identifier"), "quantity": units, "price": ref("Price")])
+                ),
+                "payment": ref("Identifier"),
+                "recipient": ref("Recipient"),
+            ],
+            optional: ["recipient"]
+        ),
         "TransferRequest": closed(
             [
                 "transfer": ref("Identifier"), "from": ref("Identifier"), "to": ref("Identifier"),
@@ -115,7 +127,7 @@ extension OpenAPI {
     private static func stock(also names: [String]) -> JSONValue { body(line, also: names) }
 
     private static let returnGoods: JSONValue = {
-        let names = ["sale", "reservation", "reason", "document"]
+        let names = ["sale", "reservation", "reason", "document", "returnId"]
         let others = names.map { JSONValue.Member(name: $0, value: ref("Identifier")) }
         let line = closed(
             ["sku": ref("SKU"), "quantity": units, "soldAt": ref("Identifier")],
@@ -125,7 +137,8 @@ extension OpenAPI {
             "location": ref("Identifier"),
             "lines": lines(of: line),
             "disposition": oneOf(["RESTOCK", "DAMAGED"]),
+            "refund": ref("Payment"),
         ]
-        return closed(first.adding(others), optional: names + ["disposition"])
+        return closed(first.adding(others), optional: names + ["disposition", "refund"])
     }()
 }

@@ -63,7 +63,7 @@ extension OpenAPI {
                 "claimedTime": ref("Time"),
                 "prices": list(of: "Price"),
                 "notes": ["type": "array", "items": oneOf(FactFate.all.words)],
-                "payment": payment,
+                "payment": ref("Payment"),
             ],
             optional: ["payment"]
         ),
@@ -74,17 +74,4 @@ extension OpenAPI {
         "epoch": ["type": "integer", "minimum": 1],
         "sequence": ["type": "integer", "format": "int64", "minimum": 1],
     ]
-
-    private static let payment: JSONValue = {
-        let amount: JSONValue = [
-            "type": "integer", "format": "int64", "description": "In minor units, such as cents.",
-        ]
-        let parts: JSONValue = [
-            "type": "array", "items": closed(["label": ref("Identifier"), "amount": amount]),
-        ]
-        return closed([
-            "receipt": ref("Identifier"), "currency": ["type": "string"], "tenders": parts,
-            "change": amount, "discounts": parts,
-        ])
-    }()
 }

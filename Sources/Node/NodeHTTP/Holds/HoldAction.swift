@@ -19,7 +19,7 @@ enum HoldAction: String, Sendable {
         switch self {
         case .take: ["requestId", "cart", "reservation", "replaces", "lines", "ttlMs"]
         case .extend: ["requestId", "cart", "ttlMs"]
-        case .confirm: ["requestId", "cart", "order", "recipient"]
+        case .confirm: ["requestId", "cart", "order", "recipient", "expectedPrices"]
         case .release: ["requestId", "cart"]
         }
     }

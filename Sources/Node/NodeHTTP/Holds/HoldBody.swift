@@ -21,6 +21,7 @@ struct HoldBody {
     let ttlMs: UInt64?
     let order: String?
     let recipient: Recipient?
+    let expectedPrices: [LinePrice]
 
     init(_ body: ByteBuffer, _ action: HoldAction) throws(HTTPProblem) {
         let members = try BodyMembers(BodyValue.read(body), allowing: action.members)
@@ -32,15 +33,14 @@ struct HoldBody {
         reservation = try members.text(ifAny: "reservation")
         replaces = try members.text(ifAny: "replaces")
         order = try members.text(ifAny: "order")
-        recipient = try members.object(
-            ifAny: "recipient",
-            allowing: ["name", "contact", "address"]
-        )
-        .map { given throws(HTTPProblem) in
-            Recipient(
-                name: try given.text("name"),
-                contact: try given.text("contact"),
-                address: try given.text(ifAny: "address") ?? ""
+        recipient = try members.recipient()
+        let expected = try members.objects(ifAny: "expectedPrices", allowing: ["sku", "location", "price"])
+        expectedPrices = try (expected ?? []).map { line throws(HTTPProblem) in
+            guard line.has("price") else { throw line.problem("price", "is required") }
+            return LinePrice(
+                sku: try line.identifier("sku"),
+                location: try line.identifier("location"),
+                price: try line.price()
             )
         }
         let time = try members.integer(ifAny: "ttlMs")

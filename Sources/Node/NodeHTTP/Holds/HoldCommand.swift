@@ -35,6 +35,7 @@ enum HoldCommand {
             message.reservationID = reservation?.text ?? ""
             message.orderReference = body.order ?? ""
             if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
+            message.expectedPrices = body.expectedPrices.map(ProtoLinePrice.init)
             command.command = .confirm(withRequestFields(message, body))
         case .release:
             var message = ProtoReleaseRequest()

@@ -4,10 +4,11 @@ import NIOCore
 import NIOHTTP1
 import WebAssets
 
-/// Serves the staff address: the import page with its API, and the stores' write routes.
+/// Serves the staff address: the import page with its API, the stores' write routes, and the routes about orders.
 final class ImportResponder: HTTPResponder {
     private let service: any ImportService
     private let writes: WriteResponder
+    private let orders: OrderResponder
     private let session: SessionResponder
     private let isLocal: Bool
     private let pages = PageResponder()
@@ -15,11 +16,13 @@ final class ImportResponder: HTTPResponder {
     init(
         service: any ImportService,
         writes: WriteResponder,
+        orders: OrderResponder,
         session: SessionResponder,
         isLocal: Bool
     ) {
         self.service = service
         self.writes = writes
+        self.orders = orders
         self.session = session
         self.isLocal = isLocal
     }
@@ -40,6 +43,10 @@ final class ImportResponder: HTTPResponder {
         let target = RequestTarget(path)
         if target.route.isShopWrite {
             let reply = await writes.respond(to: request, target)
+            return reply.response(isShared: false)
+        }
+        if target.route.isAboutOrders {
+            let reply = await orders.respond(to: request, target)
             return reply.response(isShared: false)
         }
         let bytes = Array(path.utf8)

@@ -5,7 +5,7 @@ package import NIOCore
 package import NodeInterface
 import ServiceLifecycle
 
-/// The HTTP server at the staff address, which serves the import page and the stores' write routes.
+/// The HTTP server at the staff address, which serves the import page and the routes for staff.
 package struct ImportServer: Service {
     private let server: HTTPListener
 
@@ -25,14 +25,12 @@ package struct ImportServer: Service {
         eventLoopGroup: any EventLoopGroup,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
     ) {
+        let access = authorizer.map(WriteAccess.tokens) ?? .everybody
         server = .small(
             ImportResponder(
                 service: service,
-                writes: WriteResponder(
-                    node: node,
-                    access: authorizer.map(WriteAccess.tokens) ?? .everybody,
-                    limits: HTTPLimits()
-                ),
+                writes: WriteResponder(node: node, access: access, limits: HTTPLimits()),
+                orders: OrderResponder(node: node, access: access, limits: HTTPLimits()),
                 session: SessionResponder(
                     authorizer: authorizer,
                     cookie: .node,

@@ -20,6 +20,7 @@ struct OperationsResponder: HTTPResponder {
     private let samples: @Sendable () -> [NodeMetrics.Sample]
     private let holds: HoldResponder
     private let writes: WriteResponder
+    private let orders: OrderResponder
     private let session: SessionResponder
     private let pages: PageResponder
 
@@ -48,11 +49,9 @@ struct OperationsResponder: HTTPResponder {
             timeout: limits.storesTimeout
         )
         self.holds = holds
-        writes = WriteResponder(
-            node: node,
-            access: session.authorizer.map(WriteAccess.admitted) ?? .nobody,
-            limits: limits
-        )
+        let access = session.authorizer.map(WriteAccess.admitted) ?? .nobody
+        writes = WriteResponder(node: node, access: access, limits: limits)
+        orders = OrderResponder(node: node, access: access, limits: limits)
     }
 
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {
@@ -67,6 +66,9 @@ struct OperationsResponder: HTTPResponder {
             return reply.response(isShared: false)
         case (_, _) where route.isShopWrite:
             let reply = await writes.respond(to: request, target)
+            return reply.response(isShared: false)
+        case (_, _) where route.isAboutOrders:
+            let reply = await orders.respond(to: request, target)
             return reply.response(isShared: false)
         case (.session, _):
             let reply = await session.respond(to: request)

@@ -68,6 +68,13 @@ extension ByteBuffer {
             writeStaticString(",\"sale\":")
             writeSale(sale)
         }
+        if let refund = row.refund {
+            writeStaticString(",\"refund\":")
+            writeRefund(refund)
+        }
+        if case .erased(let orders)? = row.outcome {
+            writeList(",\"erasedOrders\":", orders) { $0.writeJSONString($1.text) }
+        }
         if let transfer = row.transfer {
             writeStaticString(",\"transfer\":")
             writeTransfer(transfer)

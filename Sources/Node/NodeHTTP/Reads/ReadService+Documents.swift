@@ -19,12 +19,14 @@ extension ReadService {
         switch request.resource {
         case .reservation(let id):
             let done = Self.document(finish, .reservationNotFound) { $0.writeReservation($1) }
-            node.find(
-                .reservation(id),
-                consistency: consistency,
-                deadline: deadline,
-                completion: done
-            )
+            node.find(.reservation(id), consistency: consistency, deadline: deadline) { result in
+                done(
+                    result.map { read in
+                        let isHidden = request.isAnonymous && read.value?.isBookedElsewhere == true
+                        return Stamped(value: isHidden ? nil : read.value, stamp: read.stamp)
+                    }
+                )
+            }
         case .transfer(let id):
             let done = Self.document(finish, .transferNotFound) { $0.writeTransfer($1) }
             node.find(.transfer(id), consistency: consistency, deadline: deadline, completion: done)

@@ -30,6 +30,8 @@ struct ReadRequest: Equatable, Sendable {
     var consistency: Consistency
     /// Whether the reply may be cached; false for a `POST`.
     var isCacheable: Bool
+    /// Whether the node enforces roles, and the caller has shown no credentials.
+    var isAnonymous = false
 
     /// Whether shared caches may store the reply: true for the catalogue and stock, false for documents and history.
     var isShared: Bool {

@@ -47,6 +47,10 @@ struct RequestTarget {
         if rest.elementsEqual("conflicts".utf8) { return (.conflicts, []) }
         if rest.elementsEqual("changes".utf8) { return (.changes, []) }
         if rest.elementsEqual("changes:poll".utf8) { return (.changesPoll, []) }
+        if rest.elementsEqual("sales:find".utf8) { return (.findSale, []) }
+        if rest.elementsEqual("order-policy".utf8) { return (.orderPolicy, []) }
+        if rest.elementsEqual("customers:erase".utf8) { return (.eraseCustomer, []) }
+        if rest.elementsEqual("customers:export".utf8) { return (.exportCustomer, []) }
         let parts = rest.split(
             separator: UInt8(ascii: "/"),
             maxSplits: 3,
@@ -65,6 +69,7 @@ struct RequestTarget {
             case ("reservations", 2): .reservation
             case ("transfers", 2): .transfer
             case ("sales", 2): .sale
+            case ("orders", 2): .order
             case ("stores", 2): .store
             case ("offers", 3): .offer
             case ("holds", 2): .hold

@@ -12,6 +12,7 @@ extension Route {
         case .items: Self.searchParameters
         case .stock: Self.stockParameters
         case .movements: Self.movementsParameters
+        case .findSale: ["number"]
         case .changes: Self.feedParameters
         case .changesPoll: Self.feedParameters + ["wait"]
         default: []

@@ -22,6 +22,11 @@ enum Route: Hashable, CaseIterable, Sendable {
     case hold
     /// The route at this index of ``CommandRoute/all``.
     case command(Int)
+    case order
+    case findSale
+    case orderPolicy
+    case eraseCustomer
+    case exportCustomer
     case cluster
     case clusterHistory
     case session
@@ -44,6 +49,7 @@ enum Route: Hashable, CaseIterable, Sendable {
             .stock, .offer, .movements, .reservation, .transfer, .sale, .stores, .store, .conflicts,
             .changes, .changesPoll, .holds, .hold,
         ] + CommandRoute.all.indices.map(Route.command) + [
+            .order, .findSale, .orderPolicy, .eraseCustomer, .exportCustomer,
             .cluster, .clusterHistory, .session, .page, .pageFile, .openAPI, .docs, .docsStyle,
             .live, .ready, .caughtUp, .readyForWrites, .metrics, .other,
         ]
@@ -80,6 +86,11 @@ enum Route: Hashable, CaseIterable, Sendable {
         case .holds: "holds"
         case .hold: "hold"
         case .command(let index): CommandRoute.all[index].label
+        case .order: "order"
+        case .findSale: "find_sale"
+        case .orderPolicy: "order_policy"
+        case .eraseCustomer: "erase_customer"
+        case .exportCustomer: "export_customer"
         case .cluster: "cluster"
         case .clusterHistory: "cluster_history"
         case .session: "session"
@@ -97,7 +108,7 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
-    /// Whether the route reads the ledger.
+    /// Whether the route reads the ledger at a consistency level that the caller chooses.
     var isRead: Bool {
         switch self {
         case .availability, .availabilityBatch, .item, .itemLocations, .items, .location,
@@ -124,8 +135,21 @@ enum Route: Hashable, CaseIterable, Sendable {
         }
     }
 
-    /// Whether the route changes something, in which case cross-origin requests are rejected.
-    var isWrite: Bool { self == .holds || self == .hold || self == .session || isShopWrite }
+    /// Whether the route changes something or takes personal data, in which case cross-origin requests are rejected.
+    var isWrite: Bool {
+        switch self {
+        case .holds, .hold, .session, .command, .eraseCustomer, .exportCustomer: true
+        default: false
+        }
+    }
+
+    /// Whether the ``OrderResponder`` serves the route.
+    var isAboutOrders: Bool {
+        switch self {
+        case .order, .findSale, .orderPolicy, .eraseCustomer, .exportCustomer: true
+        default: false
+        }
+    }
 
     /// Whether the route is one of the ``CommandRoute``s.
     var isShopWrite: Bool { if case .command = self { true } else { false } }

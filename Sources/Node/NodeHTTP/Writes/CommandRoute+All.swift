@@ -32,7 +32,10 @@ extension CommandRoute {
             id: "takeBack",
             summary: "Records a return of goods from a sale or a reservation",
             description:
-                "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location.",
+                """
+                Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location. A `refund` is \
+                refused if it exceeds what is left of the payment.
+                """,
             body: "ReturnRequest",
             read: shop { _ in .returnGoods }
         ),
@@ -98,7 +101,7 @@ extension CommandRoute {
             description:
                 """
                 Without `lines`, everything that is still open is handed over, at any location. Give `location` only \
-                together with `lines`.
+                together with `lines`. With `releasesRest`, the units that are not handed over are cancelled.
                 """,
             example: "/v1/pickups/2c80e766-d348-43e6-847c-fe45112c746e/fulfill",
             body: "PickUpRequest",
@@ -121,6 +124,29 @@ extension CommandRoute {
                 )
                 return .markPaid(MarkPaid(reservation: reservation, payment: payment))
             }
+        ),
+        CommandRoute(
+            kind: .bookPaidOrder,
+            path: "/v1/orders",
+            label: "paid_order",
+            id: "bookPaidOrder",
+            summary: "Books an order that was paid elsewhere, such as on a marketplace",
+            description: """
+                The order is never refused for lack of stock: missing units open a conflict. The same `source` and \
+                `number` are booked only once, and get RESERVATION_EXISTS afterwards.
+                """,
+            body: "PaidOrderRequest",
+            read: { body, _ throws(HTTPProblem) in .bookPaidOrder(try BookPaidOrder(body)) }
+        ),
+        CommandRoute(
+            kind: .setOrderPolicy,
+            path: "/v1/order-policy:set",
+            label: "set_order_policy",
+            id: "setOrderPolicy",
+            summary: "Sets when unpaid orders expire, and when recipients are erased",
+            description: "For admins. Existing orders keep their `payBy`.",
+            body: "OrderPolicy",
+            read: { body, _ throws(HTTPProblem) in .setOrderPolicy(try SetOrderPolicy(body)) }
         ),
         CommandRoute(
             kind: .createTransfer,

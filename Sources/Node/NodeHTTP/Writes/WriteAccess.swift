@@ -4,7 +4,7 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 
-/// Decides who may use the stores' write routes, such as `POST /v1/sales`, on an HTTP port.
+/// Decides who may use the routes for staff, such as `POST /v1/sales` and `GET /v1/orders/W42`, on an HTTP port.
 enum WriteAccess: Sendable {
     /// Nobody may, because the port has no access control and may be public.
     case nobody
@@ -45,6 +45,28 @@ enum WriteAccess: Sendable {
             guard let grant else { throw HTTPProblem(.unauthenticated(showsToken: false)) }
             return grant
         case .tokens(let authorizer): return try ImportCaller.grant(request, authorizer).0
+        }
+    }
+
+    /// Returns the grant of a caller who has the route's permission, or nil if access control is off.
+    ///
+    /// An anonymous caller is refused whatever its role, because these routes show personal data by numbers that can be
+    /// guessed.
+    func namedGrant(for request: HTTPRequest, to route: Route) throws(HTTPProblem) -> AccessGrant? {
+        guard case .tokens(let authorizer) = self else {
+            let grant = try grant(for: request)
+            if grant?.name == .anonymous { throw HTTPProblem(.unauthenticated(showsToken: false)) }
+            return grant
+        }
+        do throws(Authorizer.AuthorizationError) {
+            return try authorizer.authorize(
+                token: HTTPCaller.token(in: request, or: .node),
+                to: route.need,
+                route.label,
+                from: RequestOrigin(request)
+            )
+        } catch {
+            throw HTTPProblem(error)
         }
     }
 }

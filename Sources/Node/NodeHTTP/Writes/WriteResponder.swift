@@ -13,7 +13,7 @@ import Synchronization
 /// The request bodies are those of the till's API, plus a location. Authorization follows the same rules as gRPC.
 final class WriteResponder: Sendable {
     /// The actor that the journal records if access control is off.
-    private static let anonymousActor = Ledger.Actor(unchecked: "staff")
+    static let anonymousActor = Ledger.Actor(unchecked: "staff")
 
     private let node: any LedgerNode
     private let access: WriteAccess

@@ -17,6 +17,7 @@ async function realNames() {
   return {
     sku, location, from: location, to: locations.find((one) => one.location !== location)?.location, title: items[0]?.title,
     other: items.find((one) => one.sku !== sku)?.sku ?? sku, store: stores[0]?.location, offer: newest("offer"),
+    order: entries.find((entry) => entry.reservation?.order)?.reservation.order,
     sale: newest("sale")?.sale, transfer: newest("transfer")?.transfer, reservation: newest("reservation")?.reservation,
   };
 }
@@ -25,7 +26,7 @@ function target(example, names) {
   const { sku, location } = (example.startsWith("/v1/offers") && names.offer) || names;
   const real = new Map(Object.entries({
     "earl-grey": sku, oolong: names.other, "earl%20gr": names.title, lisbon: (example.startsWith("/v1/stores") && names.store) || location,
-    "receipt-881": names.sale, "t-1": names.transfer, "2c80e766-d348-43e6-847c-fe45112c746e": names.reservation,
+    W1042: names.order, "receipt-881": names.sale, "t-1": names.transfer, "2c80e766-d348-43e6-847c-fe45112c746e": names.reservation,
   }));
   return example.replace(/[^/?&=:]+/g, (word) => (real.get(word) ? encodeURIComponent(real.get(word)) : word));
 }
@@ -44,6 +45,10 @@ const additions = (names) => ({
   AdjustmentRequest: { reason: "example" },
   StockRequest: { reason: "example" },
   ReturnRequest: { sale: names.sale ?? "receipt-881" },
+  PaidOrderRequest: { number: uuid() },
+  // Sent as they are, these examples erase nobody and let no order expire.
+  CustomerRequest: { contact: "nobody@example.com" },
+  OrderPolicy: { unpaidMinutes: 0, recipientDays: 0 },
   TransferRequest: { transfer: uuid() },
   ItemRequest: { sku: "example-item", title: "Example" },
   LocationRequest: { location: "example-shop", name: "Example" },

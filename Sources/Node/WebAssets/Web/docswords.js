@@ -96,8 +96,8 @@ export const portuguese = {
   "For a line without a location, the ledger chooses one. A location that does not sell online has no stock for carts (INSUFFICIENT_STOCK with 0 `available`). `replaces` releases another hold of the same cart in the same step. The same `requestId` always gets the same answer, so it is safe to retry. Shoppers have no accounts: a hold belongs to whoever knows `cart`, a random secret of which the ledger stores only a digest. Cross-origin requests are rejected. A node may limit the holds of anonymous callers (TOO_MANY_HOLDS).":
     "Para uma linha sem local, o sistema escolhe um. Um local que não vende online não tem estoque para carrinhos (INSUFFICIENT_STOCK com `available` 0). `replaces` libera outra reserva do mesmo carrinho no mesmo passo. O mesmo `requestId` sempre recebe a mesma resposta, então é seguro reenviar. Os clientes não têm conta: a reserva é de quem conhece `cart`, um segredo aleatório do qual o sistema só guarda um hash. Requisições de outras origens são recusadas. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
   "Extends, confirms or releases a hold": "Prorroga, confirma ou libera uma reserva",
-  "End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes `order` or `recipient`, and reserves an expired hold's stock again if it is still available.":
-    "Termine o caminho com `:extend`, `:confirm` ou `:release`. `:extend` aceita `ttlMs`. `:confirm` aceita `order` ou `recipient` e, se a reserva expirou, reserva o estoque de novo caso ainda esteja disponível.",
+  "End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes `order` or `recipient`, and reserves an expired hold's stock again if it is still available. It records the current prices with the order, and fails with PRICE_CHANGED if one differs from `expectedPrices`.":
+    "Termine o caminho com `:extend`, `:confirm` ou `:release`. `:extend` aceita `ttlMs`. `:confirm` aceita `order` ou `recipient` e, se a reserva expirou, reserva o estoque de novo caso ainda esteja disponível. Ele registra os preços atuais no pedido, e falha com PRICE_CHANGED se algum for diferente de `expectedPrices`.",
   "The reservation's id (a UUID), followed by a colon and the action.": "O id da reserva (um UUID), seguido de dois-pontos e da ação.",
   "The status of this node, its leader and the members, with this node's counters":
     "O estado deste nó, do líder e dos membros, com os contadores deste nó",
@@ -120,8 +120,8 @@ export const portuguese = {
     "Um id único para a requisição, como um UUID. Um reenvio com a mesma chave é aplicado uma só vez e recebe a mesma resposta.",
   "Records a delivery of goods": "Registra o recebimento de mercadoria",
   "Records a return of goods from a sale or a reservation": "Registra a devolução de mercadoria de uma venda ou reserva",
-  "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location.":
-    "Informe `sale` ou `reservation`. Use `soldAt` se a linha foi vendida em outro local.",
+  "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location. A `refund` is refused if it exceeds what is left of the payment.":
+    "Informe `sale` ou `reservation`. Use `soldAt` se a linha foi vendida em outro local. Um `refund` é recusado se exceder o que resta do pagamento.",
   "Records a stock count": "Registra uma contagem de estoque",
   "`book` is the stock on hand that was shown when counting began. The stock changes by the difference, so sales during the count are preserved.":
     "`book` é o estoque físico mostrado no início da contagem. O estoque muda pela diferença, então as vendas feitas durante a contagem são preservadas.",
@@ -133,8 +133,8 @@ export const portuguese = {
   "Sets an item's price at a location": "Define o preço de um produto em um local",
   "A null `price` restores the item's catalogue price there.": "Com `price` nulo, o preço do catálogo volta a valer no local.",
   "Hands over reserved goods": "Entrega a mercadoria reservada",
-  "Without `lines`, everything that is still open is handed over, at any location. Give `location` only together with `lines`.":
-    "Sem `lines`, entrega tudo o que ainda está em aberto, em qualquer local. Informe `location` apenas junto com `lines`.",
+  "Without `lines`, everything that is still open is handed over, at any location. Give `location` only together with `lines`. With `releasesRest`, the units that are not handed over are cancelled.":
+    "Sem `lines`, entrega tudo o que ainda está em aberto, em qualquer local. Informe `location` apenas junto com `lines`. Com `releasesRest`, as unidades não entregues são canceladas.",
   "The id of a reservation.": "O id de uma reserva.",
   "Records that an order has been paid": "Registra que um pedido foi pago",
   "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.":
@@ -309,4 +309,50 @@ export const portuguese = {
   "Whether the response also lists the attribute values of all matching items.":
     "Se a resposta também lista os valores de atributos de todos os produtos encontrados.",
   "The stock levels after the write.": "Os níveis de estoque após a gravação.",
+  "Orders": "Pedidos",
+  "Orders, receipts and customers' data. Any node answers authenticated callers, or at its staff address. Every answer includes all earlier writes.":
+    "Pedidos, recibos e dados de clientes. Qualquer nó responde a usuários autenticados, ou no endereço da equipe. Toda resposta inclui todas as gravações anteriores.",
+  "Books an order that was paid elsewhere, such as on a marketplace": "Registra um pedido pago em outro canal, como um marketplace",
+  "The order is never refused for lack of stock: missing units open a conflict. The same `source` and `number` are booked only once, and get RESERVATION_EXISTS afterwards.":
+    "O pedido nunca é recusado por falta de estoque: as unidades que faltam abrem um conflito. Os mesmos `source` e `number` são registrados uma só vez, e depois recebem RESERVATION_EXISTS.",
+  "Sets when unpaid orders expire, and when recipients are erased":
+    "Define quando os pedidos não pagos expiram e quando os destinatários são apagados",
+  "For admins. Existing orders keep their `payBy`.": "Para administradores. Os pedidos existentes mantêm seu `payBy`.",
+  "An order with its prices, payment and recipient": "Um pedido com seus preços, pagamento e destinatário",
+  "A store sees the recipient only if the order has a line at one of its locations.":
+    "Uma loja só vê o destinatário se o pedido tiver uma linha em um de seus locais.",
+  "An order's number, or its reservation's id.": "O número de um pedido, ou o id da reserva dele.",
+  "The sale or the order that has a number, with what was paid and refunded":
+    "A venda ou o pedido que tem um número, com o que foi pago e reembolsado",
+  "A receipt's number, an order's number, or the id of a sale or a reservation.":
+    "O número de um recibo ou de um pedido, ou o id de uma venda ou de uma reserva.",
+  "When unpaid orders expire, and when recipients are erased":
+    "Quando os pedidos não pagos expiram e quando os destinatários são apagados",
+  "Erases a customer's name, contact and address from their orders":
+    "Apaga o nome, o contato e o endereço de um cliente dos pedidos dele",
+  "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.":
+    "Para administradores. Os pedidos e o histórico do estoque permanecem. A requisição pode ser repetida com segurança, e não pode ser desfeita.",
+  "A customer's orders, with their personal data": "Os pedidos de um cliente, com seus dados pessoais",
+  "For admins and operators.": "Para administradores e operadores.",
+  "With PRICE_CHANGED: the current prices of the lines that differ.": "Com PRICE_CHANGED: os preços atuais das linhas que diferem.",
+  "The unit prices that the customer has seen.": "Os preços unitários que o cliente viu.",
+  "The total as agreed, for each currency. Absent if the order has no recorded price.":
+    "O total combinado, em cada moeda. Ausente se o pedido não tem preço registrado.",
+  "The total without the cancelled units.": "O total sem as unidades canceladas.",
+  "What is still to be paid.": "O que ainda falta pagar.",
+  "Whether the order was cancelled because it wasn't paid by `payBy`.":
+    "Se o pedido foi cancelado por não ter sido pago até `payBy`.",
+  "Present once the whole order is paid.": "Presente quando todo o pedido está pago.",
+  "What stores' tills have taken for the order, after discounts.":
+    "O que os caixas das lojas receberam pelo pedido, após os descontos.",
+  "Where the order was placed, such as a marketplace's name. It must not contain a colon.":
+    "Onde o pedido foi feito, como o nome de um marketplace. Não pode conter dois-pontos.",
+  "The `returnId` of the return.": "O `returnId` da devolução.",
+  "The minutes after which a new order expires if it isn't paid. 0 means never.":
+    "Os minutos após os quais um novo pedido expira se não for pago. 0 significa nunca.",
+  "The days after which a closed order's recipient is erased. 0 means never.":
+    "Os dias após os quais o destinatário de um pedido encerrado é apagado. 0 significa nunca.",
+  "The number of one order. Give either `order` or `contact`.": "O número de um pedido. Informe `order` ou `contact`.",
+  "An e-mail address or a phone number. Case and a phone number's punctuation are ignored.":
+    "Um e-mail ou um telefone. Maiúsculas e a pontuação do telefone são ignoradas.",
 };

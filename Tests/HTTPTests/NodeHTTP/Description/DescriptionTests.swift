@@ -64,7 +64,7 @@ import Testing
         ClusterEndpointTests.join(node)
         var check = SchemaCheck()
         try await withServer(node) { server in
-            for operation in APIOperation.all where !operation.route.isWrite {
+            for operation in APIOperation.all where !operation.route.isWrite && !operation.route.isAboutOrders {
                 let schema: String
                 switch operation.content {
                 case .json(let name), .textOrJSON(let name): schema = name
@@ -96,6 +96,7 @@ import Testing
             }
         }
         try await checkShops(&check)
+        try await checkOrders(&check)
         var detailed = ByteBuffer()
         detailed.writeEntry(WriteSample.details.edited(nil))
         check.check(try parse(String(buffer: detailed)), by: "Item")
@@ -168,7 +169,8 @@ import Testing
             check.check(try parse(response.body), by: "HoldAnswer")
         }
         let order = HoldTests.body(
-            #","recipient":{"name":"Ana","contact":"a@b.pt","address":"Rua 1"}"#
+            #","recipient":{"name":"Ana","contact":"a@b.pt","address":"Rua 1"},"#
+                + #""expectedPrices":[{"sku":"a","location":"l","price":null}]"#
         )
         check.check(try parse(order), by: "HoldChange")
         var ordered = HoldTests.held()
@@ -187,6 +189,36 @@ import Testing
         check.check(try parse(try await post("/v1/session", nobody).body), by: "Session")
         let wrong = take.replacing("\"quantity\":1", with: "\"quantity\":0")
         check.check(try parse(try await post("/v1/holds", wrong).body), by: "Problem")
+    }
+
+    /// Checks the requests and responses about orders, and their journal entries, against their schemas.
+    private func checkOrders(_ check: inout SchemaCheck) async throws {
+        let staff = Staff()
+        let calls = OrderEndpointTests.calls
+        #expect(Set(calls.map { RequestTarget($0.target).route }) == Set(Route.allCases.filter(\.isAboutOrders)))
+        try await withServer(FakeNode.withOrders(), authorizer: staff.authorizer) { server in
+            for call in calls {
+                if !call.body.isEmpty { check.check(try parse(call.body), by: "CustomerRequest") }
+                check.check(try parse(try await call.send(to: server, staff.headers(.admin)).body), by: call.schema)
+            }
+        }
+        var expired = FakeNode.order
+        expired.terms?.isExpired = true
+        let changed = Refusal.priceChanged("r", [LinePrice(sku: "tea", location: "s1", price: nil)])
+        let outcomes: [(JournalRow.Kind, Outcome)] = [
+            (.release, .reservation(expired)), (.returnGoods, .sale(FakeNode.paidSale)),
+            (.eraseRecipients, .erased(["r/7"])), (.confirm, .refused(changed)),
+        ]
+        let entries = outcomes.map { kind, outcome in
+            HistoryEntry(row: FakeNode.row(0, kind, .request("q", digest: 0, actor: "anna", outcome: outcome)), movements: [])
+        }
+        var body = ByteBuffer()
+        body.writeHistory(HistoryPage(entries: entries, nextPageToken: nil))
+        #expect(!String(buffer: body).contains("Ana Lima"))
+        check.check(try parse(String(buffer: body)), by: "MovementList")
+        body.clear()
+        body.writeLocation(WriteSample.addressed.edited(nil))
+        check.check(try parse(String(buffer: body)), by: "Location")
     }
 
     /// Checks the stores' write requests and responses against their schemas.

@@ -25,6 +25,21 @@ struct WriteSample: Sendable {
 
     static let ofAdmins = [
         WriteSample(
+            path: "/v1/order-policy:set",
+            body: #"{"unpaidMinutes":90,"recipientDays":30}"#,
+            command: .setOrderPolicy(SetOrderPolicy(unpaidMinutes: 90, recipientDays: 30)),
+            outcome: .done
+        ),
+        WriteSample(
+            path: "/v1/locations:upsert",
+            body: """
+                {"location":"s1","name":"Lisbon","address":"Rua 1","coordinates":"38.7107,-9.1406",\
+                "timeZone":"Europe/Lisbon","openingHours":"Mo-Fr 09:00-19:00"}
+                """,
+            command: addressed.command,
+            outcome: .version(3)
+        ),
+        WriteSample(
             path: "/v1/items:upsert",
             body: """
                 {"sku":"tea","title":"Tea","attributes":{"b":"2","a":"1"},"state":"ARCHIVED",\
@@ -86,6 +101,15 @@ struct WriteSample: Sendable {
     static var bounded: UpsertLocation {
         var edit = UpsertLocation(id: "s1", name: "", fields: .quantityBound)
         edit.quantityBound = 500
+        return edit
+    }
+
+    static var addressed: UpsertLocation {
+        var edit = UpsertLocation(id: "s1", name: "Lisbon")
+        edit.address = "Rua 1"
+        edit.coordinates = "38.7107,-9.1406"
+        edit.timeZone = "Europe/Lisbon"
+        edit.openingHours = "Mo-Fr 09:00-19:00"
         return edit
     }
 
@@ -233,6 +257,45 @@ struct WriteSample: Sendable {
                 body: "{\(written)}",
                 command: .fulfill(Fulfill(reservation: "r/1", lines: lines)),
                 outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                path: "/v1/pickups/r%2F1/fulfill",
+                body: "{\(written),\"releasesRest\":true}",
+                command: .fulfill(Fulfill(reservation: "r/1", lines: lines, releasesRest: true)),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                path: "/v1/returns",
+                body: """
+                    {\(written),"sale":"till-1","returnId":"back-1",\
+                    "refund":{"receipt":"s2-261226-4","currency":"EUR","tenders":[{"label":"CASH","amount":350}]}}
+                    """,
+                command: .returnGoods(
+                    ReturnGoods(
+                        origin: .sale("till-1"),
+                        lines: [ReturnLine(sku: "tea", soldAt: "s1", quantity: 2, location: "s1")],
+                        returnID: "back-1",
+                        refund: FakeNode.refund
+                    )
+                ),
+                outcome: .sale(FakeNode.paidSale)
+            ),
+            WriteSample(
+                path: "/v1/orders",
+                body: """
+                    {"source":"market","number":"17","payment":"pi_1","recipient":{"name":"Ana","contact":"a@b.pt"},\
+                    "lines":[{"sku":"tea","location":"s1","quantity":2,"price":{"amount":399,"currency":"EUR"}}]}
+                    """,
+                command: .bookPaidOrder(
+                    BookPaidOrder(
+                        source: "market",
+                        number: "17",
+                        lines: [OrderLine(sku: "tea", location: "s1", quantity: 2, price: Money(amount: 399, currency: "EUR"))],
+                        payment: "pi_1",
+                        recipient: Recipient(name: "Ana", contact: "a@b.pt")
+                    )
+                ),
+                outcome: .reservation(paid)
             ),
             WriteSample(
                 path: "/v1/transfers",

@@ -125,6 +125,14 @@ import Testing
             "/v1/pickups/r-1/fulfill", "{\"location\":\"s1\"}",
             "lines are required with a location"
         ),
+        (
+            "/v1/orders",
+            #"{"source":"m","number":"1","payment":"p","lines":[{"sku":"tea","location":"s1","quantity":1}]}"#,
+            "lines[0].price is required"
+        ),
+        ("/v1/order-policy:set", #"{"unpaidMinutes":5}"#, "recipientDays is required"),
+        ("/v1/order-policy:set", #"{"unpaidMinutes":-5,"recipientDays":0}"#, "unpaidMinutes must be 0 or more"),
+        ("/v1/order-policy:set", #"{"unpaidMinutes":4294967296,"recipientDays":0}"#, #""field":"unpaidMinutes""#),
         ("/v1/receipts?location=s1", sale, "this route accepts no query parameters"),
     ])
     func `an invalid write body gets 400 with the member's name`(
