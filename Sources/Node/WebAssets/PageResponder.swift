@@ -19,10 +19,16 @@ package struct PageResponder {
         let encodings = request[header: "accept-encoding"] ?? ""
         let compressed = Gzip.isAccepted(encodings) ? file.compressed : nil
         var headers = Self.securityHeaders
+        let isStorefront = name == "store.html"
         let policy =
-            name == "store.html"
+            isStorefront
             ? Self.policy(imageHosts: storefront.imageHosts) : Self.contentSecurityPolicy
         headers.add(name: "content-security-policy", value: policy)
+        // Only the storefront may ask for the reader's position, to sort stores by distance.
+        headers.add(
+            name: "permissions-policy",
+            value: "camera=(), geolocation=(\(isStorefront ? "self" : "")), microphone=()"
+        )
         headers.add(name: "vary", value: "accept-encoding")
         headers.add(name: "cache-control", value: "no-cache")
         headers.add(name: "etag", value: file.tag.text(isCompressed: compressed != nil))
@@ -51,6 +57,5 @@ package struct PageResponder {
         "x-content-type-options": "nosniff", "referrer-policy": "no-referrer",
         "cross-origin-opener-policy": "same-origin", "cross-origin-resource-policy": "same-origin",
         "x-frame-options": "DENY",
-        "permissions-policy": "camera=(), geolocation=(), microphone=()",
     ]
 }

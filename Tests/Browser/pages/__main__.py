@@ -10,7 +10,7 @@ from pages.shop import Shop
 # In this order: the empty shop, then the ordinary, then the faults, then a long catalogue.
 from pages import (shelves, carts, language, accessible, operations, description, offline, stores, till,  # noqa: F401
                    tillday, signin, imports, window, orders, ages, faults, proxies, shots, deliveries, tilltransfers, tillstock,
-                   tilltabs, tillorders, tillreturns, twostores, wording, manual)
+                   tilltabs, tillorders, tillreturns, twostores, prices, pickup, wording, manual)
 
 
 def main():

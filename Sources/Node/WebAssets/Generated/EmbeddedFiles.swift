@@ -21,6 +21,8 @@ const CONFLICTS = 50;
 const STORES = 1000;
 /** The maximum number of stores that one sentence of the verdict names. */
 const NAMED = 3;
+/** The mismatches that have a label of their own, which says more than their conflict's kind. */
+const NAMED_MISMATCHES = ["COUNT_OUTDATED", "ALREADY_PAID", "EXCEEDS_PAYMENT"];
 let askedAt = -Infinity;
 let shown = "";
 let last = null;
@@ -63,7 +65,7 @@ function conflictRow(conflict) {
   const when = new Date(conflict.time);
   const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
   return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
-    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind, "otherKind"))),
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(NAMED_MISMATCHES.includes(conflict.mismatch) ? conflict.mismatch : conflict.kind, "otherKind"))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
     right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
@@ -384,10 +386,11 @@ import { TTL, cart } from "./cart.js";
 import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, sum, titleOf } from "./lines.js";
+import { lineList, sum, titleOf } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
 import { stepper } from "./product.js";
+import { Quote } from "./quote.js";
 import { clock, t } from "./text.js";
 
 /** Shows the cart in `root`; returns what ends it. */
@@ -398,10 +401,12 @@ export function basket(root, navigate) {
   const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
-  const form = checkout((work) => run(work)());
+  const goods = h("div");
+  const quote = new Quote();
+  const form = checkout((work) => run(work)(), quote, drawGoods);
   // The checkout form has its own notice, about the store that is selected there.
   const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
-  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, form.node, result));
+  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, quote.node, form.node, result));
   const { ordered } = cart;
   let shown = "";
   let isGone = false;
@@ -426,12 +431,18 @@ export function basket(root, navigate) {
   };
   const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
 
-  function controls(line) {
+  function controls({ held: line }) {
     const title = titleOf(line.sku);
     return [
       stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
       h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
     ];
+  }
+
+  /** Shows the lines at the prices of the stores that the order would come from. */
+  function drawGoods() {
+    const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line) }));
+    goods.replaceChildren(...[lineList(lines, controls), sum(lines)].filter(Boolean));
   }
 
   const views = {
@@ -442,7 +453,7 @@ export function basket(root, navigate) {
     held: () => [
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
         h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
-      lineList(cart.lines, controls), sum(cart.lines),
+      goods,
       h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
     ],
     expired: () => [
@@ -461,11 +472,10 @@ export function basket(root, navigate) {
     content.parentNode.setAttribute("aria-busy", String(cart.isBusy));
     if (state === shown) return;
     shown = state;
-    if (cart.hold) await learn(cart.lines);
+    if (cart.phase !== "held") form.node.hidden = true;
+    await form.refresh();
     if (isGone || state !== shown) return;
     content.replaceChildren(...[views[cart.phase](), cart.phase !== "loading" && orders()].flat().filter(Boolean));
-    if (cart.phase !== "held") form.node.hidden = true;
-    else if (!form.node.hidden) form.refresh();
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";
@@ -729,8 +739,18 @@ class Cart extends EventTarget {
   again() { return this.#replace(this.#wanted()); }
 
   extend() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:extend`, { ttlMs: TTL })); }
-  confirm(recipient) { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { recipient })); }
   release() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:release`, {})); }
+
+  /** Places the order; the ledger refuses it if its prices are not the expected ones. */
+  confirm(recipient, expectedPrices) {
+    const path = `/v1/holds/${this.#kept.hold}:confirm`;
+    return this.#do(() => this.#send(path, { recipient, expectedPrices }).catch((failure) => {
+      // During an upgrade the cluster can't compare prices yet, and the page's own check has to do.
+      const isUnsupported = failure.problem?.parameter === "expectedPrices" || failure.problem?.violations?.[0].field === "command";
+      if (!isUnsupported) throw failure;
+      return this.#send(path, { recipient });
+    }));
+  }
 }
 
 export const cart = new Cart();
@@ -1054,7 +1074,8 @@ text: ##"""
 // Who gets the order, and how: picked up at a shop that has all of it, or delivered.
 import { cart } from "./cart.js";
 import { h, say } from "./dom.js";
-import { placesOf } from "./lines.js";
+import { learn, placesOf, storeCard, sum } from "./lines.js";
+import { Nearby } from "./nearby.js";
 import { OfflineNotice } from "./offline.js";
 import { noteRecipient } from "./order.js";
 import { locationsOf, nameOf } from "./places.js";
@@ -1073,19 +1094,27 @@ async function storesFor(lines) {
 
 const isContact = (text) => /^\S+@\S+\.\S+$/.test(text) || (/^[\d\s()+./-]+$/.test(text) && text.replace(/\D/g, "").length >= 6);
 
-/** The form, hidden at first; `run(work)` does what it asks for and tells what went wrong. */
-export function checkout(run) {
+/**
+ * The form, hidden at first. `run(work)` does what it asks for and shows what went wrong.
+ *
+ * The form keeps `quote` at the prices of its `orderLines()`, and calls `onPrices` after each change.
+ */
+export function checkout(run, quote, onPrices) {
   const input = (id, autocomplete, maxlength) => h("input", { id, autocomplete, maxlength, required: true, pattern: ".*\\S.*" });
-  const field = (key, control) => h("div", { class: "field" }, h("label", { for: control.id }, t(key)), control);
+  const field = (key, control, ...below) => h("div", { class: "field" }, h("label", { for: control.id }, t(key)), control, below);
   const name = input("name", "name", 80);
   const contact = input("contact", "email", 120);
   const address = input("address", "street-address", 200);
   const store = h("select", { id: "store" });
   const submit = h("button", { type: "submit", class: "button primary" }, t("placeOrder"));
-  /** The cart's lines, at the places that the order would come from. */
-  const orderLines = () => cart.lines.map((line) => ({ ...line, location: (!store.disabled && store.value) || line.location }));
-  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()),
-    () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : "placeOrder")));
+  let stores = [];
+  const nearby = new Nearby(drawStores);
+  const cards = h("div", { class: "store-cards" });
+  const due = h("div", { role: "status" });
+  /** The cart's lines, at the places that the order would come from; `held` is the line as the cart has it. */
+  const orderLines = () => cart.lines.map((held) => ({ ...held, held, location: (!node.hidden && !store.disabled && store.value) || held.location }));
+  const drawButton = () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : quote.hasChanges ? "placeOrderAtNewPrice" : "placeOrder"));
+  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()), drawButton);
   const text = (control) => control.value.replace(/\s+/g, " ").trim();
   contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
 
@@ -1098,37 +1127,88 @@ export function checkout(run) {
   async function order() {
     const recipient = { name: text(name), contact: text(contact), address: address.disabled ? "" : text(address) };
     const acknowledged = offline.locations;
+    const agreed = quote.prices;
     if (!store.disabled && store.value) await cart.moveTo(store.value);
     // The customer must have seen the warning before a pick-up at an offline store is confirmed.
     if (!store.disabled && !(await offline.verify(acknowledged))) return offline.node.scrollIntoView({ block: "nearest" });
+    if (!(await hasPrices(agreed))) return;
     noteRecipient(cart.hold.reservation, recipient);
-    await cart.confirm(recipient);
+    try {
+      await cart.confirm(recipient, quote.prices);
+    } catch (failure) {
+      if (failure.reason !== "PRICE_CHANGED" || await hasPrices(agreed)) throw failure;
+    }
+  }
+
+  /** Returns whether the cart still has the agreed prices. If not, the new ones are shown and wait for another click. */
+  async function hasPrices(agreed) {
+    if (await quote.verify(cart.lines, agreed)) return true;
+    drawPrices();
+    submit.scrollIntoView({ block: "nearest" });
+    return false;
   }
 
   const node = h("form", { class: "panel checkout", hidden: true, onsubmit: (event) => { event.preventDefault(); run(order); } },
     h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
-    field("pickUpAt", store), field("deliverTo", address),
-    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, submit);
+    field("pickUpAt", store, nearby.node, cards), field("deliverTo", address),
+    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, due, submit);
   use(store);
-  node.addEventListener("change", ({ target }) => { if (target === store || target.name === "way") offline.refresh(); });
+  node.addEventListener("change", ({ target }) => {
+    if (target !== store && target.name !== "way") return;
+    offline.refresh();
+    reprice();
+  });
 
-  /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
-  async function refresh() {
-    const { lines } = cart;
-    const stores = await storesFor(lines).catch(() => []);
-    const chosen = store.value || lines[0]?.location;
-    store.replaceChildren(...(stores.length ? stores : [{ location: "", name: placesOf(lines) }])
-      .map((place) => h("option", { value: place.location, selected: place.location === chosen }, nameOf(place))));
+  function drawStores() {
+    const chosen = store.value || cart.lines[0]?.location;
+    store.replaceChildren(...nearby.arrange(stores).map((place) => h("option", { value: place.location, selected: place.location === chosen },
+      [nameOf(place), nearby.distanceOf(place.location)].filter(Boolean).join(" · "))));
   }
 
-  return { node, refresh, end: () => offline.end(), async open() {
-    await refresh();
+  function drawPrices() {
+    const lines = orderLines();
+    const locations = [...new Set(lines.map((line) => line.location))];
+    cards.replaceChildren(...locations.map(storeCard).filter(Boolean));
+    due.replaceChildren(sum(lines.map((line) => ({ ...line, price: quote.priceOf(line) })), t("orderTotal"), "order-total") ?? "");
+    // The notice belongs next to the button that accepts the new prices.
+    if (!node.hidden && quote.node.parentNode !== node) due.before(quote.node);
+    drawButton();
+    onPrices();
+  }
+
+  /** Shows the prices of the selected store. If they can't be loaded, placing the order tries again. */
+  async function reprice() {
+    const lines = orderLines();
+    await learn(lines);
+    await quote.load(cart.phase === "held" ? orderLines() : []).catch(() => {});
+    drawPrices();
+  }
+
+  /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
+  async function loadStores() {
+    const { lines } = cart;
+    const [found] = await Promise.all([storesFor(lines).catch(() => []), learn(lines)]);
+    stores = found.length ? found : [{ location: "", name: placesOf(lines) }];
+    drawStores();
+  }
+
+  async function refresh() {
+    if (!node.hidden) await loadStores();
+    await reprice();
+  }
+
+  async function open() {
+    await loadStores();
     node.hidden = false;
     name.focus({ preventScroll: true });
     node.scrollIntoView();
     offline.refresh();
-  } };
+    nearby.load();
+    await reprice();
+  }
+
+  return { node, orderLines, refresh, open, end: () => offline.end() };
 }
 
 """##
@@ -1245,6 +1325,7 @@ async function realNames() {
   return {
     sku, location, from: location, to: locations.find((one) => one.location !== location)?.location, title: items[0]?.title,
     other: items.find((one) => one.sku !== sku)?.sku ?? sku, store: stores[0]?.location, offer: newest("offer"),
+    order: entries.find((entry) => entry.reservation?.order)?.reservation.order,
     sale: newest("sale")?.sale, transfer: newest("transfer")?.transfer, reservation: newest("reservation")?.reservation,
   };
 }
@@ -1253,7 +1334,7 @@ function target(example, names) {
   const { sku, location } = (example.startsWith("/v1/offers") && names.offer) || names;
   const real = new Map(Object.entries({
     "earl-grey": sku, oolong: names.other, "earl%20gr": names.title, lisbon: (example.startsWith("/v1/stores") && names.store) || location,
-    "receipt-881": names.sale, "t-1": names.transfer, "2c80e766-d348-43e6-847c-fe45112c746e": names.reservation,
+    W1042: names.order, "receipt-881": names.sale, "t-1": names.transfer, "2c80e766-d348-43e6-847c-fe45112c746e": names.reservation,
   }));
   return example.replace(/[^/?&=:]+/g, (word) => (real.get(word) ? encodeURIComponent(real.get(word)) : word));
 }
@@ -1272,6 +1353,10 @@ const additions = (names) => ({
   AdjustmentRequest: { reason: "example" },
   StockRequest: { reason: "example" },
   ReturnRequest: { sale: names.sale ?? "receipt-881" },
+  PaidOrderRequest: { number: uuid() },
+  // Sent as they are, these examples erase nobody and let no order expire.
+  CustomerRequest: { contact: "nobody@example.com" },
+  OrderPolicy: { unpaidMinutes: 0, recipientDays: 0 },
   TransferRequest: { transfer: uuid() },
   ItemRequest: { sku: "example-item", title: "Example" },
   LocationRequest: { location: "example-shop", name: "Example" },
@@ -1474,8 +1559,8 @@ export const portuguese = {
   "For a line without a location, the ledger chooses one. A location that does not sell online has no stock for carts (INSUFFICIENT_STOCK with 0 `available`). `replaces` releases another hold of the same cart in the same step. The same `requestId` always gets the same answer, so it is safe to retry. Shoppers have no accounts: a hold belongs to whoever knows `cart`, a random secret of which the ledger stores only a digest. Cross-origin requests are rejected. A node may limit the holds of anonymous callers (TOO_MANY_HOLDS).":
     "Para uma linha sem local, o sistema escolhe um. Um local que não vende online não tem estoque para carrinhos (INSUFFICIENT_STOCK com `available` 0). `replaces` libera outra reserva do mesmo carrinho no mesmo passo. O mesmo `requestId` sempre recebe a mesma resposta, então é seguro reenviar. Os clientes não têm conta: a reserva é de quem conhece `cart`, um segredo aleatório do qual o sistema só guarda um hash. Requisições de outras origens são recusadas. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
   "Extends, confirms or releases a hold": "Prorroga, confirma ou libera uma reserva",
-  "End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes `order` or `recipient`, and reserves an expired hold's stock again if it is still available.":
-    "Termine o caminho com `:extend`, `:confirm` ou `:release`. `:extend` aceita `ttlMs`. `:confirm` aceita `order` ou `recipient` e, se a reserva expirou, reserva o estoque de novo caso ainda esteja disponível.",
+  "End the path with `:extend`, `:confirm` or `:release`. `:extend` takes `ttlMs`. `:confirm` takes `order` or `recipient`, and reserves an expired hold's stock again if it is still available. It records the current prices with the order, and fails with PRICE_CHANGED if one differs from `expectedPrices`.":
+    "Termine o caminho com `:extend`, `:confirm` ou `:release`. `:extend` aceita `ttlMs`. `:confirm` aceita `order` ou `recipient` e, se a reserva expirou, reserva o estoque de novo caso ainda esteja disponível. Ele registra os preços atuais no pedido, e falha com PRICE_CHANGED se algum for diferente de `expectedPrices`.",
   "The reservation's id (a UUID), followed by a colon and the action.": "O id da reserva (um UUID), seguido de dois-pontos e da ação.",
   "The status of this node, its leader and the members, with this node's counters":
     "O estado deste nó, do líder e dos membros, com os contadores deste nó",
@@ -1498,8 +1583,8 @@ export const portuguese = {
     "Um id único para a requisição, como um UUID. Um reenvio com a mesma chave é aplicado uma só vez e recebe a mesma resposta.",
   "Records a delivery of goods": "Registra o recebimento de mercadoria",
   "Records a return of goods from a sale or a reservation": "Registra a devolução de mercadoria de uma venda ou reserva",
-  "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location.":
-    "Informe `sale` ou `reservation`. Use `soldAt` se a linha foi vendida em outro local.",
+  "Give either `sale` or `reservation`. Set `soldAt` if a line was sold at another location. A `refund` is refused if it exceeds what is left of the payment.":
+    "Informe `sale` ou `reservation`. Use `soldAt` se a linha foi vendida em outro local. Um `refund` é recusado se exceder o que resta do pagamento.",
   "Records a stock count": "Registra uma contagem de estoque",
   "`book` is the stock on hand that was shown when counting began. The stock changes by the difference, so sales during the count are preserved.":
     "`book` é o estoque físico mostrado no início da contagem. O estoque muda pela diferença, então as vendas feitas durante a contagem são preservadas.",
@@ -1511,8 +1596,8 @@ export const portuguese = {
   "Sets an item's price at a location": "Define o preço de um produto em um local",
   "A null `price` restores the item's catalogue price there.": "Com `price` nulo, o preço do catálogo volta a valer no local.",
   "Hands over reserved goods": "Entrega a mercadoria reservada",
-  "Without `lines`, everything that is still open is handed over, at any location. Give `location` only together with `lines`.":
-    "Sem `lines`, entrega tudo o que ainda está em aberto, em qualquer local. Informe `location` apenas junto com `lines`.",
+  "Without `lines`, everything that is still open is handed over, at any location. Give `location` only together with `lines`. With `releasesRest`, the units that are not handed over are cancelled.":
+    "Sem `lines`, entrega tudo o que ainda está em aberto, em qualquer local. Informe `location` apenas junto com `lines`. Com `releasesRest`, as unidades não entregues são canceladas.",
   "The id of a reservation.": "O id de uma reserva.",
   "Records that an order has been paid": "Registra que um pedido foi pago",
   "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.":
@@ -1687,6 +1772,52 @@ export const portuguese = {
   "Whether the response also lists the attribute values of all matching items.":
     "Se a resposta também lista os valores de atributos de todos os produtos encontrados.",
   "The stock levels after the write.": "Os níveis de estoque após a gravação.",
+  "Orders": "Pedidos",
+  "Orders, receipts and customers' data. Any node answers authenticated callers, or at its staff address. Every answer includes all earlier writes.":
+    "Pedidos, recibos e dados de clientes. Qualquer nó responde a usuários autenticados, ou no endereço da equipe. Toda resposta inclui todas as gravações anteriores.",
+  "Books an order that was paid elsewhere, such as on a marketplace": "Registra um pedido pago em outro canal, como um marketplace",
+  "The order is never refused for lack of stock: missing units open a conflict. The same `source` and `number` are booked only once, and get RESERVATION_EXISTS afterwards.":
+    "O pedido nunca é recusado por falta de estoque: as unidades que faltam abrem um conflito. Os mesmos `source` e `number` são registrados uma só vez, e depois recebem RESERVATION_EXISTS.",
+  "Sets when unpaid orders expire, and when recipients are erased":
+    "Define quando os pedidos não pagos expiram e quando os destinatários são apagados",
+  "For admins. Existing orders keep their `payBy`.": "Para administradores. Os pedidos existentes mantêm seu `payBy`.",
+  "An order with its prices, payment and recipient": "Um pedido com seus preços, pagamento e destinatário",
+  "A store sees the recipient only if the order has a line at one of its locations.":
+    "Uma loja só vê o destinatário se o pedido tiver uma linha em um de seus locais.",
+  "An order's number, or its reservation's id.": "O número de um pedido, ou o id da reserva dele.",
+  "The sale or the order that has a number, with what was paid and refunded":
+    "A venda ou o pedido que tem um número, com o que foi pago e reembolsado",
+  "A receipt's number, an order's number, or the id of a sale or a reservation.":
+    "O número de um recibo ou de um pedido, ou o id de uma venda ou de uma reserva.",
+  "When unpaid orders expire, and when recipients are erased":
+    "Quando os pedidos não pagos expiram e quando os destinatários são apagados",
+  "Erases a customer's name, contact and address from their orders":
+    "Apaga o nome, o contato e o endereço de um cliente dos pedidos dele",
+  "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.":
+    "Para administradores. Os pedidos e o histórico do estoque permanecem. A requisição pode ser repetida com segurança, e não pode ser desfeita.",
+  "A customer's orders, with their personal data": "Os pedidos de um cliente, com seus dados pessoais",
+  "For admins and operators.": "Para administradores e operadores.",
+  "With PRICE_CHANGED: the current prices of the lines that differ.": "Com PRICE_CHANGED: os preços atuais das linhas que diferem.",
+  "The unit prices that the customer has seen.": "Os preços unitários que o cliente viu.",
+  "The total as agreed, for each currency. Absent if the order has no recorded price.":
+    "O total combinado, em cada moeda. Ausente se o pedido não tem preço registrado.",
+  "The total without the cancelled units.": "O total sem as unidades canceladas.",
+  "What is still to be paid.": "O que ainda falta pagar.",
+  "Whether the order was cancelled because it wasn't paid by `payBy`.":
+    "Se o pedido foi cancelado por não ter sido pago até `payBy`.",
+  "Present once the whole order is paid.": "Presente quando todo o pedido está pago.",
+  "What stores' tills have taken for the order, after discounts.":
+    "O que os caixas das lojas receberam pelo pedido, após os descontos.",
+  "Where the order was placed, such as a marketplace's name. It must not contain a colon.":
+    "Onde o pedido foi feito, como o nome de um marketplace. Não pode conter dois-pontos.",
+  "The `returnId` of the return.": "O `returnId` da devolução.",
+  "The minutes after which a new order expires if it isn't paid. 0 means never.":
+    "Os minutos após os quais um novo pedido expira se não for pago. 0 significa nunca.",
+  "The days after which a closed order's recipient is erased. 0 means never.":
+    "Os dias após os quais o destinatário de um pedido encerrado é apagado. 0 significa nunca.",
+  "The number of one order. Give either `order` or `contact`.": "O número de um pedido. Informe `order` ou `contact`.",
+  "An e-mail address or a phone number. Case and a phone number's punctuation are ignored.":
+    "Um e-mail ou um telefone. Maiúsculas e a pontuação do telefone são ignoradas.",
 };
 
 """##
@@ -1889,6 +2020,151 @@ const calm = matchMedia("(prefers-reduced-motion: reduce)");
 export function startFreshness() {
   draw();
   setTimeout(startFreshness, calm.matches ? 1000 : 250);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "hours.js",
+text: ##"""
+// A store's opening hours, which apply in the store's own time zone.
+import { h } from "./dom.js";
+import { dateFormat, t } from "./text.js";
+
+/** @typedef {[number, number]} Span The minutes since midnight at which a store opens and closes. */
+
+const DAYS = ["Mo", "Tu", "We", "Th", "Fr", "Sa", "Su"];
+const DAY_MINUTES = 24 * 60;
+const DAY = `(?:${DAYS.join("|")})`;
+const SPAN = "\\d\\d:\\d\\d-\\d\\d:\\d\\d";
+const RULE = new RegExp(`^(${DAY}(?:[-,]${DAY})*)?(off|closed|${SPAN}(?:,${SPAN})*)$`);
+
+/**
+ * Returns the indices of days such as "Mo-We,Sa". A range may continue past Sunday.
+ *
+ * @param {string} text
+ * @returns {number[]}
+ */
+function parseDays(text) {
+  return text.split(",").flatMap((range) => {
+    const [first, last] = [range.slice(0, 2), range.slice(-2)].map((name) => DAYS.indexOf(name));
+    return Array.from({ length: ((last - first + 7) % 7) + 1 }, (_, offset) => (first + offset) % 7);
+  });
+}
+
+/**
+ * @param {string} text
+ * @returns {Span} A span that ends after midnight closes at more than 24 hours.
+ */
+function parseSpan(text) {
+  const [opens, closes] = text.split("-").map((time) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3)));
+  return [opens, closes > opens ? closes : closes + DAY_MINUTES];
+}
+
+/**
+ * Parses hours such as "Mo-Fr 09:00-19:00; Sa 10:00-14:00". A later rule replaces an earlier one for its days.
+ *
+ * @param {string} text
+ * @returns {Span[][] | null} The spans of each day from Monday on, or null if the notation is unknown.
+ */
+export function parseHours(text) {
+  /** @type {Span[][]} */
+  const week = DAYS.map(() => []);
+  for (const rule of text.replaceAll(" ", "").replace("24/7", "00:00-24:00").split(";")) {
+    const [, days = "Mo-Su", times] = RULE.exec(rule) ?? [];
+    if (!times) return null;
+    for (const day of parseDays(days)) week[day] = times.includes(":") ? times.split(",").map(parseSpan) : [];
+  }
+  return week;
+}
+
+/**
+ * @param {Span[][]} week
+ * @param {string} timeZone
+ * @param {Date} now
+ * @returns {boolean}
+ */
+export function isOpen(week, timeZone, now) {
+  const parts = new Intl.DateTimeFormat("en-US", { timeZone, weekday: "short", hour: "numeric", minute: "numeric", hourCycle: "h23" }).formatToParts(now);
+  const { weekday, hour, minute } = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
+  const today = DAYS.indexOf(weekday.slice(0, 2));
+  const minutes = Number(hour) * 60 + Number(minute);
+  return week[today].some(([opens, closes]) => opens <= minutes && minutes < closes)
+    || week[(today + 6) % 7].some(([, closes]) => minutes + DAY_MINUTES < closes);
+}
+
+/**
+ * @param {number} day
+ * @returns {string}
+ */
+function dayName(day) {
+  // 1 January 2024 was a Monday.
+  return dateFormat({ weekday: "short", timeZone: "UTC" }).format(Date.UTC(2024, 0, 1 + day));
+}
+
+/**
+ * @param {Span[]} spans
+ * @returns {string}
+ */
+function spansText(spans) {
+  const clock = dateFormat({ timeStyle: "short", timeZone: "UTC" });
+  const texts = spans.map(([opens, closes]) => (closes - opens === DAY_MINUTES && opens === 0
+    ? t("openAllDay") : `${clock.format(opens * 60_000)}–${clock.format(closes * 60_000)}`));
+  return texts.join(", ") || t("closedAllDay");
+}
+
+/**
+ * Returns the week as a list in which consecutive days with the same hours share a row.
+ *
+ * @param {Span[][]} week
+ * @returns {HTMLElement}
+ */
+function weekList(week) {
+  /** @type {{ first: number, last: number, text: string }[]} */
+  const rows = [];
+  for (const [day, text] of week.map(spansText).entries()) {
+    const previous = rows.at(-1);
+    if (previous?.text === text) previous.last = day;
+    else rows.push({ first: day, last: day, text });
+  }
+  return h("dl", { class: "hours number" }, rows.map(({ first, last, text }) => [
+    h("dt", {}, first === last ? dayName(first) : `${dayName(first)}–${dayName(last)}`), h("dd", {}, text)]));
+}
+
+/**
+ * Returns the name of a time zone in the reader's language, or null if there is none or the browser doesn't know it.
+ *
+ * @param {string | undefined} timeZone
+ * @returns {string | null}
+ */
+function zoneName(timeZone) {
+  if (!timeZone) return null;
+  try {
+    return dateFormat({ timeZone, timeZoneName: "long" }).formatToParts().find((/** @type {{ type: string }} */ part) => part.type === "timeZoneName").value;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Returns a store's opening hours, and whether it is open now if its time zone is known.
+ *
+ * @param {{ openingHours?: string, timeZone?: string }} store
+ * @returns {HTMLElement[]}
+ */
+export function openingHours({ openingHours: text, timeZone }) {
+  if (!text) return [];
+  const week = parseHours(text);
+  if (!week) return [h("p", {}, text)];
+  const zone = zoneName(timeZone);
+  if (!timeZone || !zone) return [weekList(week)];
+  const isOpenNow = isOpen(week, timeZone, new Date());
+  const isElsewhere = zone !== zoneName(Intl.DateTimeFormat().resolvedOptions().timeZone);
+  return [
+    h("p", { class: "open-state", "data-open": String(isOpenNow) }, t(isOpenNow ? "openNow" : "closedNow")),
+    weekList(week),
+    ...(isElsewhere ? [h("p", { class: "muted small" }, t("storeTime", { zone }))] : []),
+  ];
 }
 
 """##
@@ -2635,7 +2911,9 @@ function effect(entry) {
   return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? cause(entry.reason) ?? "–");
 }
 
-const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind, "otherKind");
+/** The labels of rows whose reason says more than their kind. */
+const KINDS_BY_REASON = { "SUBMIT_FACTS CONNECTED": "storeConnected", "RELEASE UNPAID": "orderExpired" };
+const kindName = (entry) => named(KINDS_BY_REASON[`${entry.kind} ${entry.reason}`] ?? entry.kind, "otherKind");
 
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },
@@ -2709,6 +2987,7 @@ text: ##"""
 // The lines of a cart or an order, and what they come to.
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
+import { openingHours } from "./hours.js";
 import { picture } from "./picture.js";
 import { money, t, total } from "./text.js";
 
@@ -2726,21 +3005,146 @@ export async function learn(lines) {
 export const titleOf = (sku) => items.get(sku)?.title || sku;
 export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
 
-/** `controls(line)` gives what stands before and behind its price, where it can be changed. */
+/** Returns a store's address and opening hours, or null if it has neither. */
+export function storeCard(id) {
+  const store = places.get(id);
+  if (!store?.address && !store?.openingHours) return null;
+  return h("div", { class: "store-card" }, h("p", { class: "store-name" }, store.name || id),
+    store.address && h("p", { class: "store-address" }, store.address), openingHours(store));
+}
+
+/** Lists lines at their own `price`. `controls(line)` gives what stands before and behind it, where it can be changed. */
 export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, `× ${line.quantity}`)]) {
   return h("ul", { class: "lines" }, lines.map((line) => {
     const item = items.get(line.sku) ?? { sku: line.sku };
     const [before, behind] = controls(line);
     return h("li", { class: "line" }, picture(item),
       h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
-        h("p", { class: "muted small" }, t("fromPlace", { place: placesOf([line]) }))),
-      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(item.price, line.quantity)), behind));
+        h("p", { class: "muted small" }, t("fromPlace", { place: placesOf([line]) }),
+          line.price && line.quantity > 1 ? ` · ${t("each", { price: money(line.price) })}` : null)),
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(line.price, line.quantity)), behind));
   }));
 }
 
-export function sum(lines, label = t("total")) {
-  const text = total(lines.map((line) => [items.get(line.sku)?.price, line.quantity]));
-  return text ? h("p", { class: "total" }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
+export function sum(lines, label = t("total"), className = "total") {
+  const text = total(lines.map((line) => [line.price, line.quantity]));
+  return text ? h("p", { class: className }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "nearby.js",
+text: ##"""
+// Sorts stores by their distance from the customer. The position stays in this page: it is never sent or stored.
+import { list } from "./api.js";
+import { h, say } from "./dom.js";
+import { number, t } from "./text.js";
+
+/** @typedef {{ latitude: number, longitude: number }} Point */
+/** @typedef {{ location: string, address?: string, coordinates?: string }} Store */
+
+const EARTH_RADIUS_KM = 6371;
+const POSITION_TIMEOUT_MS = 15_000;
+
+/**
+ * The customer's position, once they have chosen to share it with the page.
+ *
+ * @type {Point | null}
+ */
+let position = null;
+
+/**
+ * Returns the distance along the earth's surface, by the haversine formula.
+ *
+ * @param {Point} from
+ * @param {Point} to
+ * @returns {number}
+ */
+function kilometres(from, to) {
+  const radians = Math.PI / 180;
+  const north = Math.sin(((to.latitude - from.latitude) * radians) / 2) ** 2;
+  const east = Math.sin(((to.longitude - from.longitude) * radians) / 2) ** 2;
+  const haversine = north + east * Math.cos(from.latitude * radians) * Math.cos(to.latitude * radians);
+  return 2 * EARTH_RADIUS_KM * Math.asin(Math.sqrt(Math.min(haversine, 1)));
+}
+
+/** The details of all stores, and a button that sorts them by distance. */
+export class Nearby {
+  #message = h("p", { class: "muted small", role: "status" });
+  /** The element is hidden unless there is something to sort, and the browser can locate the customer. */
+  node = h("div", { class: "nearby", hidden: true },
+    h("button", { type: "button", class: "button", onclick: () => this.#locate() }, t("sortByDistance")), this.#message);
+  /** @type {Map<string, Store>} */
+  #stores = new Map();
+  #onChange;
+
+  /** @param {() => void} onChange Is called when the stores' details or the customer's position have arrived. */
+  constructor(onChange) { this.#onChange = onChange; }
+
+  /**
+   * Loads the stores' details, unless they are loaded already. If that fails, the stores are shown without them.
+   *
+   * @returns {Promise<void>}
+   */
+  async load() {
+    if (this.#stores.size) return;
+    const { rows } = await list("/v1/locations", "locations").catch(() => ({ rows: [] }));
+    for (const store of rows) this.#stores.set(store.location, store);
+    this.#onChange();
+  }
+
+  /**
+   * @param {string} id
+   * @returns {string | undefined}
+   */
+  addressOf(id) { return this.#stores.get(id)?.address; }
+
+  /**
+   * @param {string} id
+   * @returns {string | null} A text such as "2.4 km", or null if the distance is unknown.
+   */
+  distanceOf(id) {
+    const distance = this.#kilometresTo(id);
+    if (distance === Infinity) return null;
+    return number(distance, { style: "unit", unit: "kilometer", maximumFractionDigits: distance < 10 ? 1 : 0 });
+  }
+
+  /**
+   * Returns the stores with the nearest first, and shows the button if it can change that order.
+   *
+   * @template {{ location: string }} Place
+   * @param {Place[]} places
+   * @returns {Place[]} Stores whose distance is unknown come last, in their original order.
+   */
+  arrange(places) {
+    const located = places.filter(({ location }) => this.#stores.get(location)?.coordinates);
+    // Browsers give the position only to pages that came over HTTPS or from the same machine.
+    this.node.hidden = !isSecureContext || !navigator.geolocation || places.length < 2 || located.length === 0;
+    const measured = places.map((place) => ({ place, distance: this.#kilometresTo(place.location) }));
+    return measured.sort((one, other) => one.distance - other.distance || 0).map(({ place }) => place);
+  }
+
+  /**
+   * @param {string} id
+   * @returns {number}
+   */
+  #kilometresTo(id) {
+    const coordinates = this.#stores.get(id)?.coordinates;
+    if (!position || !coordinates) return Infinity;
+    const [latitude, longitude] = coordinates.split(",").map(Number);
+    return kilometres(position, { latitude, longitude });
+  }
+
+  /** @returns {void} */
+  #locate() {
+    say(this.#message, t("locating"));
+    navigator.geolocation.getCurrentPosition(({ coords }) => {
+      position = { latitude: coords.latitude, longitude: coords.longitude };
+      say(this.#message, t("sortedByDistance"));
+      this.#onChange();
+    }, () => say(this.#message, t("noPosition")), { timeout: POSITION_TIMEOUT_MS });
+  }
 }
 
 """##
@@ -3421,6 +3825,8 @@ Object.assign(words.en, {
   OVERSOLD: "oversold", NEGATIVE_ON_HAND: "negative stock", UNKNOWN_ITEM: "unknown item",
   UNMATCHED: "document doesn’t match", EDIT: "price changed both centrally and in store", FORK: "two databases for one store",
   COUNT_OUTDATED: "stock moved around the time of a count",
+  ALREADY_PAID: "order paid twice",
+  EXCEEDS_PAYMENT: "refund above what was paid",
   cluster: "Cluster {id}",
   programVersion: "Version",
   onHand: "on hand", reserved: "reserved", allottedUnits: "allotted", unavailable: "unavailable", onItsWay: "incoming",
@@ -3433,6 +3839,10 @@ Object.assign(words.en, {
   REVOKE_ALLOTMENT: "allotment revoked", RESOLVE_CONFLICT: "conflict resolved", REPLAY_FACT: "fact replayed", RETURN_ALLOTMENT: "allotment returned",
   SET_ASIDE_FACT: "fact quarantined", SET_RETENTION: "retention changed", REOPEN: "reopened for a return",
   SET_ACCESS: "access changed",
+  BOOK_PAID_ORDER: "order paid elsewhere",
+  SET_ORDER_POLICY: "order policy changed",
+  ERASE_RECIPIENTS: "customer data erased",
+  orderExpired: "unpaid order expired",
   DISCONNECT_STORE: "store offline", storeConnected: "store connected",
   otherKind: "other",
   journalFailed: "Older transactions couldn’t be loaded. Try again, or open this page on another node.",
@@ -3446,6 +3856,7 @@ Object.assign(words.en, {
   cause_COUNT: "stock count",
   cause_LATE_ITEM: "item created after its sale",
   cause_LOST_IN_TRANSIT: "lost in transit",
+  cause_UNPAID: "not paid in time",
   cause_UNMATCHED_FACT: "document doesn’t match",
 });
 
@@ -3582,6 +3993,8 @@ Object.assign(words["pt-BR"], {
   OVERSOLD: "vendido além do estoque", NEGATIVE_ON_HAND: "estoque negativo", UNKNOWN_ITEM: "item desconhecido",
   UNMATCHED: "documento não confere", EDIT: "preço alterado na central e na loja", FORK: "dois bancos de dados para uma loja",
   COUNT_OUTDATED: "estoque movimentado perto do horário de uma contagem",
+  ALREADY_PAID: "pedido pago duas vezes",
+  EXCEEDS_PAYMENT: "reembolso acima do valor pago",
   cluster: "Cluster {id}",
   programVersion: "Versão",
   onHand: "físico", reserved: "reservado", allottedUnits: "alocado", unavailable: "indisponível", onItsWay: "a caminho",
@@ -3594,6 +4007,10 @@ Object.assign(words["pt-BR"], {
   REVOKE_ALLOTMENT: "alocação revogada", RESOLVE_CONFLICT: "conflito resolvido", REPLAY_FACT: "fato reprocessado", RETURN_ALLOTMENT: "alocação devolvida",
   SET_ASIDE_FACT: "fato em quarentena", SET_RETENTION: "retenção alterada", REOPEN: "reaberto para devolução",
   SET_ACCESS: "acesso alterado",
+  BOOK_PAID_ORDER: "pedido pago em outro canal",
+  SET_ORDER_POLICY: "política de pedidos alterada",
+  ERASE_RECIPIENTS: "dados de cliente apagados",
+  orderExpired: "pedido não pago expirado",
   DISCONNECT_STORE: "loja sem conexão", storeConnected: "loja conectada",
   otherKind: "outro",
   journalFailed: "Não foi possível carregar as operações anteriores. Tente de novo ou abra esta página em outro nó.",
@@ -3607,6 +4024,7 @@ Object.assign(words["pt-BR"], {
   cause_COUNT: "contagem",
   cause_LATE_ITEM: "item cadastrado após a venda",
   cause_LOST_IN_TRANSIT: "extraviado em trânsito",
+  cause_UNPAID: "não pago no prazo",
   cause_UNMATCHED_FACT: "documento não confere",
 });
 
@@ -3620,10 +4038,10 @@ import { get, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, placesOf, sum } from "./lines.js";
+import { learn, lineList, placesOf, storeCard, sum } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { settings } from "./settings.js";
-import { t } from "./text.js";
+import { calendarDay, t, time, total } from "./text.js";
 
 const EVERY = 3000;
 const KEY = "estoque.recipient";
@@ -3643,25 +4061,58 @@ const openLines = (hold) => hold.lines.filter((line) => line.requested > line.fu
 function standing(hold) {
   const isSent = hold.handover === "DELIVERY";
   const hasLeft = hold.lines.some((line) => line.fulfilled > 0);
-  if (openLines(hold).length) return [hasLeft ? "partlyTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
-  return hasLeft ? [isSent ? "sentTitle" : "pickedUpTitle", "thanks"] : ["cancelledTitle", "cancelledHint"];
+  const isCut = hold.lines.some((line) => line.released > 0);
+  if (openLines(hold).length) return [hasLeft ? "partlyTitle" : isCut ? "partlyCancelledTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
+  if (hasLeft && isCut) return [isSent ? "partlySentTitle" : "partlyPickedUpTitle", "restCancelled"];
+  if (hasLeft) return [isSent ? "sentTitle" : "pickedUpTitle", "thanks"];
+  return hold.expired ? ["orderExpiredTitle", "orderExpiredHint"] : ["cancelledTitle", "cancelledHint"];
+}
+
+/** Says whether the order is paid, and what is due by when. A closed order without a recorded payment says nothing. */
+function paymentState(hold) {
+  const line = (state, text) => h("p", { class: "payment-state", "data-payment": state }, text);
+  if (hold.payment) return line("paid", t("orderPaid"));
+  if (hold.state !== "CONFIRMED") return null;
+  const isPriced = openLines(hold).every(({ price }) => price);
+  if (hold.tillPayments) return line("partly", isPriced ? t("orderPartlyPaidDue", { due: amounts(hold.amountDue) }) : t("orderPartlyPaid"));
+  const expires = hold.payBy && hold.lines.every(({ fulfilled }) => fulfilled === 0);
+  const deadline = expires && new Date(hold.payBy);
+  return [line("unpaid", t("orderUnpaid")), expires && h("p", { class: "pay-by" }, t("payBy", { day: calendarDay(deadline), time: time(deadline) }))];
+}
+
+const amounts = (prices) => total(prices.map((price) => [price, 1]));
+
+/** The total at the agreed prices, and what a till has taken or refunded if that says more. */
+function totals(hold, kept) {
+  if (kept.length === 0) return null;
+  const row = (key, prices) => prices.length > 0 && h("p", { class: "subtotal" }, h("span", {}, t(key)), h("span", { class: "number" }, amounts(prices)));
+  const amountsOf = (entries = []) => entries.map(({ amount }) => amount).filter(Boolean);
+  const isCut = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
+  return [
+    sum(kept) ?? h("p", { class: "unpriced muted" }, t(hold.agreedTotal ? "somePricesOnRequest" : "noRecordedPrice")),
+    isCut && row("totalAsOrdered", hold.agreedTotal), row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
+  ];
 }
 
 function details(hold, hint) {
   const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
-  const [kept, cancelled] = [lines((line) => line.requested - line.released), lines((line) => line.released)];
+  const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines((line) => line.released), lines((line) => line.returned)];
+  const section = (key, some) => some.length > 0 && [h("h2", { class: "other-lines" }, t(key)), lineList(some)];
   const recipient = recipientOf(hold.reservation);
-  const payment = hold.state === "CONFIRMED" && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (_, name) => segment(hold[name]));
+  const isUnpaid = hold.state === "CONFIRMED" && !hold.payment && !hold.tillPayments;
+  const payment = isUnpaid && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (_, name) => segment(hold[name]));
+  const stores = hold.handover === "DELIVERY" ? [] : [...new Set(openLines(hold).map((line) => line.location))];
   return h("div", {},
     h("section", { class: "panel done", "data-state": hold.state },
       h("h2", {}, t("order"), " ", h("span", { class: "order-number number" }, hold.order)),
       h("p", {}, t(hint, { place: placesOf(openLines(hold)) })),
+      paymentState(hold),
       recipient && h("p", {}, recipient),
+      stores.map(storeCard),
       h("p", { class: "muted small" }, t("keepPage")),
       h("div", { class: "actions start" }, payment && h("a", { class: "button primary", href: payment }, t("pay")),
         h("a", { class: "button", href: "/" }, t("keepShopping")))),
-    lineList(kept), sum(kept, t("totalToday")),
-    cancelled.length > 0 && [h("h2", {}, t("cancelledLines")), lineList(cancelled)]);
+    lineList(kept), totals(hold, kept), section("cancelledLines", cancelled), section("returnedLines", returned));
 }
 
 /** Shows an order in `root`; returns what ends it. */
@@ -3740,8 +4191,9 @@ import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
 import { earliest } from "./freshness.js";
+import { Nearby } from "./nearby.js";
 import { reservable } from "./stock.js";
-import { calendarDay, t } from "./text.js";
+import { calendarDay, money, t } from "./text.js";
 
 /** Shops that a note names; the picker has all. */
 const NAMED = 3;
@@ -3758,16 +4210,31 @@ export function picker(choose) {
   const rows = new Map();
   const chosen = h("strong", {}, t("anywhere"));
   const group = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
-  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), group);
+  const nearby = new Nearby(arrange);
+  const node = h("details", { class: "picker", ontoggle: () => { if (node.open) nearby.load(); } },
+    h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), nearby.node, group);
   function row(id, name, hint) {
     const stock = stockLine("stock place-stock");
+    const about = h("span", { class: "muted" }, hint);
+    const price = h("span", { class: "place-price number" });
     const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
     // A finger has chosen, and the button is near again; arrow keys only pass by.
     const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
-    group.append(h("label", { class: "place", onclick }, radio,
-      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint)), stock.node));
-    rows.set(id, { radio, stock });
+    const label = h("label", { class: "place", onclick }, radio, h("span", { class: "place-name" }, h("span", {}, name), about), price, stock.node);
+    group.append(label);
+    rows.set(id, { location: id, hint, label, radio, about, price, stock });
     return rows.get(id);
+  }
+
+  /** Shows each store's address and distance, with the nearest store first. */
+  function arrange() {
+    const stores = nearby.arrange([...rows.values()].slice(1));
+    for (const { location, hint, about } of stores) {
+      say(about, [nearby.distanceOf(location), nearby.addressOf(location) ?? hint].filter(Boolean).join(" · "));
+    }
+    // Moving a row would take the focus from it.
+    const shown = [...group.children].slice(1);
+    if (stores.some(({ label }, index) => label !== shown[index])) group.append(...stores.map(({ label }) => label));
   }
   row("", t("anywhere"), t("anywhereHint"));
   return {
@@ -3777,12 +4244,27 @@ export function picker(choose) {
     told(place) { rows.get(place.location)?.stock.show(place, true); },
     show(total, locations, isLive) {
       rows.get("").stock.show(total, isLive);
+      const count = rows.size;
+      const hasOwnPrices = locations.some((place) => money(place.price) !== money(total?.price));
       for (const place of locations) {
         const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
         one.stock.show(place, isLive);
+        say(one.price, hasOwnPrices ? money(place.price) : "");
       }
+      if (rows.size > count) arrange();
     },
   };
+}
+
+/**
+ * Returns the price at the chosen store. Without a choice, it is the range over the stores that could supply the item.
+ */
+export function priceText(item, locations, chosen) {
+  const stocked = locations.filter((place) => (chosen ? place.location === chosen : reservable(place) > 0 || place.status === "BACKORDER"));
+  const prices = (stocked.length ? stocked : [item]).map(({ price }) => price).filter(Boolean)
+    .sort((one, other) => one.currency.localeCompare(other.currency) || one.amount - other.amount);
+  const [low, high] = [money(prices[0]), money(prices.at(-1))];
+  return low === high ? low || t("noPrice") : t("priceRange", { low, high });
 }
 
 /** The day that a `restock` attribute names; one that has passed promises nothing. */
@@ -3815,7 +4297,7 @@ import { t } from "./text.js";
 const KNOWN = new Set([
   "INSUFFICIENT_STOCK", "ITEM_NOT_FOUND", "ITEM_ARCHIVED", "LOCATION_NOT_FOUND", "LOCATION_CLOSED", "RESERVATION_EXPIRED",
   "RESERVATION_CLOSED", "RESERVATION_NOT_FOUND", "MAX_TTL_REACHED", "HOLD_QUOTA_EXCEEDED", "TOO_MANY_HOLDS", "NO_LEADER",
-  "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE", "INVALID_ARGUMENT",
+  "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE", "INVALID_ARGUMENT", "PRICE_CHANGED",
 ]);
 
 /**
@@ -3861,11 +4343,11 @@ import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
 import { certify, earliest, showFreshness } from "./freshness.js";
 import { hasPicture, picture } from "./picture.js";
-import { locationsOf, picker, prospects } from "./places.js";
+import { locationsOf, picker, priceText, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { entitle } from "./settings.js";
 import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 const QUANTITY_MAX = 99;
 /** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
@@ -3944,7 +4426,7 @@ export function product(root, sku) {
     const { item } = first;
     showFreshness(true);
     const price = h("p", { class: "product-price number" });
-    const order = orderForm(item);
+    const order = orderForm(item, price);
     const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
     // The heading stays where it is: taken out it would lose the focus.
     heading.nextSibling?.remove();
@@ -3956,9 +4438,6 @@ export function product(root, sku) {
       if (isGone) return;
       say(heading, found.item.title || sku);
       entitle(heading.textContent);
-      const text = money(found.item.price) || t("noPrice");
-      if (isLive && text !== price.textContent) glow(price);
-      say(price, text);
       order.show(found, isLive);
     }
     draw(first, false);
@@ -3990,7 +4469,8 @@ export function product(root, sku) {
   return view;
 }
 
-function orderForm(item) {
+/** The form that adds to the cart; it keeps `price` at the chosen store's price. */
+function orderForm(item, price) {
   let place = "";
   let known = null;
   let isHolding = false;
@@ -4008,6 +4488,9 @@ function orderForm(item) {
     const { kind, key } = shelf(chosen());
     const isOffline = kind === "offline";
     stock.show(chosen(), isLive);
+    const text = priceText(known.item, known.locations, place);
+    if (isLive && text !== price.textContent) glow(price);
+    say(price, text);
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
     button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
     say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
@@ -4060,6 +4543,146 @@ function orderForm(item) {
 """##
         ),
         EmbeddedFile(
+name: "quote.js",
+text: ##"""
+// The prices that a cart shows, which are the prices that the customer agrees to.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { titleOf } from "./lines.js";
+import { money, t } from "./text.js";
+
+/** @typedef {{ amount: number, currency: string } | null} Price Null if the item has no price. */
+/** @typedef {{ sku: string, location: string }} Line */
+/** @typedef {Line & { price: Price }} LinePrice */
+
+const LATEST = "consistency=linearizable";
+
+/** @param {Line} line */
+const keyOf = ({ sku, location }) => `${location} ${sku}`;
+
+/**
+ * @param {Price | undefined} one
+ * @param {Price | undefined} other
+ * @returns {boolean}
+ */
+const isSamePrice = (one, other) => one?.amount === other?.amount && one?.currency === other?.currency;
+
+/**
+ * Returns the price of an item that was archived while it was in the cart, which its availability doesn't give.
+ *
+ * @param {Line} line
+ * @returns {Promise<Price>}
+ */
+async function archivedPrice({ sku, location }) {
+  const offer = await get(`/v1/offers/${segment(location)}/${segment(sku)}?${LATEST}`).catch((failure) => {
+    if (failure.status !== 404) throw failure;
+    return null;
+  });
+  return offer?.data.price ?? (await get(`/v1/items/${segment(sku)}?${LATEST}`)).data.price;
+}
+
+/**
+ * Returns the current price of each item at each location that the lines name.
+ *
+ * @param {Line[]} lines
+ * @returns {Promise<Map<string, LinePrice>>}
+ */
+async function currentPrices(lines) {
+  const found = new Map();
+  await Promise.all([...new Set(lines.map((line) => line.location))].map(async (location) => {
+    const skus = new Set(lines.filter((line) => line.location === location).map((line) => `sku=${segment(line.sku)}`));
+    const { data } = await get(`/v1/availability?${[...skus].join("&")}&location=${segment(location)}&${LATEST}`);
+    for (const { sku, status, price } of data.items) {
+      const line = { sku, location };
+      found.set(keyOf(line), { ...line, price: status === "UNKNOWN_ITEM" ? await archivedPrice(line) : price });
+    }
+  }));
+  return found;
+}
+
+/** The prices on the screen, and a notice about those that have changed since the customer first saw them. */
+export class Quote {
+  /** The element is empty while no price has changed. */
+  node = h("div", { class: "price-notice", role: "status" });
+  /** @type {Map<string, LinePrice>} */
+  #shown = new Map();
+  /**
+   * The price that the customer first saw for each item at each location.
+   *
+   * @type {Map<string, Price>}
+   */
+  #first = new Map();
+  #latestQuery = 0;
+
+  /** @returns {LinePrice[]} */
+  get prices() { return [...this.#shown.values()]; }
+
+  /** @returns {boolean} */
+  get hasChanges() { return this.node.hasChildNodes(); }
+
+  /**
+   * @param {Line} line
+   * @returns {Price | undefined} Undefined if the price couldn't be loaded.
+   */
+  priceOf(line) { return this.#shown.get(keyOf(line))?.price; }
+
+  /**
+   * Loads the prices of the lines, and throws if the node doesn't answer. The caller must then show them.
+   *
+   * @param {Line[]} lines
+   * @returns {Promise<void>}
+   */
+  async load(lines) {
+    const query = ++this.#latestQuery;
+    const prices = await currentPrices(lines);
+    // A slow answer may be about a store that the customer has deselected since.
+    if (query === this.#latestQuery) this.#show(prices);
+  }
+
+  /**
+   * Loads the prices of the lines as `load` does, and compares them with those that the customer has agreed to.
+   *
+   * @param {Line[]} lines
+   * @param {LinePrice[]} agreed The prices that were on the screen when the customer pressed the button.
+   * @returns {Promise<boolean>} Whether every price is as agreed.
+   */
+  async verify(lines, agreed) {
+    const prices = await currentPrices(lines);
+    let isAgreed = true;
+    for (const [key, { sku, price }] of prices) {
+      // If the customer was quick, the screen still had the prices of the store that was selected before.
+      const seen = agreed.find((one) => keyOf(one) === key) ?? agreed.find((one) => one.sku === sku);
+      if (seen && isSamePrice(seen.price, price)) continue;
+      isAgreed = false;
+      if (seen) this.#first.set(key, seen.price);
+    }
+    this.#latestQuery += 1;
+    this.#show(prices);
+    return isAgreed;
+  }
+
+  /**
+   * @param {Map<string, LinePrice>} prices
+   * @returns {void}
+   */
+  #show(prices) {
+    this.#shown = prices;
+    const texts = [];
+    for (const [key, { sku, price }] of prices) {
+      if (!this.#first.has(key)) this.#first.set(key, price);
+      const first = this.#first.get(key);
+      if (isSamePrice(first, price)) continue;
+      texts.push(t("priceChangedFrom", { title: titleOf(sku), before: money(first) || t("noPrice"), now: money(price) || t("noPrice") }));
+    }
+    if (texts.length) texts.push(t("priceChangedHint"));
+    // A screen reader would announce the same text again if it were replaced.
+    if (texts.join("") !== this.node.textContent) this.node.replaceChildren(...texts.map((text) => h("p", {}, text)));
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "reasons.js",
 text: ##"""
 // Short labels for the ledger's refusals, and the rule for showing a server's own text.
@@ -4076,6 +4699,7 @@ Object.assign(words.en, {
   reason_EPOCH_FENCED: "The store’s database has been replaced",
   reason_EXCEEDS_IN_TRANSIT: "More than is in transit",
   reason_EXCEEDS_OPEN_QUANTITY: "More than is still reserved",
+  reason_EXCEEDS_PAYMENT: "Refund above what is left of the payment",
   reason_EXCEEDS_REQUESTED: "More than is left to ship",
   reason_EXCEEDS_SOLD_QUANTITY: "More than was sold",
   reason_EXCEEDS_UNAVAILABLE: "More than is marked as unavailable",
@@ -4090,6 +4714,8 @@ Object.assign(words.en, {
   reason_LOCATION_NOT_FOUND: "Location not found",
   reason_MALFORMED: "A value is missing or invalid",
   reason_MAX_TTL_REACHED: "Reservation can’t be extended again",
+  reason_NOT_OVERDUE: "Order isn’t overdue",
+  reason_PRICE_CHANGED: "Price changed before the order was confirmed",
   reason_QUANTITY_OVERFLOW: "Quantity too large",
   reason_QUANTITY_UNUSUAL: "Quantity above the location’s limit",
   reason_REASON_REQUIRED: "A reason is required",
@@ -4098,6 +4724,7 @@ Object.assign(words.en, {
   reason_RESERVATION_EXPIRED: "Reservation expired",
   reason_RESERVATION_NOT_CONFIRMED: "Reservation not confirmed yet",
   reason_RESERVATION_NOT_FOUND: "Reservation not found",
+  reason_RETURN_EXISTS: "Return already recorded",
   reason_SALE_EXISTS: "Sale already recorded",
   reason_SALE_NOT_FOUND: "Sale not found",
   reason_SEQUENCE_GAP: "Earlier facts of the store are missing",
@@ -4123,6 +4750,7 @@ Object.assign(words["pt-BR"], {
   reason_EPOCH_FENCED: "O banco de dados da loja foi substituído",
   reason_EXCEEDS_IN_TRANSIT: "Mais do que está em trânsito",
   reason_EXCEEDS_OPEN_QUANTITY: "Mais do que ainda está reservado",
+  reason_EXCEEDS_PAYMENT: "Reembolso acima do que resta do pagamento",
   reason_EXCEEDS_REQUESTED: "Mais do que falta enviar",
   reason_EXCEEDS_SOLD_QUANTITY: "Mais do que foi vendido",
   reason_EXCEEDS_UNAVAILABLE: "Mais do que está marcado como indisponível",
@@ -4137,6 +4765,8 @@ Object.assign(words["pt-BR"], {
   reason_LOCATION_NOT_FOUND: "Local não encontrado",
   reason_MALFORMED: "Um valor está ausente ou é inválido",
   reason_MAX_TTL_REACHED: "A reserva não pode mais ser renovada",
+  reason_NOT_OVERDUE: "O pedido não está vencido",
+  reason_PRICE_CHANGED: "O preço mudou antes da confirmação do pedido",
   reason_QUANTITY_OVERFLOW: "Quantidade grande demais",
   reason_QUANTITY_UNUSUAL: "Quantidade acima do limite do local",
   reason_REASON_REQUIRED: "É preciso informar o motivo",
@@ -4145,6 +4775,7 @@ Object.assign(words["pt-BR"], {
   reason_RESERVATION_EXPIRED: "Reserva expirada",
   reason_RESERVATION_NOT_CONFIRMED: "Reserva ainda não confirmada",
   reason_RESERVATION_NOT_FOUND: "Reserva não encontrada",
+  reason_RETURN_EXISTS: "Devolução já registrada",
   reason_SALE_EXISTS: "Venda já registrada",
   reason_SALE_NOT_FOUND: "Venda não encontrada",
   reason_SEQUENCE_GAP: "Faltam fatos anteriores da loja",
@@ -4552,7 +5183,7 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .product-price { font-size: 1.35rem; font-weight: 600; margin: 0 0 .75rem; border-radius: 6px; display: inline-block; }
 .picker { border: 1px solid var(--field); border-radius: 12px; background: var(--surface); }
 .picker summary { padding: .75rem 1rem; cursor: pointer; }
-.picker:not([open]) .places { display: none; }
+.picker:not([open]) :is(.places, .nearby) { display: none; }
 .picker strong { margin-left: .35rem; }
 .places { border-top: 1px solid var(--line); border-radius: 0 0 12px 12px; max-height: 24rem; overflow-y: auto; }
 .prospects { display: grid; gap: .5rem; justify-items: start; padding: .9rem 1.1rem; border-radius: 10px; background: var(--raised); }
@@ -4565,6 +5196,19 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .place input { width: 1.15rem; height: 1.15rem; accent-color: var(--accent); margin: 0; flex: none; outline: none; }
 .place-name { display: flex; flex-direction: column; line-height: 1.3; flex: 1 1 8rem; }
 .place-name .muted, .small { font-size: .875rem; }
+.place-price { font-weight: 600; }
+.place-price:empty { display: none; }
+.nearby { display: flex; flex-wrap: wrap; align-items: center; gap: .25rem .75rem; margin-top: .5rem; }
+.picker .nearby { margin: 0 1rem .75rem; }
+.store-cards { display: grid; gap: .5rem; }
+.store-card { margin-top: .5rem; padding: .9rem 1.1rem; border-radius: 10px; background: var(--raised); overflow-wrap: anywhere; }
+.done .store-card { margin-block: .9rem; background: var(--surface); }
+.store-name, .open-state { font-weight: 600; }
+.open-state { margin-top: .5rem; }
+.open-state[data-open="true"] { color: var(--good); }
+.hours { display: grid; grid-template-columns: auto 1fr; gap: .1rem 1rem; margin: .25rem 0; font-size: .95rem; }
+.hours dt { color: var(--muted); }
+.hours dd { margin: 0; }
 .place-stock { align-self: center; padding: .1rem .3rem; }
 .place-stock:is([data-kind="offline"], [data-kind="partly"]) { flex-basis: 100%; padding-left: 1.95rem; }
 .order { display: grid; gap: .75rem; }
@@ -4605,22 +5249,27 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .line-amounts { grid-column: 1 / -1; display: flex; align-items: center; gap: .75rem; flex-wrap: wrap; }
 .line-price { margin-left: auto; font-weight: 600; min-width: 5rem; text-align: right; }
 .line-amount { color: var(--muted); }
-.total { display: flex; justify-content: space-between; align-items: baseline; padding: 1.1rem 0; font-size: 1.1rem; }
-.total strong { font-size: 1.4rem; }
+.total, .order-total, .subtotal { display: flex; gap: 1rem; justify-content: space-between; align-items: baseline; padding: 1.1rem 0; font-size: 1.1rem; }
+.total strong, .order-total strong { font-size: 1.4rem; }
+.order-total { padding: 0; }
+.subtotal { padding: 0 0 .5rem; font-size: 1rem; color: var(--muted); }
+.payment-state { font-weight: 600; }
+.unpriced { padding: 1.1rem 0; }
+.other-lines { margin-top: 1.5rem; }
 .actions { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: .75rem; margin-top: .5rem; }
 .actions.start { justify-content: flex-start; margin-top: 1.1rem; }
 .checkout { display: grid; gap: 1rem; margin-top: 1.25rem; scroll-margin-top: 1rem; }
 .narrow:has(.checkout:not([hidden])) :is(.check-out, .orders) { display: none; }
 .ways { border: 1px solid var(--field); border-radius: 12px; overflow: hidden; }
 .orders { margin-top: 2rem; }
-.done p + p { margin-top: .5rem; }
+.done > p + p { margin-top: .5rem; }
 .notice { background: var(--warn-soft); border-color: var(--warn); margin: 1.25rem 0; }
-.offline-notice:not(:empty) { display: grid; gap: .25rem; padding: .9rem 1.1rem; border: 1px solid var(--warn); border-radius: 10px; background: var(--warn-soft); }
-.offline-notice p:not(:last-child) { font-weight: 600; }
-.narrow > .offline-notice:not(:empty) { margin-top: 1.25rem; }
+:is(.offline-notice, .price-notice):not(:empty) { display: grid; gap: .25rem; padding: .9rem 1.1rem; border: 1px solid var(--warn); border-radius: 10px; background: var(--warn-soft); }
+:is(.offline-notice, .price-notice) p:not(:last-child) { font-weight: 600; }
+.narrow > :is(.offline-notice, .price-notice):not(:empty) { margin-top: 1.25rem; }
 .narrow:has(.checkout:not([hidden])) > .offline-notice { display: none; }
 /* An empty notice takes no room, but stays in the page so that screen readers announce its text. */
-.checkout .offline-notice:empty { margin-top: -1rem; }
+.checkout :is(.offline-notice, .price-notice):empty { margin-top: -1rem; }
 .done { background: var(--accent-soft); border-color: var(--accent); margin: 1.25rem 0; }
 .notice h2, .done h2 { font-size: 1.5rem; margin-bottom: .5rem; outline: none; }
 h1:focus { outline: none; }
@@ -4693,6 +5342,9 @@ text: ##"""
 <link rel="modulepreload" href="/assets/picture.js">
 <link rel="modulepreload" href="/assets/filters.js">
 <link rel="modulepreload" href="/assets/places.js">
+<link rel="modulepreload" href="/assets/nearby.js">
+<link rel="modulepreload" href="/assets/hours.js">
+<link rel="modulepreload" href="/assets/quote.js">
 <link rel="modulepreload" href="/assets/lines.js">
 <link rel="modulepreload" href="/assets/problem.js">
 <link rel="modulepreload" href="/assets/cart.js">
@@ -4977,6 +5629,7 @@ export function clock(milliseconds) {
     : `${Math.floor(seconds / 3600)}:${String(Math.floor(seconds / 60) % 60).padStart(2, "0")}:${rest}`;
 }
 
+export const dateFormat = (options) => format(Intl.DateTimeFormat, options);
 export const time = (date) => format(Intl.DateTimeFormat, { timeStyle: "short" }).format(date);
 export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", month: "short" }).format(date);
 export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
@@ -8884,6 +9537,16 @@ export const words = {
     notSold: "No longer sold",
     stockUnknown: "Availability unknown",
     noPrice: "Price on request",
+    priceRange: "{low} to {high}, depending on the store",
+    sortByDistance: "Sort stores by distance",
+    locating: "Finding your location …",
+    sortedByDistance: "The nearest stores come first. Your location stays on this device.",
+    noPosition: "We couldn’t get your location. Allow it in your browser, or choose a store from the list.",
+    openNow: "Open now",
+    closedNow: "Closed now",
+    openAllDay: "Open 24 hours",
+    closedAllDay: "Closed",
+    storeTime: "These are the store’s local times ({zone}).",
 
     back: "All products",
     notFoundTitle: "Product not found",
@@ -8956,6 +9619,10 @@ export const words = {
     deliverTo: "Address, with town and postcode",
     checkoutNote: "We keep these details with your order. You pay nothing at this step.",
     placeOrder: "Place order",
+    orderTotal: "Order total",
+    priceChangedFrom: "{title}: the price has changed from {before} to {now}.",
+    priceChangedHint: "Your order hasn’t been placed yet. Check the new total before you continue.",
+    placeOrderAtNewPrice: "Place order at the new price",
     toBePickedUp: "Pick up your order at {place}. Give the order number at the till.",
     toBeSent: "Your order will be sent from {place}.",
     partlyTitle: "Order partly completed",
@@ -8965,9 +9632,27 @@ export const words = {
     cancelledTitle: "Order cancelled",
     cancelledHint: "If you didn’t expect this, contact us and give the order number.",
     cancelledLines: "Cancelled items",
+    returnedLines: "Returned items",
+    partlyCancelledTitle: "Order partly cancelled",
+    partlySentTitle: "Order partly sent",
+    partlyPickedUpTitle: "Order partly picked up",
+    restCancelled: "The rest of this order was cancelled.",
+    orderExpiredTitle: "Order expired",
+    orderExpiredHint: "This order wasn’t paid in time, so it was cancelled. You can order the items again if they are still in stock.",
+    orderPaid: "Paid",
+    orderUnpaid: "Not paid yet",
+    orderPartlyPaid: "Partly paid",
+    orderPartlyPaidDue: "Partly paid. Still to pay: {due}",
+    payBy: "Pay by {day} at {time}, or the order will be cancelled.",
+    noRecordedPrice: "This order has no recorded price.",
+    somePricesOnRequest: "Some items have no recorded price. Ask the store for the total.",
+    totalAsOrdered: "Total before cancellations",
+    paidAtTill: "Paid in store",
+    refundedTotal: "Refunded",
     keepPage: "Save the link to this page to track your order.",
     pay: "Go to payment",
     keepShopping: "Continue shopping",
+    // No page shows this text, but a shop's settings may name its key.
     totalToday: "Total at today’s prices",
     noOrder: "We can’t find this order",
     yourOrders: "Your orders",
@@ -9005,6 +9690,7 @@ export const words = {
     UNAUTHENTICATED: "Please sign in to continue.",
     ROLE: "You don’t have permission for this. Sign out and use another token, or ask your administrator.",
     notYet: "We can’t take orders right now. Your items stay reserved. Please try again in a few minutes.",
+    PRICE_CHANGED: "A price has just changed, so your order wasn’t placed. Check the total and try again.",
     OTHER: "Something went wrong. Try again in a moment, and contact us if it keeps happening.",
   },
 
@@ -9071,6 +9757,16 @@ export const words = {
     notSold: "Fora de linha",
     stockUnknown: "Disponibilidade não informada",
     noPrice: "Preço sob consulta",
+    priceRange: "De {low} a {high}, conforme a loja",
+    sortByDistance: "Ordenar lojas por distância",
+    locating: "Buscando sua localização …",
+    sortedByDistance: "As lojas mais próximas aparecem primeiro. Sua localização não sai deste aparelho.",
+    noPosition: "Não conseguimos obter sua localização. Permita o acesso no navegador ou escolha uma loja da lista.",
+    openNow: "Aberta agora",
+    closedNow: "Fechada agora",
+    openAllDay: "Aberta 24 horas",
+    closedAllDay: "Fechada",
+    storeTime: "Horários locais da loja ({zone}).",
 
     back: "Todos os produtos",
     notFoundTitle: "Produto não encontrado",
@@ -9143,6 +9839,10 @@ export const words = {
     deliverTo: "Endereço, com cidade e CEP",
     checkoutNote: "Guardamos estes dados com o seu pedido. Nada é cobrado nesta etapa.",
     placeOrder: "Fazer pedido",
+    orderTotal: "Total do pedido",
+    priceChangedFrom: "{title}: o preço mudou de {before} para {now}.",
+    priceChangedHint: "Seu pedido ainda não foi feito. Confira o novo total antes de continuar.",
+    placeOrderAtNewPrice: "Fazer pedido com o novo preço",
     toBePickedUp: "Retire seu pedido em {place}. Informe o número do pedido no caixa.",
     toBeSent: "Seu pedido será enviado de {place}.",
     partlyTitle: "Pedido parcialmente atendido",
@@ -9152,6 +9852,23 @@ export const words = {
     cancelledTitle: "Pedido cancelado",
     cancelledHint: "Se você não esperava por isso, fale conosco e informe o número do pedido.",
     cancelledLines: "Itens cancelados",
+    returnedLines: "Itens devolvidos",
+    partlyCancelledTitle: "Pedido parcialmente cancelado",
+    partlySentTitle: "Pedido parcialmente enviado",
+    partlyPickedUpTitle: "Pedido parcialmente retirado",
+    restCancelled: "O restante deste pedido foi cancelado.",
+    orderExpiredTitle: "Pedido expirado",
+    orderExpiredHint: "Este pedido não foi pago no prazo e foi cancelado. Se ainda houver estoque, você pode pedir os itens de novo.",
+    orderPaid: "Pago",
+    orderUnpaid: "Ainda não pago",
+    orderPartlyPaid: "Parcialmente pago",
+    orderPartlyPaidDue: "Parcialmente pago. Falta pagar: {due}",
+    payBy: "Pague até {day} às {time}, ou o pedido será cancelado.",
+    noRecordedPrice: "Este pedido não tem preço registrado.",
+    somePricesOnRequest: "Alguns itens não têm preço registrado. Consulte o total na loja.",
+    totalAsOrdered: "Total antes dos cancelamentos",
+    paidAtTill: "Pago na loja",
+    refundedTotal: "Reembolsado",
     keepPage: "Guarde o link desta página para acompanhar o pedido.",
     pay: "Ir para o pagamento",
     keepShopping: "Continuar comprando",
@@ -9192,6 +9909,7 @@ export const words = {
     UNAUTHENTICATED: "Entre para continuar.",
     ROLE: "Você não tem permissão para isso. Saia e use outro token, ou fale com o administrador.",
     notYet: "Não podemos receber pedidos agora. Seus itens continuam reservados. Tente de novo em alguns minutos.",
+    PRICE_CHANGED: "Um preço acabou de mudar, e seu pedido não foi feito. Confira o total e tente de novo.",
     OTHER: "Algo deu errado. Tente de novo em instantes e, se o problema continuar, fale conosco.",
   },
 };

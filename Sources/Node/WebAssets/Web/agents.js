@@ -12,6 +12,8 @@ const CONFLICTS = 50;
 const STORES = 1000;
 /** The maximum number of stores that one sentence of the verdict names. */
 const NAMED = 3;
+/** The mismatches that have a label of their own, which says more than their conflict's kind. */
+const NAMED_MISMATCHES = ["COUNT_OUTDATED", "ALREADY_PAID", "EXCEEDS_PAYMENT"];
 let askedAt = -Infinity;
 let shown = "";
 let last = null;
@@ -54,7 +56,7 @@ function conflictRow(conflict) {
   const when = new Date(conflict.time);
   const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
   return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
-    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind, "otherKind"))),
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(NAMED_MISMATCHES.includes(conflict.mismatch) ? conflict.mismatch : conflict.kind, "otherKind"))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
     right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),

@@ -3,10 +3,11 @@ import { TTL, cart } from "./cart.js";
 import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, sum, titleOf } from "./lines.js";
+import { lineList, sum, titleOf } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
 import { stepper } from "./product.js";
+import { Quote } from "./quote.js";
 import { clock, t } from "./text.js";
 
 /** Shows the cart in `root`; returns what ends it. */
@@ -17,10 +18,12 @@ export function basket(root, navigate) {
   const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
-  const form = checkout((work) => run(work)());
+  const goods = h("div");
+  const quote = new Quote();
+  const form = checkout((work) => run(work)(), quote, drawGoods);
   // The checkout form has its own notice, about the store that is selected there.
   const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
-  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, form.node, result));
+  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, quote.node, form.node, result));
   const { ordered } = cart;
   let shown = "";
   let isGone = false;
@@ -45,12 +48,18 @@ export function basket(root, navigate) {
   };
   const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
 
-  function controls(line) {
+  function controls({ held: line }) {
     const title = titleOf(line.sku);
     return [
       stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
       h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
     ];
+  }
+
+  /** Shows the lines at the prices of the stores that the order would come from. */
+  function drawGoods() {
+    const lines = form.orderLines().map((line) => ({ ...line, price: quote.priceOf(line) }));
+    goods.replaceChildren(...[lineList(lines, controls), sum(lines)].filter(Boolean));
   }
 
   const views = {
@@ -61,7 +70,7 @@ export function basket(root, navigate) {
     held: () => [
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
         h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
-      lineList(cart.lines, controls), sum(cart.lines),
+      goods,
       h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
     ],
     expired: () => [
@@ -80,11 +89,10 @@ export function basket(root, navigate) {
     content.parentNode.setAttribute("aria-busy", String(cart.isBusy));
     if (state === shown) return;
     shown = state;
-    if (cart.hold) await learn(cart.lines);
+    if (cart.phase !== "held") form.node.hidden = true;
+    await form.refresh();
     if (isGone || state !== shown) return;
     content.replaceChildren(...[views[cart.phase](), cart.phase !== "loading" && orders()].flat().filter(Boolean));
-    if (cart.phase !== "held") form.node.hidden = true;
-    else if (!form.node.hidden) form.refresh();
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";

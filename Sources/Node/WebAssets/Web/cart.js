@@ -216,8 +216,18 @@ class Cart extends EventTarget {
   again() { return this.#replace(this.#wanted()); }
 
   extend() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:extend`, { ttlMs: TTL })); }
-  confirm(recipient) { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { recipient })); }
   release() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:release`, {})); }
+
+  /** Places the order; the ledger refuses it if its prices are not the expected ones. */
+  confirm(recipient, expectedPrices) {
+    const path = `/v1/holds/${this.#kept.hold}:confirm`;
+    return this.#do(() => this.#send(path, { recipient, expectedPrices }).catch((failure) => {
+      // During an upgrade the cluster can't compare prices yet, and the page's own check has to do.
+      const isUnsupported = failure.problem?.parameter === "expectedPrices" || failure.problem?.violations?.[0].field === "command";
+      if (!isUnsupported) throw failure;
+      return this.#send(path, { recipient });
+    }));
+  }
 }
 
 export const cart = new Cart();

@@ -1,7 +1,8 @@
 // Who gets the order, and how: picked up at a shop that has all of it, or delivered.
 import { cart } from "./cart.js";
 import { h, say } from "./dom.js";
-import { placesOf } from "./lines.js";
+import { learn, placesOf, storeCard, sum } from "./lines.js";
+import { Nearby } from "./nearby.js";
 import { OfflineNotice } from "./offline.js";
 import { noteRecipient } from "./order.js";
 import { locationsOf, nameOf } from "./places.js";
@@ -20,19 +21,27 @@ async function storesFor(lines) {
 
 const isContact = (text) => /^\S+@\S+\.\S+$/.test(text) || (/^[\d\s()+./-]+$/.test(text) && text.replace(/\D/g, "").length >= 6);
 
-/** The form, hidden at first; `run(work)` does what it asks for and tells what went wrong. */
-export function checkout(run) {
+/**
+ * The form, hidden at first. `run(work)` does what it asks for and shows what went wrong.
+ *
+ * The form keeps `quote` at the prices of its `orderLines()`, and calls `onPrices` after each change.
+ */
+export function checkout(run, quote, onPrices) {
   const input = (id, autocomplete, maxlength) => h("input", { id, autocomplete, maxlength, required: true, pattern: ".*\\S.*" });
-  const field = (key, control) => h("div", { class: "field" }, h("label", { for: control.id }, t(key)), control);
+  const field = (key, control, ...below) => h("div", { class: "field" }, h("label", { for: control.id }, t(key)), control, below);
   const name = input("name", "name", 80);
   const contact = input("contact", "email", 120);
   const address = input("address", "street-address", 200);
   const store = h("select", { id: "store" });
   const submit = h("button", { type: "submit", class: "button primary" }, t("placeOrder"));
-  /** The cart's lines, at the places that the order would come from. */
-  const orderLines = () => cart.lines.map((line) => ({ ...line, location: (!store.disabled && store.value) || line.location }));
-  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()),
-    () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : "placeOrder")));
+  let stores = [];
+  const nearby = new Nearby(drawStores);
+  const cards = h("div", { class: "store-cards" });
+  const due = h("div", { role: "status" });
+  /** The cart's lines, at the places that the order would come from; `held` is the line as the cart has it. */
+  const orderLines = () => cart.lines.map((held) => ({ ...held, held, location: (!node.hidden && !store.disabled && store.value) || held.location }));
+  const drawButton = () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : quote.hasChanges ? "placeOrderAtNewPrice" : "placeOrder"));
+  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()), drawButton);
   const text = (control) => control.value.replace(/\s+/g, " ").trim();
   contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
 
@@ -45,35 +54,86 @@ export function checkout(run) {
   async function order() {
     const recipient = { name: text(name), contact: text(contact), address: address.disabled ? "" : text(address) };
     const acknowledged = offline.locations;
+    const agreed = quote.prices;
     if (!store.disabled && store.value) await cart.moveTo(store.value);
     // The customer must have seen the warning before a pick-up at an offline store is confirmed.
     if (!store.disabled && !(await offline.verify(acknowledged))) return offline.node.scrollIntoView({ block: "nearest" });
+    if (!(await hasPrices(agreed))) return;
     noteRecipient(cart.hold.reservation, recipient);
-    await cart.confirm(recipient);
+    try {
+      await cart.confirm(recipient, quote.prices);
+    } catch (failure) {
+      if (failure.reason !== "PRICE_CHANGED" || await hasPrices(agreed)) throw failure;
+    }
+  }
+
+  /** Returns whether the cart still has the agreed prices. If not, the new ones are shown and wait for another click. */
+  async function hasPrices(agreed) {
+    if (await quote.verify(cart.lines, agreed)) return true;
+    drawPrices();
+    submit.scrollIntoView({ block: "nearest" });
+    return false;
   }
 
   const node = h("form", { class: "panel checkout", hidden: true, onsubmit: (event) => { event.preventDefault(); run(order); } },
     h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
-    field("pickUpAt", store), field("deliverTo", address),
-    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, submit);
+    field("pickUpAt", store, nearby.node, cards), field("deliverTo", address),
+    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, due, submit);
   use(store);
-  node.addEventListener("change", ({ target }) => { if (target === store || target.name === "way") offline.refresh(); });
+  node.addEventListener("change", ({ target }) => {
+    if (target !== store && target.name !== "way") return;
+    offline.refresh();
+    reprice();
+  });
 
-  /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
-  async function refresh() {
-    const { lines } = cart;
-    const stores = await storesFor(lines).catch(() => []);
-    const chosen = store.value || lines[0]?.location;
-    store.replaceChildren(...(stores.length ? stores : [{ location: "", name: placesOf(lines) }])
-      .map((place) => h("option", { value: place.location, selected: place.location === chosen }, nameOf(place))));
+  function drawStores() {
+    const chosen = store.value || cart.lines[0]?.location;
+    store.replaceChildren(...nearby.arrange(stores).map((place) => h("option", { value: place.location, selected: place.location === chosen },
+      [nameOf(place), nearby.distanceOf(place.location)].filter(Boolean).join(" · "))));
   }
 
-  return { node, refresh, end: () => offline.end(), async open() {
-    await refresh();
+  function drawPrices() {
+    const lines = orderLines();
+    const locations = [...new Set(lines.map((line) => line.location))];
+    cards.replaceChildren(...locations.map(storeCard).filter(Boolean));
+    due.replaceChildren(sum(lines.map((line) => ({ ...line, price: quote.priceOf(line) })), t("orderTotal"), "order-total") ?? "");
+    // The notice belongs next to the button that accepts the new prices.
+    if (!node.hidden && quote.node.parentNode !== node) due.before(quote.node);
+    drawButton();
+    onPrices();
+  }
+
+  /** Shows the prices of the selected store. If they can't be loaded, placing the order tries again. */
+  async function reprice() {
+    const lines = orderLines();
+    await learn(lines);
+    await quote.load(cart.phase === "held" ? orderLines() : []).catch(() => {});
+    drawPrices();
+  }
+
+  /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
+  async function loadStores() {
+    const { lines } = cart;
+    const [found] = await Promise.all([storesFor(lines).catch(() => []), learn(lines)]);
+    stores = found.length ? found : [{ location: "", name: placesOf(lines) }];
+    drawStores();
+  }
+
+  async function refresh() {
+    if (!node.hidden) await loadStores();
+    await reprice();
+  }
+
+  async function open() {
+    await loadStores();
     node.hidden = false;
     name.focus({ preventScroll: true });
     node.scrollIntoView();
     offline.refresh();
-  } };
+    nearby.load();
+    await reprice();
+  }
+
+  return { node, orderLines, refresh, open, end: () => offline.end() };
 }

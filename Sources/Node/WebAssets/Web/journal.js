@@ -37,7 +37,9 @@ function effect(entry) {
   return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? cause(entry.reason) ?? "–");
 }
 
-const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind, "otherKind");
+/** The labels of rows whose reason says more than their kind. */
+const KINDS_BY_REASON = { "SUBMIT_FACTS CONNECTED": "storeConnected", "RELEASE UNPAID": "orderExpired" };
+const kindName = (entry) => named(KINDS_BY_REASON[`${entry.kind} ${entry.reason}`] ?? entry.kind, "otherKind");
 
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },

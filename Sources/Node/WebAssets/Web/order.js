@@ -3,10 +3,10 @@ import { get, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
-import { learn, lineList, placesOf, sum } from "./lines.js";
+import { learn, lineList, placesOf, storeCard, sum } from "./lines.js";
 import { OfflineNotice } from "./offline.js";
 import { settings } from "./settings.js";
-import { t } from "./text.js";
+import { calendarDay, t, time, total } from "./text.js";
 
 const EVERY = 3000;
 const KEY = "estoque.recipient";
@@ -26,25 +26,58 @@ const openLines = (hold) => hold.lines.filter((line) => line.requested > line.fu
 function standing(hold) {
   const isSent = hold.handover === "DELIVERY";
   const hasLeft = hold.lines.some((line) => line.fulfilled > 0);
-  if (openLines(hold).length) return [hasLeft ? "partlyTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
-  return hasLeft ? [isSent ? "sentTitle" : "pickedUpTitle", "thanks"] : ["cancelledTitle", "cancelledHint"];
+  const isCut = hold.lines.some((line) => line.released > 0);
+  if (openLines(hold).length) return [hasLeft ? "partlyTitle" : isCut ? "partlyCancelledTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
+  if (hasLeft && isCut) return [isSent ? "partlySentTitle" : "partlyPickedUpTitle", "restCancelled"];
+  if (hasLeft) return [isSent ? "sentTitle" : "pickedUpTitle", "thanks"];
+  return hold.expired ? ["orderExpiredTitle", "orderExpiredHint"] : ["cancelledTitle", "cancelledHint"];
+}
+
+/** Says whether the order is paid, and what is due by when. A closed order without a recorded payment says nothing. */
+function paymentState(hold) {
+  const line = (state, text) => h("p", { class: "payment-state", "data-payment": state }, text);
+  if (hold.payment) return line("paid", t("orderPaid"));
+  if (hold.state !== "CONFIRMED") return null;
+  const isPriced = openLines(hold).every(({ price }) => price);
+  if (hold.tillPayments) return line("partly", isPriced ? t("orderPartlyPaidDue", { due: amounts(hold.amountDue) }) : t("orderPartlyPaid"));
+  const expires = hold.payBy && hold.lines.every(({ fulfilled }) => fulfilled === 0);
+  const deadline = expires && new Date(hold.payBy);
+  return [line("unpaid", t("orderUnpaid")), expires && h("p", { class: "pay-by" }, t("payBy", { day: calendarDay(deadline), time: time(deadline) }))];
+}
+
+const amounts = (prices) => total(prices.map((price) => [price, 1]));
+
+/** The total at the agreed prices, and what a till has taken or refunded if that says more. */
+function totals(hold, kept) {
+  if (kept.length === 0) return null;
+  const row = (key, prices) => prices.length > 0 && h("p", { class: "subtotal" }, h("span", {}, t(key)), h("span", { class: "number" }, amounts(prices)));
+  const amountsOf = (entries = []) => entries.map(({ amount }) => amount).filter(Boolean);
+  const isCut = hold.lines.every(({ price }) => price) && amounts(hold.agreedTotal) !== amounts(hold.currentTotal);
+  return [
+    sum(kept) ?? h("p", { class: "unpriced muted" }, t(hold.agreedTotal ? "somePricesOnRequest" : "noRecordedPrice")),
+    isCut && row("totalAsOrdered", hold.agreedTotal), row("paidAtTill", amountsOf(hold.tillPayments)), row("refundedTotal", amountsOf(hold.refunds)),
+  ];
 }
 
 function details(hold, hint) {
   const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
-  const [kept, cancelled] = [lines((line) => line.requested - line.released), lines((line) => line.released)];
+  const [kept, cancelled, returned] = [lines((line) => line.requested - line.released), lines((line) => line.released), lines((line) => line.returned)];
+  const section = (key, some) => some.length > 0 && [h("h2", { class: "other-lines" }, t(key)), lineList(some)];
   const recipient = recipientOf(hold.reservation);
-  const payment = hold.state === "CONFIRMED" && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (_, name) => segment(hold[name]));
+  const isUnpaid = hold.state === "CONFIRMED" && !hold.payment && !hold.tillPayments;
+  const payment = isUnpaid && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (_, name) => segment(hold[name]));
+  const stores = hold.handover === "DELIVERY" ? [] : [...new Set(openLines(hold).map((line) => line.location))];
   return h("div", {},
     h("section", { class: "panel done", "data-state": hold.state },
       h("h2", {}, t("order"), " ", h("span", { class: "order-number number" }, hold.order)),
       h("p", {}, t(hint, { place: placesOf(openLines(hold)) })),
+      paymentState(hold),
       recipient && h("p", {}, recipient),
+      stores.map(storeCard),
       h("p", { class: "muted small" }, t("keepPage")),
       h("div", { class: "actions start" }, payment && h("a", { class: "button primary", href: payment }, t("pay")),
         h("a", { class: "button", href: "/" }, t("keepShopping")))),
-    lineList(kept), sum(kept, t("totalToday")),
-    cancelled.length > 0 && [h("h2", {}, t("cancelledLines")), lineList(cancelled)]);
+    lineList(kept), totals(hold, kept), section("cancelledLines", cancelled), section("returnedLines", returned));
 }
 
 /** Shows an order in `root`; returns what ends it. */

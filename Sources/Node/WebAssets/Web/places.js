@@ -3,8 +3,9 @@ import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
 import { earliest } from "./freshness.js";
+import { Nearby } from "./nearby.js";
 import { reservable } from "./stock.js";
-import { calendarDay, t } from "./text.js";
+import { calendarDay, money, t } from "./text.js";
 
 /** Shops that a note names; the picker has all. */
 const NAMED = 3;
@@ -21,16 +22,31 @@ export function picker(choose) {
   const rows = new Map();
   const chosen = h("strong", {}, t("anywhere"));
   const group = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
-  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), group);
+  const nearby = new Nearby(arrange);
+  const node = h("details", { class: "picker", ontoggle: () => { if (node.open) nearby.load(); } },
+    h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), nearby.node, group);
   function row(id, name, hint) {
     const stock = stockLine("stock place-stock");
+    const about = h("span", { class: "muted" }, hint);
+    const price = h("span", { class: "place-price number" });
     const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
     // A finger has chosen, and the button is near again; arrow keys only pass by.
     const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
-    group.append(h("label", { class: "place", onclick }, radio,
-      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint)), stock.node));
-    rows.set(id, { radio, stock });
+    const label = h("label", { class: "place", onclick }, radio, h("span", { class: "place-name" }, h("span", {}, name), about), price, stock.node);
+    group.append(label);
+    rows.set(id, { location: id, hint, label, radio, about, price, stock });
     return rows.get(id);
+  }
+
+  /** Shows each store's address and distance, with the nearest store first. */
+  function arrange() {
+    const stores = nearby.arrange([...rows.values()].slice(1));
+    for (const { location, hint, about } of stores) {
+      say(about, [nearby.distanceOf(location), nearby.addressOf(location) ?? hint].filter(Boolean).join(" · "));
+    }
+    // Moving a row would take the focus from it.
+    const shown = [...group.children].slice(1);
+    if (stores.some(({ label }, index) => label !== shown[index])) group.append(...stores.map(({ label }) => label));
   }
   row("", t("anywhere"), t("anywhereHint"));
   return {
@@ -40,12 +56,27 @@ export function picker(choose) {
     told(place) { rows.get(place.location)?.stock.show(place, true); },
     show(total, locations, isLive) {
       rows.get("").stock.show(total, isLive);
+      const count = rows.size;
+      const hasOwnPrices = locations.some((place) => money(place.price) !== money(total?.price));
       for (const place of locations) {
         const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
         one.stock.show(place, isLive);
+        say(one.price, hasOwnPrices ? money(place.price) : "");
       }
+      if (rows.size > count) arrange();
     },
   };
+}
+
+/**
+ * Returns the price at the chosen store. Without a choice, it is the range over the stores that could supply the item.
+ */
+export function priceText(item, locations, chosen) {
+  const stocked = locations.filter((place) => (chosen ? place.location === chosen : reservable(place) > 0 || place.status === "BACKORDER"));
+  const prices = (stocked.length ? stocked : [item]).map(({ price }) => price).filter(Boolean)
+    .sort((one, other) => one.currency.localeCompare(other.currency) || one.amount - other.amount);
+  const [low, high] = [money(prices[0]), money(prices.at(-1))];
+  return low === high ? low || t("noPrice") : t("priceRange", { low, high });
 }
 
 /** The day that a `restock` attribute names; one that has passed promises nothing. */

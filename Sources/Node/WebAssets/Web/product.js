@@ -5,11 +5,11 @@ import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
 import { certify, earliest, showFreshness } from "./freshness.js";
 import { hasPicture, picture } from "./picture.js";
-import { locationsOf, picker, prospects } from "./places.js";
+import { locationsOf, picker, priceText, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { entitle } from "./settings.js";
 import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
-import { money, t } from "./text.js";
+import { t } from "./text.js";
 
 const QUANTITY_MAX = 99;
 /** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
@@ -88,7 +88,7 @@ export function product(root, sku) {
     const { item } = first;
     showFreshness(true);
     const price = h("p", { class: "product-price number" });
-    const order = orderForm(item);
+    const order = orderForm(item, price);
     const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
     // The heading stays where it is: taken out it would lose the focus.
     heading.nextSibling?.remove();
@@ -100,9 +100,6 @@ export function product(root, sku) {
       if (isGone) return;
       say(heading, found.item.title || sku);
       entitle(heading.textContent);
-      const text = money(found.item.price) || t("noPrice");
-      if (isLive && text !== price.textContent) glow(price);
-      say(price, text);
       order.show(found, isLive);
     }
     draw(first, false);
@@ -134,7 +131,8 @@ export function product(root, sku) {
   return view;
 }
 
-function orderForm(item) {
+/** The form that adds to the cart; it keeps `price` at the chosen store's price. */
+function orderForm(item, price) {
   let place = "";
   let known = null;
   let isHolding = false;
@@ -152,6 +150,9 @@ function orderForm(item) {
     const { kind, key } = shelf(chosen());
     const isOffline = kind === "offline";
     stock.show(chosen(), isLive);
+    const text = priceText(known.item, known.locations, place);
+    if (isLive && text !== price.textContent) glow(price);
+    say(price, text);
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
     button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
     say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));

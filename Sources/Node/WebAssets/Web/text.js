@@ -96,6 +96,7 @@ export function clock(milliseconds) {
     : `${Math.floor(seconds / 3600)}:${String(Math.floor(seconds / 60) % 60).padStart(2, "0")}:${rest}`;
 }
 
+export const dateFormat = (options) => format(Intl.DateTimeFormat, options);
 export const time = (date) => format(Intl.DateTimeFormat, { timeStyle: "short" }).format(date);
 export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", month: "short" }).format(date);
 export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
