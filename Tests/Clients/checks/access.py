@@ -150,6 +150,7 @@ ROUTES = {
     "/v1/transfers/{outgoing}": BOOKS, "/v1/sales/none": BOOKS, "/v1/movements": BOOKS, "/v1/stores": BOOKS,
     "/v1/stores/{location}": BOOKS, "/v1/conflicts": BOOKS, "/v1/cluster": OPERATIONS, "/metrics": OPERATIONS,
     "/v1/stock/{location}/{sku}?as_of=1": ALL,
+    "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS,
 }
 
 
@@ -177,6 +178,11 @@ WRITES = {
     "/v1/transfers/{incoming}/arrive": (SHOP, lambda p: {}),
     "/v1/items:upsert": (ADMIN, lambda p: {"sku": p.sku, "title": "Tea"}),
     "/v1/locations:upsert": (ADMIN, lambda p: {"location": p.location, "name": "Lisbon"}),
+    "/v1/orders": (SHOP, lambda p: {"source": "market", "number": new_id(), "payment": "pi_1", "lines": [
+        {"sku": p.sku, "location": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}]}),
+    "/v1/order-policy:set": (ADMIN, lambda p: {"unpaidMinutes": 0, "recipientDays": 0}),
+    "/v1/customers:export": (OPERATIONS, lambda p: {"contact": "nobody@example.com"}),
+    "/v1/customers:erase": (ADMIN, lambda p: {"contact": "nobody@example.com"}),
 }
 PUBLIC = ("/livez", "/readyz", "/", "/ops", "/docs", "/openapi.json", "/assets/base.css")
 
@@ -290,7 +296,7 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                 if (code if code in (401, 403) else None) != expected:
                     wrong.append((route, role, code, expected))
         described = json.loads(fetch(follower, *trusted[:2], path="/openapi.json")[1])["paths"]
-        shops = {path for path, methods in described.items() if "Shops" in methods.get("post", {}).get("tags", ())}
+        shops = {path for path, methods in described.items() if {"Shops", "Orders"} & {*methods.get("post", {}).get("tags", ())}}
         assert len(shops) == len(WRITES), f"without a row, or without a route: {shops}, {set(WRITES)}"
         for route, (allowed, body) in WRITES.items():
             for role in (None, *ROLES):

@@ -40,7 +40,6 @@ NOT_RUN = {
     ("docs/install.md", "cluster/package"): "builds a release",
     ("docs/rules.md", "./cluster/test"): "builds the project",
     ("docs/running.md", "--data /var/lib/estoque"): "uses a server's paths and addresses",
-    ("docs/storefront.md", "RESERVATION"): "has placeholders",
     ("docs/testing.md", "estoque simulate"): "takes minutes in a debug build",
     ("docs/till.md", "estoque store run"): "uses the agent's default ports; docs/stores.md runs an agent",
     ("docs/till.md", "Tests/Browser/run"): "needs Chromium",

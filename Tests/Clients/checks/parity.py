@@ -31,6 +31,9 @@ TWINS = {
     "/v1/prices": "SetOffer", "/v1/pickups/{hold}/fulfill": "Fulfill", "/v1/transfers": "CreateTransfer",
     "/v1/transfers/{outgoing}/ship": "ShipTransfer", "/v1/transfers/{incoming}/arrive": "ReceiveTransfer",
     "/v1/reservations/{hold}/mark-paid": "MarkPaid", "/v1/items:upsert": "UpsertItem", "/v1/locations:upsert": "UpsertLocation",
+    "/v1/orders/none": "FindSale", "/v1/sales:find?number=none": "FindSale", "/v1/orders": "BookPaidOrder",
+    "/v1/order-policy": "GetOrderPolicy", "/v1/order-policy:set": "SetOrderPolicy",
+    "/v1/customers:export": "ExportCustomer", "/v1/customers:erase": "EraseCustomer",
 }
 DENIALS = ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE")
 CHANNEL, READER = 4, 5

@@ -1818,6 +1818,12 @@ export const portuguese = {
   "The number of one order. Give either `order` or `contact`.": "O número de um pedido. Informe `order` ou `contact`.",
   "An e-mail address or a phone number. Case and a phone number's punctuation are ignored.":
     "Um e-mail ou um telefone. Maiúsculas e a pontuação do telefone são ignoradas.",
+  "The location's postal address, on one line.": "O endereço postal do local, em uma linha.",
+  "The latitude and the longitude in decimal degrees, such as 38.7223,-9.1393.":
+    "A latitude e a longitude em graus decimais, como 38.7223,-9.1393.",
+  "The IANA name of the time zone, such as Europe/Lisbon.": "O nome IANA do fuso horário, como Europe/Lisbon.",
+  "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.":
+    "O horário de funcionamento semanal, na hora local, como Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
 };
 
 """##
@@ -2037,7 +2043,7 @@ const DAYS = ["Mo", "Tu", "We", "Th", "Fr", "Sa", "Su"];
 const DAY_MINUTES = 24 * 60;
 const DAY = `(?:${DAYS.join("|")})`;
 const SPAN = "\\d\\d:\\d\\d-\\d\\d:\\d\\d";
-const RULE = new RegExp(`^(${DAY}(?:[-,]${DAY})*)?(off|closed|${SPAN}(?:,${SPAN})*)$`);
+const RULE = new RegExp(`^(${DAY}(?:[-,]${DAY})*)?(off|${SPAN}(?:,${SPAN})*)$`);
 
 /**
  * Returns the indices of days such as "Mo-We,Sa". A range may continue past Sunday.

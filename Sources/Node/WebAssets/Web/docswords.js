@@ -355,4 +355,10 @@ export const portuguese = {
   "The number of one order. Give either `order` or `contact`.": "O número de um pedido. Informe `order` ou `contact`.",
   "An e-mail address or a phone number. Case and a phone number's punctuation are ignored.":
     "Um e-mail ou um telefone. Maiúsculas e a pontuação do telefone são ignoradas.",
+  "The location's postal address, on one line.": "O endereço postal do local, em uma linha.",
+  "The latitude and the longitude in decimal degrees, such as 38.7223,-9.1393.":
+    "A latitude e a longitude em graus decimais, como 38.7223,-9.1393.",
+  "The IANA name of the time zone, such as Europe/Lisbon.": "O nome IANA do fuso horário, como Europe/Lisbon.",
+  "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.":
+    "O horário de funcionamento semanal, na hora local, como Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
 };

@@ -8,7 +8,7 @@ const DAYS = ["Mo", "Tu", "We", "Th", "Fr", "Sa", "Su"];
 const DAY_MINUTES = 24 * 60;
 const DAY = `(?:${DAYS.join("|")})`;
 const SPAN = "\\d\\d:\\d\\d-\\d\\d:\\d\\d";
-const RULE = new RegExp(`^(${DAY}(?:[-,]${DAY})*)?(off|closed|${SPAN}(?:,${SPAN})*)$`);
+const RULE = new RegExp(`^(${DAY}(?:[-,]${DAY})*)?(off|${SPAN}(?:,${SPAN})*)$`);
 
 /**
  * Returns the indices of days such as "Mo-We,Sa". A range may continue past Sunday.
