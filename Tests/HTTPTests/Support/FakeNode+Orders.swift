@@ -6,7 +6,11 @@ import NodeInterface
 extension FakeNode {
     private static func euros(_ amount: Int64) -> Money { Money(amount: amount, currency: "EUR") }
 
-    static let refund = Payment(receipt: "s2-261226-4", currency: "EUR", tenders: [Payment.Part(label: "CASH", amount: 350)])
+    static let refund = Payment(
+        receipt: "s2-261226-4",
+        currency: "EUR",
+        tenders: [Payment.Part(label: "CASH", amount: 350)]
+    )
 
     /// The order W7 at `s1`: of five units at €4.00, two were paid at a till, one was cancelled and one came back.
     static var order: Reservation {
@@ -23,17 +27,30 @@ extension FakeNode {
             version: 5
         )
         order.recipient = Recipient(name: "Ana Lima", contact: "ana@example.com", address: "Rua 1")
-        order.terms = OrderTerms(prices: [euros(400)], total: [euros(2_000)], payBy: LogTime(microseconds: 60_000_000))
-        order.tillPayments = [TillPayment(receipt: "s1-261225-1", amount: euros(700), listAmount: 800)]
+        order.terms = OrderTerms(
+            prices: [euros(400)],
+            total: [euros(2_000)],
+            payBy: LogTime(microseconds: 60_000_000)
+        )
+        order.tillPayments = [
+            TillPayment(receipt: "s1-261225-1", amount: euros(700), listAmount: 800)
+        ]
         order.refunds = [Refund(id: "back-1", payment: refund, version: 5)]
         return order
     }
 
     /// A sale with the receipt number `s1-261225-2`, of which one unit was refunded.
     static var paidSale: Sale {
-        var sale = Sale(id: "till-2", lines: [SaleLine(sku: "tea", location: "s1", sold: 2, returned: 1)], version: 2)
+        var sale = Sale(
+            id: "till-2",
+            lines: [SaleLine(sku: "tea", location: "s1", sold: 2, returned: 1)],
+            version: 2
+        )
         let tenders = [Payment.Part(label: "CARD", amount: 700)]
-        sale.receipt = SaleReceipt(prices: [euros(350)], payment: Payment(receipt: "s1-261225-2", currency: "EUR", tenders: tenders))
+        sale.receipt = SaleReceipt(
+            prices: [euros(350)],
+            payment: Payment(receipt: "s1-261225-2", currency: "EUR", tenders: tenders)
+        )
         sale.refunds = [Refund(id: nil, payment: refund, version: 2)]
         return sale
     }

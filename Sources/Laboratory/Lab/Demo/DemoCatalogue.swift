@@ -26,7 +26,13 @@ enum DemoCatalogue {
         let address: String
         let coordinates: String
 
-        init(_ id: String, _ name: String, _ kind: Location.Kind, _ address: String, at coordinates: String) {
+        init(
+            _ id: String,
+            _ name: String,
+            _ kind: Location.Kind,
+            _ address: String,
+            at coordinates: String
+        ) {
             self.id = LocationID(unchecked: id)
             self.name = name
             self.kind = kind
@@ -39,7 +45,8 @@ enum DemoCatalogue {
             edit.address = address
             edit.coordinates = coordinates
             edit.timeZone = "Europe/Lisbon"
-            edit.openingHours = kind == .store ? "Mo-Fr 09:00-19:00; Sa 10:00-14:00" : "Mo-Fr 08:00-17:00"
+            edit.openingHours =
+                kind == .store ? "Mo-Fr 09:00-19:00; Sa 10:00-14:00" : "Mo-Fr 08:00-17:00"
             return .upsertLocation(edit)
         }
     }
@@ -61,11 +68,41 @@ enum DemoCatalogue {
 
     /// Four stores, and the warehouse from which the web shop sells.
     static let shops: [Shop] = [
-        Shop("lisboa", "Lisboa, Rua Garrett", .store, "Rua Garrett 50, 1200-204 Lisboa", at: "38.7107,-9.1406"),
-        Shop("porto", "Porto, Rua das Flores", .store, "Rua das Flores 120, 4050-263 Porto", at: "41.1441,-8.6139"),
-        Shop("coimbra", "Coimbra, Baixa", .store, "Rua Ferreira Borges 80, 3000-179 Coimbra", at: "40.2085,-8.4292"),
-        Shop("faro", "Faro, Rua de Santo António", .store, "Rua de Santo António 30, 8000-283 Faro", at: "37.0164,-7.9322"),
-        Shop("warehouse", "Warehouse, Setúbal", .warehouse, "Estrada da Mitrena 12, 2910-738 Setúbal", at: "38.5079,-8.8412"),
+        Shop(
+            "lisboa",
+            "Lisboa, Rua Garrett",
+            .store,
+            "Rua Garrett 50, 1200-204 Lisboa",
+            at: "38.7107,-9.1406"
+        ),
+        Shop(
+            "porto",
+            "Porto, Rua das Flores",
+            .store,
+            "Rua das Flores 120, 4050-263 Porto",
+            at: "41.1441,-8.6139"
+        ),
+        Shop(
+            "coimbra",
+            "Coimbra, Baixa",
+            .store,
+            "Rua Ferreira Borges 80, 3000-179 Coimbra",
+            at: "40.2085,-8.4292"
+        ),
+        Shop(
+            "faro",
+            "Faro, Rua de Santo António",
+            .store,
+            "Rua de Santo António 30, 8000-283 Faro",
+            at: "37.0164,-7.9322"
+        ),
+        Shop(
+            "warehouse",
+            "Warehouse, Setúbal",
+            .warehouse,
+            "Estrada da Mitrena 12, 2910-738 Setúbal",
+            at: "38.5079,-8.8412"
+        ),
     ]
 
     /// The stores that sell through an agent as well as taking online orders, the last of which the demo disconnects.

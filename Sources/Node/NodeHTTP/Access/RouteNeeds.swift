@@ -12,7 +12,9 @@ extension Route {
         case .holds, .hold: .carts
         // The specific command is authorized later, once the body has been parsed.
         case .command: .commands
-        case .movements, .transfer, .sale, .stores, .store, .conflicts, .order, .findSale, .orderPolicy: .books
+        case .movements, .transfer, .sale, .stores, .store, .conflicts, .order, .findSale,
+            .orderPolicy:
+            .books
         case .eraseCustomer: .administration
         case .cluster, .clusterHistory, .metrics, .exportCustomer: .operations
         // Pages are static and fetch their data separately, and health probes have no credentials.

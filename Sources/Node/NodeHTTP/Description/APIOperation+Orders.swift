@@ -1,11 +1,14 @@
+import Ledger
 import LedgerAPI
 
 /// Describes the routes of the ``OrderResponder``.
 extension APIOperation {
     private static let queryProblems: [Reason] = [
-        .malformed, .staffOnly, .noQuorum, .notReady, .overloaded, .storeFailed, .volumeMissing, .notKept,
+        .malformed, .staffOnly, .noQuorum, .notReady, .overloaded, .storeFailed, .volumeMissing,
+        .notKept,
     ]
-    private static let customerProblems = queryProblems + [.crossOrigin, .unsupportedMediaType, .bodyTooLarge]
+    private static let customerProblems =
+        queryProblems + [.crossOrigin, .unsupportedMediaType, .bodyTooLarge]
 
     static let orders: [APIOperation] = [
         APIOperation(
@@ -14,7 +17,8 @@ extension APIOperation {
             group: .orders,
             id: "getOrder",
             summary: "An order with its prices, payment and recipient",
-            description: "A store sees the recipient only if the order has a line at one of its locations.",
+            description:
+                "A store sees the recipient only if the order has a line at one of its locations.",
             example: "/v1/orders/W1042",
             content: .json("Reservation"),
             problems: queryProblems + [.reservationNotFound, .notFound]
@@ -46,7 +50,8 @@ extension APIOperation {
             group: .orders,
             id: "eraseCustomer",
             summary: "Erases a customer's name, contact and address from their orders",
-            description: "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.",
+            description:
+                "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.",
             example: "/v1/customers:erase",
             content: .json("Erasure"),
             body: "CustomerRequest",

@@ -30,7 +30,9 @@ extension OpenAPI {
                 "recipient": ref("Recipient"),
                 "expectedPrices": [
                     "type": "array",
-                    "items": closed(["sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price")]),
+                    "items": closed([
+                        "sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price"),
+                    ]),
                     "description": "The unit prices that the customer has seen.",
                 ],
             ],

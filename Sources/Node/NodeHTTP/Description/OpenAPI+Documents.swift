@@ -27,22 +27,29 @@ extension OpenAPI {
                 "order": optionalText,
                 "handover": oneOf(["PICKUP", "DELIVERY"]),
                 "recipient": ref("Recipient"),
-                "agreedTotal": totals("The total as agreed, for each currency. Absent if the order has no recorded price."),
+                "agreedTotal": totals(
+                    "The total as agreed, for each currency. Absent if the order has no recorded price."
+                ),
                 "currentTotal": totals("The total without the cancelled units."),
                 "amountDue": totals("What is still to be paid."),
                 "payBy": ref("Time"),
-                "expired": typed("boolean", "Whether the order was cancelled because it wasn't paid by `payBy`."),
+                "expired": typed(
+                    "boolean",
+                    "Whether the order was cancelled because it wasn't paid by `payBy`."
+                ),
                 "payment": closed(["reference": ref("Identifier"), "time": ref("Time")])
                     + ["description": "Present once the whole order is paid."],
                 "tillPayments": [
-                    "type": "array", "items": closed(["receipt": ref("Identifier"), "amount": ref("Price")]),
+                    "type": "array",
+                    "items": closed(["receipt": ref("Identifier"), "amount": ref("Price")]),
                     "description": "What stores' tills have taken for the order, after discounts.",
                 ],
                 "refunds": list(of: "Refund"),
                 "version": ref("Version"),
             ],
             optional: [
-                "handover", "recipient", "agreedTotal", "currentTotal", "amountDue", "payBy", "expired", "payment", "tillPayments", "refunds",
+                "handover", "recipient", "agreedTotal", "currentTotal", "amountDue", "payBy",
+                "expired", "payment", "tillPayments", "refunds",
             ]
         ),
         "Transfer": closed([
@@ -124,7 +131,9 @@ extension OpenAPI {
 
     /// Returns the schema of a line with these quantities, and with its unit price if that was recorded.
     private static func pricedLine(_ names: [String]) -> JSONValue {
-        let quantities = locationFields.adding(names.map { .init(name: $0, value: ref("Quantity")) })
+        let quantities = locationFields.adding(
+            names.map { .init(name: $0, value: ref("Quantity")) }
+        )
         return closed(quantities + ["price": ref("Price")], optional: ["price"])
     }
 

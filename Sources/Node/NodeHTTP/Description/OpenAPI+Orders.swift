@@ -5,7 +5,8 @@ extension OpenAPI {
     static let orders: JSONValue = [
         "Payment": closed(
             [
-                "receipt": ref("Identifier"), "currency": ["type": "string"], "tenders": paymentParts,
+                "receipt": ref("Identifier"), "currency": ["type": "string"],
+                "tenders": paymentParts,
                 "change": amount, "discounts": paymentParts,
             ],
             optional: ["change", "discounts"]
@@ -15,10 +16,17 @@ extension OpenAPI {
             "receipt": optionalText,
             "amount": ref("Price"),
         ]),
-        "FoundSale": closed(["sale": ref("Sale"), "order": ref("Reservation")], optional: ["sale", "order"]),
+        "FoundSale": closed(
+            ["sale": ref("Sale"), "order": ref("Reservation")],
+            optional: ["sale", "order"]
+        ),
         "OrderPolicy": closed([
-            "unpaidMinutes": count("The minutes after which a new order expires if it isn't paid. 0 means never."),
-            "recipientDays": count("The days after which a closed order's recipient is erased. 0 means never."),
+            "unpaidMinutes": count(
+                "The minutes after which a new order expires if it isn't paid. 0 means never."
+            ),
+            "recipientDays": count(
+                "The days after which a closed order's recipient is erased. 0 means never."
+            ),
         ]),
         "Recipient": closed(
             [
@@ -29,8 +37,14 @@ extension OpenAPI {
         ),
         "CustomerRequest": closed(
             [
-                "order": typed("string", "The number of one order. Give either `order` or `contact`."),
-                "contact": typed("string", "An e-mail address or a phone number. Case and a phone number's punctuation are ignored."),
+                "order": typed(
+                    "string",
+                    "The number of one order. Give either `order` or `contact`."
+                ),
+                "contact": typed(
+                    "string",
+                    "An e-mail address or a phone number. Case and a phone number's punctuation are ignored."
+                ),
             ],
             optional: ["order", "contact"]
         ),

@@ -72,7 +72,8 @@ extension OpenAPI {
         case "sale": "The id of a sale."
         case "transfer": "The id of a transfer."
         case "number" where route == .order: "An order's number, or its reservation's id."
-        case "number": "A receipt's number, an order's number, or the id of a sale or a reservation."
+        case "number":
+            "A receipt's number, an order's number, or the id of a sale or a reservation."
         case "hold": "The reservation's id (a UUID), followed by a colon and the action."
         case "Idempotency-Key":
             """

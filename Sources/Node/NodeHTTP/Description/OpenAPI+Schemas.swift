@@ -3,7 +3,8 @@ import LedgerAPI
 
 extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
-    static let schemas = basics + catalogue + documents + movements + stores + carts + shops + orders
+    static let schemas =
+        basics + catalogue + documents + movements + stores + carts + shops + orders
 
     private static let basics: JSONValue = [
         "Identifier": [
@@ -86,7 +87,8 @@ extension OpenAPI {
                         "sku": ref("SKU"), "location": ref("Identifier"),
                         "amount": ["type": ["integer", "null"]], "currency": optionalText,
                     ]),
-                    "description": "With PRICE_CHANGED: the current prices of the lines that differ.",
+                    "description":
+                        "With PRICE_CHANGED: the current prices of the lines that differ.",
                 ],
                 "sku": ref("SKU"),
                 "location": ref("Identifier"),
@@ -98,7 +100,8 @@ extension OpenAPI {
                 ),
             ],
             optional: [
-                "detail", "parameter", "stalenessMs", "position", "violations", "lines", "prices", "sku",
+                "detail", "parameter", "stalenessMs", "position", "violations", "lines", "prices",
+                "sku",
                 "location", "reservation", "state", "limit",
             ]
         ),

@@ -26,16 +26,25 @@ extension OpenAPI {
             "sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price"),
         ]),
         "PickUpRequest": closed(
-            ["location": ref("Identifier"), "lines": lines(of: line), "releasesRest": ["type": "boolean"]],
+            [
+                "location": ref("Identifier"), "lines": lines(of: line),
+                "releasesRest": ["type": "boolean"],
+            ],
             optional: ["location", "lines", "releasesRest"]
         ),
         "MarkPaidRequest": closed(["payment": ref("Identifier")]),
         "PaidOrderRequest": closed(
             [
-                "source": typed("string", "Where the order was placed, such as a marketplace's name. It must not contain a colon."),
+                "source": typed(
+                    "string",
+                    "Where the order was placed, such as a marketplace's name. It must not contain a colon."
+                ),
                 "number": ref("Identifier"),
                 "lines": lines(
-                    of: closed(["sku": ref("SKU"), "location": ref("Identifier"), "quantity": units, "price": ref("Price")])
+                    of: closed([
+                        "sku": ref("SKU"), "location": ref("Identifier"), "quantity": units,
+                        "price": ref("Price"),
+                    ])
                 ),
                 "payment": ref("Identifier"),
                 "recipient": ref("Recipient"),

@@ -34,7 +34,10 @@ struct HoldBody {
         replaces = try members.text(ifAny: "replaces")
         order = try members.text(ifAny: "order")
         recipient = try members.recipient()
-        let expected = try members.objects(ifAny: "expectedPrices", allowing: ["sku", "location", "price"])
+        let expected = try members.objects(
+            ifAny: "expectedPrices",
+            allowing: ["sku", "location", "price"]
+        )
         expectedPrices = try (expected ?? []).map { line throws(HTTPProblem) in
             guard line.has("price") else { throw line.problem("price", "is required") }
             return LinePrice(

@@ -35,7 +35,7 @@ enum HoldCommand {
             message.reservationID = reservation?.text ?? ""
             message.orderReference = body.order ?? ""
             if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
-            message.expectedPrices = body.expectedPrices.map(ProtoLinePrice.init)
+            message.expectedPrices = body.expectedPrices.map(expectedPrice)
             command.command = .confirm(withRequestFields(message, body))
         case .release:
             var message = ProtoReleaseRequest()
@@ -84,6 +84,17 @@ enum HoldCommand {
             message.lines.append(proto)
         }
         return withRequestFields(message, body)
+    }
+
+    private static func expectedPrice(_ line: LinePrice) -> ProtoLinePrice {
+        var message = ProtoLinePrice()
+        message.sku = line.sku.text
+        message.locationID = line.location.text
+        if let price = line.price {
+            message.price.amount = price.amount
+            message.price.currency = price.currency
+        }
+        return message
     }
 
     private static func withRequestFields<Message: RequestMessage>(

@@ -47,7 +47,8 @@ extension StoreRecordKey.Kind {
         case .factConflict: "fact"
         case .editConflict: "edit"
         case .fork: "fork"
-        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount:
+        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount,
+            .orderPolicy, .lastErasure:
             "none"
         }
     }

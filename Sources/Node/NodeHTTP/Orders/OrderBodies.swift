@@ -6,8 +6,15 @@ import LedgerQueries
 extension BookPaidOrder {
     /// Parses the body of `POST /v1/orders`.
     init(_ body: BodyValue) throws(HTTPProblem) {
-        let members = try BodyMembers(body, allowing: ["source", "number", "lines", "payment", "recipient"])
-        guard let listed = try members.objects(ifAny: "lines", allowing: ["sku", "location", "quantity", "price"])
+        let members = try BodyMembers(
+            body,
+            allowing: ["source", "number", "lines", "payment", "recipient"]
+        )
+        guard
+            let listed = try members.objects(
+                ifAny: "lines",
+                allowing: ["sku", "location", "quantity", "price"]
+            )
         else { throw members.problem("lines", "is required") }
         let lines = try listed.map { line throws(HTTPProblem) in
             guard let price = try line.price() else { throw line.problem("price", "is required") }
@@ -38,7 +45,10 @@ extension SetOrderPolicy {
             // The command's own validation states the upper limit.
             return UInt32(clamping: value)
         }
-        self.init(unpaidMinutes: try period("unpaidMinutes"), recipientDays: try period("recipientDays"))
+        self.init(
+            unpaidMinutes: try period("unpaidMinutes"),
+            recipientDays: try period("recipientDays")
+        )
     }
 }
 

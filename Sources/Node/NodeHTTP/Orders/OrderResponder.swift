@@ -52,12 +52,17 @@ final class OrderResponder: Sendable {
 
     private var queries: any LedgerQueryService {
         get throws(HTTPProblem) {
-            guard let queries = node as? any LedgerQueryService else { throw HTTPProblem(.notReady) }
+            guard let queries = node as? any LedgerQueryService else {
+                throw HTTPProblem(.notReady)
+            }
             return queries
         }
     }
 
-    private func order(numbered number: Reference, for grant: AccessGrant?) async throws(HTTPProblem) -> ByteBuffer {
+    private func order(
+        numbered number: Reference,
+        for grant: AccessGrant?
+    ) async throws(HTTPProblem) -> ByteBuffer {
         guard case .order(let order)? = try await find(number, for: grant) else {
             throw HTTPProblem(.reservationNotFound, detail: "no order has this number")
         }
@@ -66,7 +71,10 @@ final class OrderResponder: Sendable {
         return body
     }
 
-    private func saleOrOrder(numbered text: String?, for grant: AccessGrant?) async throws(HTTPProblem) -> ByteBuffer {
+    private func saleOrOrder(
+        numbered text: String?,
+        for grant: AccessGrant?
+    ) async throws(HTTPProblem) -> ByteBuffer {
         guard let text else { throw .invalid("number", "is required") }
         var body = ByteBuffer()
         switch try await find(try Parameter.identifier(text, "number"), for: grant) {
@@ -82,14 +90,25 @@ final class OrderResponder: Sendable {
         return body
     }
 
-    private func find(_ number: Reference, for grant: AccessGrant?) async throws(HTTPProblem) -> FoundSale? {
-        let read = try await queries.findSale(number.text, .linearizable, .now() + limits.readTimeout)
+    private func find(
+        _ number: Reference,
+        for grant: AccessGrant?
+    ) async throws(HTTPProblem) -> FoundSale? {
+        let read = try await queries.findSale(
+            number.text,
+            .linearizable,
+            .now() + limits.readTimeout
+        )
         return try read.mapError(HTTPProblem.init).get().value?.shown(to: grant)
     }
 
     private func policy() async throws(HTTPProblem) -> ByteBuffer {
         let read = await withCheckedContinuation { continuation in
-            node.find(.orderPolicy, consistency: .linearizable, deadline: .now() + limits.readTimeout) {
+            node.find(
+                .orderPolicy,
+                consistency: .linearizable,
+                deadline: .now() + limits.readTimeout
+            ) {
                 continuation.resume(returning: $0)
             }
         }
@@ -104,12 +123,22 @@ final class OrderResponder: Sendable {
     /// Reads the customer from the body, where no access log records a contact.
     private func customer(in request: HTTPRequest) async throws(HTTPProblem) -> CustomerKey {
         try request.checkSendsJSON()
-        return try CustomerKey(try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax)))
+        return try CustomerKey(
+            try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
+        )
     }
 
-    private func erase(_ customer: CustomerKey, by grant: AccessGrant?) async throws(HTTPProblem) -> ByteBuffer {
+    private func erase(
+        _ customer: CustomerKey,
+        by grant: AccessGrant?
+    ) async throws(HTTPProblem) -> ByteBuffer {
         let actor = grant?.name ?? WriteResponder.anonymousActor
-        switch await node.eraseCustomer(customer, by: actor, using: try queries, .now() + limits.writeTimeout) {
+        switch await node.eraseCustomer(
+            customer,
+            by: actor,
+            using: try queries,
+            .now() + limits.writeTimeout
+        ) {
         case .success(let erasure):
             var body = ByteBuffer()
             body.writeList("{\"erasedOrders\":", erasure.orders) { $0.writeJSONString($1.text) }
@@ -123,7 +152,10 @@ final class OrderResponder: Sendable {
         }
     }
 
-    private func export(_ customer: CustomerKey, for grant: AccessGrant?) async throws(HTTPProblem) -> ByteBuffer {
+    private func export(
+        _ customer: CustomerKey,
+        for grant: AccessGrant?
+    ) async throws(HTTPProblem) -> ByteBuffer {
         let read = try await queries.exportCustomer(customer, .now() + limits.writeTimeout)
         var body = ByteBuffer()
         body.writeList("{\"orders\":", try read.mapError(HTTPProblem.init).get().value) {

@@ -64,7 +64,8 @@ import Testing
         ClusterEndpointTests.join(node)
         var check = SchemaCheck()
         try await withServer(node) { server in
-            for operation in APIOperation.all where !operation.route.isWrite && !operation.route.isAboutOrders {
+            for operation in APIOperation.all
+            where !operation.route.isWrite && !operation.route.isAboutOrders {
                 let schema: String
                 switch operation.content {
                 case .json(let name), .textOrJSON(let name): schema = name
@@ -195,11 +196,17 @@ import Testing
     private func checkOrders(_ check: inout SchemaCheck) async throws {
         let staff = Staff()
         let calls = OrderEndpointTests.calls
-        #expect(Set(calls.map { RequestTarget($0.target).route }) == Set(Route.allCases.filter(\.isAboutOrders)))
+        #expect(
+            Set(calls.map { RequestTarget($0.target).route })
+                == Set(Route.allCases.filter(\.isAboutOrders))
+        )
         try await withServer(FakeNode.withOrders(), authorizer: staff.authorizer) { server in
             for call in calls {
                 if !call.body.isEmpty { check.check(try parse(call.body), by: "CustomerRequest") }
-                check.check(try parse(try await call.send(to: server, staff.headers(.admin)).body), by: call.schema)
+                check.check(
+                    try parse(try await call.send(to: server, staff.headers(.admin)).body),
+                    by: call.schema
+                )
             }
         }
         var expired = FakeNode.order
@@ -210,7 +217,14 @@ import Testing
             (.eraseRecipients, .erased(["r/7"])), (.confirm, .refused(changed)),
         ]
         let entries = outcomes.map { kind, outcome in
-            HistoryEntry(row: FakeNode.row(0, kind, .request("q", digest: 0, actor: "anna", outcome: outcome)), movements: [])
+            HistoryEntry(
+                row: FakeNode.row(
+                    0,
+                    kind,
+                    .request("q", digest: 0, actor: "anna", outcome: outcome)
+                ),
+                movements: []
+            )
         }
         var body = ByteBuffer()
         body.writeHistory(HistoryPage(entries: entries, nextPageToken: nil))

@@ -51,10 +51,17 @@ import Testing
 
     private let staff = Staff()
 
-    @Test func `the staff address serves orders and customers to anybody without roles, and by role with them`() async throws {
+    @Test
+    func
+        `the staff address serves orders and customers to anybody without roles, and by role with them`()
+        async throws
+    {
         try await withPage(nil, node: .withOrders()) { server in
             for call in OrderEndpointTests.calls {
-                #expect(try await call.send(to: server, staff.headers(nil)).status == 200, "\(call.target)")
+                #expect(
+                    try await call.send(to: server, staff.headers(nil)).status == 200,
+                    "\(call.target)"
+                )
             }
         }
         try await withPage(staff.authorizer, node: .withOrders()) { server in
@@ -62,7 +69,10 @@ import Testing
                 #expect(try await call.send(to: server, staff.headers(nil)).status == 401)
                 for role in AccessRole.allCases {
                     let response = try await call.send(to: server, staff.headers(role))
-                    #expect(response.status == (call.roles.contains(role) ? 200 : 403), "\(call.target) \(role)")
+                    #expect(
+                        response.status == (call.roles.contains(role) ? 200 : 403),
+                        "\(call.target) \(role)"
+                    )
                 }
             }
         }

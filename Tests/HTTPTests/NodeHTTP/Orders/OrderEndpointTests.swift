@@ -16,22 +16,47 @@ import Testing
         let roles: Set<AccessRole>
 
         func send(to server: TestServer, _ headers: [String]) async throws -> TestResponse {
-            try await server.get(target, method: body.isEmpty ? "GET" : "POST", headers: headers, body: body)
+            try await server.get(
+                target,
+                method: body.isEmpty ? "GET" : "POST",
+                headers: headers,
+                body: body
+            )
         }
     }
 
     private static let readers: Set<AccessRole> = [.admin, .operator, .store]
     static let order = Call(target: "/v1/orders/W7", schema: "Reservation", roles: readers)
-    static let foundOrder = Call(target: "/v1/sales:find?number=W7", schema: "FoundSale", roles: readers)
-    static let foundSale = Call(target: "/v1/sales:find?number=s1-261225-2", schema: "FoundSale", roles: readers)
+    static let foundOrder = Call(
+        target: "/v1/sales:find?number=W7",
+        schema: "FoundSale",
+        roles: readers
+    )
+    static let foundSale = Call(
+        target: "/v1/sales:find?number=s1-261225-2",
+        schema: "FoundSale",
+        roles: readers
+    )
     static let policy = Call(target: "/v1/order-policy", schema: "OrderPolicy", roles: readers)
-    static let export = Call(target: "/v1/customers:export", body: #"{"order":"W7"}"#, schema: "CustomerExport", roles: [.admin, .operator])
-    static let erase = Call(target: "/v1/customers:erase", body: #"{"contact":"Ana@example.com"}"#, schema: "Erasure", roles: [.admin])
+    static let export = Call(
+        target: "/v1/customers:export",
+        body: #"{"order":"W7"}"#,
+        schema: "CustomerExport",
+        roles: [.admin, .operator]
+    )
+    static let erase = Call(
+        target: "/v1/customers:erase",
+        body: #"{"contact":"Ana@example.com"}"#,
+        schema: "Erasure",
+        roles: [.admin]
+    )
     static let calls = [order, foundOrder, foundSale, policy, export, erase]
 
     private let staff = Staff()
 
-    @Test func `an order shows its agreed prices, what is due, and what was paid and refunded`() async throws {
+    @Test func `an order shows its agreed prices, what is due, and what was paid and refunded`()
+        async throws
+    {
         let node = FakeNode.withOrders()
         try await withServer(node, authorizer: staff.authorizer) { server in
             let response = try await Self.order.send(to: server, staff.headers(.operator))
@@ -58,7 +83,11 @@ import Testing
         try await withServer(FakeNode.withOrders(), authorizer: staff.authorizer) { server in
             let found = try await Self.foundSale.send(to: server, staff.headers(.store))
             #expect(found.body.hasPrefix(#"{"sale":{"sale":"till-2","#))
-            #expect(found.body.contains(#""price":{"amount":350,"currency":"EUR"}}],"payment":{"receipt":"s1-261225-2","#))
+            #expect(
+                found.body.contains(
+                    #""price":{"amount":350,"currency":"EUR"}}],"payment":{"receipt":"s1-261225-2","#
+                )
+            )
             for (target, status, word) in [
                 ("/v1/orders/s1-261225-2", 404, "RESERVATION_NOT_FOUND"),
                 ("/v1/sales:find?number=W8", 404, "SALE_NOT_FOUND"),
@@ -67,7 +96,10 @@ import Testing
                 ("/v1/customers:erase", 405, "POST, OPTIONS"),
             ] {
                 let response = try await server.get(target, headers: staff.headers(.admin))
-                #expect(response.status == status && response.body.contains(word), "\(target) \(response.body)")
+                #expect(
+                    response.status == status && response.body.contains(word),
+                    "\(target) \(response.body)"
+                )
             }
         }
     }
@@ -78,18 +110,26 @@ import Testing
                 #expect(try await call.send(to: server, staff.headers(nil)).status == 401)
                 for role in AccessRole.allCases {
                     let response = try await call.send(to: server, staff.headers(role))
-                    #expect(response.status == (call.roles.contains(role) ? 200 : 403), "\(call.target) \(role)")
+                    #expect(
+                        response.status == (call.roles.contains(role) ? 200 : 403),
+                        "\(call.target) \(role)"
+                    )
                 }
             }
         }
     }
 
-    @Test func `an anonymous caller is refused, whatever its role and also without roles`() async throws {
+    @Test func `an anonymous caller is refused, whatever its role and also without roles`()
+        async throws
+    {
         let node = FakeNode.withOrders()
         for (authorizer, status) in [(Staff(anonymous: .admin).authorizer, 401), (nil, 403)] {
             try await withServer(node, authorizer: authorizer) { server in
                 for call in Self.calls {
-                    #expect(try await call.send(to: server, staff.headers(nil)).status == status, "\(call.target)")
+                    #expect(
+                        try await call.send(to: server, staff.headers(nil)).status == status,
+                        "\(call.target)"
+                    )
                 }
             }
         }
@@ -136,13 +176,23 @@ import Testing
             #expect(try await Self.erase.send(to: server, foreign).body.contains("CROSS_ORIGIN"))
             #expect(node.with { $0.submitted.isEmpty })
             node.with { $0.submitResult = .unknown }
-            #expect(try await Self.erase.send(to: server, staff.headers(.admin)).body.contains("OUTCOME_UNKNOWN"))
+            #expect(
+                try await Self.erase.send(to: server, staff.headers(.admin)).body.contains(
+                    "OUTCOME_UNKNOWN"
+                )
+            )
             node.with { $0.books.customerOrders = .failure(.read(.noQuorum)) }
-            #expect(try await Self.erase.send(to: server, staff.headers(.admin)).body.contains("NO_QUORUM"))
+            #expect(
+                try await Self.erase.send(to: server, staff.headers(.admin)).body.contains(
+                    "NO_QUORUM"
+                )
+            )
         }
     }
 
-    @Test func `a visitor can read an order by its random id, but not one whose id can be guessed`() async throws {
+    @Test func `a visitor can read an order by its random id, but not one whose id can be guessed`()
+        async throws
+    {
         let node = FakeNode()
         let staff = Staff(anonymous: .channel)
         var booked = FakeNode.order
@@ -154,11 +204,16 @@ import Testing
             #expect(own.status == 200 && !own.body.contains("Ana"))
             node.with { [booked] in $0.books.reservation = booked }
             #expect(try await server.get("/v1/reservations/market:17").status == 404)
-            #expect(try await server.get("/v1/reservations/market:17", headers: staff.headers(.channel)).status == 200)
+            #expect(
+                try await server.get("/v1/reservations/market:17", headers: staff.headers(.channel))
+                    .status == 200
+            )
         }
     }
 
-    @Test func `a confirmation carries its expected prices, and a refusal has the current ones`() async throws {
+    @Test func `a confirmation carries its expected prices, and a refusal has the current ones`()
+        async throws
+    {
         let node = FakeNode()
         let current = LinePrice(sku: "a", location: "l", price: Money(amount: 690, currency: "EUR"))
         node.with {
@@ -174,18 +229,30 @@ import Testing
                     body: HoldTests.body(",\"expectedPrices\":[\(line)]")
                 )
             }
-            #expect(try await confirm(#"{"sku":"a","location":"l"}"#).body.contains("expectedPrices[0].price is required"))
+            #expect(
+                try await confirm(#"{"sku":"a","location":"l"}"#).body.contains(
+                    "expectedPrices[0].price is required"
+                )
+            )
             let refused = try await confirm(
                 #"{"sku":"a","location":"l","price":{"amount":590,"currency":"EUR"}},{"sku":"b","location":"l","price":null}"#
             )
             #expect(refused.status == 409)
-            #expect(refused.body.contains(#""prices":[{"sku":"a","location":"l","amount":690,"currency":"EUR"}]"#))
+            #expect(
+                refused.body.contains(
+                    #""prices":[{"sku":"a","location":"l","amount":690,"currency":"EUR"}]"#
+                )
+            )
         }
         let expected = [
             LinePrice(sku: "a", location: "l", price: Money(amount: 590, currency: "EUR")),
             LinePrice(sku: "b", location: "l", price: nil),
         ]
         let id = ReservationID(unchecked: HoldTests.reservation)
-        #expect(node.with { $0.submitted.map(\.command) } == [.confirm(Confirm(reservation: id, expectedPrices: expected))])
+        #expect(
+            node.with { $0.submitted.map(\.command) } == [
+                .confirm(Confirm(reservation: id, expectedPrices: expected))
+            ]
+        )
     }
 }

@@ -290,7 +290,14 @@ struct WriteSample: Sendable {
                     BookPaidOrder(
                         source: "market",
                         number: "17",
-                        lines: [OrderLine(sku: "tea", location: "s1", quantity: 2, price: Money(amount: 399, currency: "EUR"))],
+                        lines: [
+                            OrderLine(
+                                sku: "tea",
+                                location: "s1",
+                                quantity: 2,
+                                price: Money(amount: 399, currency: "EUR")
+                            )
+                        ],
                         payment: "pi_1",
                         recipient: Recipient(name: "Ana", contact: "a@b.pt")
                     )

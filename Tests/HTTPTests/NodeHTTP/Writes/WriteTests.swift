@@ -131,8 +131,14 @@ import Testing
             "lines[0].price is required"
         ),
         ("/v1/order-policy:set", #"{"unpaidMinutes":5}"#, "recipientDays is required"),
-        ("/v1/order-policy:set", #"{"unpaidMinutes":-5,"recipientDays":0}"#, "unpaidMinutes must be 0 or more"),
-        ("/v1/order-policy:set", #"{"unpaidMinutes":4294967296,"recipientDays":0}"#, #""field":"unpaidMinutes""#),
+        (
+            "/v1/order-policy:set", #"{"unpaidMinutes":-5,"recipientDays":0}"#,
+            "unpaidMinutes must be 0 or more"
+        ),
+        (
+            "/v1/order-policy:set", #"{"unpaidMinutes":4294967296,"recipientDays":0}"#,
+            #""field":"unpaidMinutes""#
+        ),
         ("/v1/receipts?location=s1", sale, "this route accepts no query parameters"),
     ])
     func `an invalid write body gets 400 with the member's name`(
