@@ -46,10 +46,13 @@ import Testing
         .reopen: (34, "REOPEN", .nobody),
         .disconnectStore: (35, "DISCONNECT_STORE", .nobody),
         .markPaid: (36, "MARK_PAID", .store),
+        .bookPaidOrder: (37, "BOOK_PAID_ORDER", .store),
+        .setOrderPolicy: (38, "SET_ORDER_POLICY", .admin),
+        .eraseRecipients: (39, "ERASE_RECIPIENTS", .admin),
     ]
 
     static let samples: [Command] =
-        Samples.commands + Samples.storeCommands + [
+        Samples.commands + Samples.storeCommands + Samples.orderCommands + [
             .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
             .setRetention(SetRetention(days: 30)),
             .submitFacts(

@@ -51,6 +51,13 @@ import Testing
                 "ListConflicts", "ListQuarantined", "ListAllotments", "ListStoreRows",
             ]
         ),
+        (
+            "estoque.v1.OrderService",
+            [
+                "FindSale", "BookPaidOrder", "SetOrderPolicy", "GetOrderPolicy", "ExportCustomer",
+                "EraseCustomer", "EraseRecipients",
+            ]
+        ),
         ("grpc.health.v1.Health", ["Check", "Watch"]),
         ("grpc.reflection.v1.ServerReflection", ["ServerReflectionInfo"]),
         ("grpc.reflection.v1alpha.ServerReflection", ["ServerReflectionInfo"]),

@@ -153,7 +153,7 @@ enum Samples {
     }()
 
     static let outcomes: [Outcome] =
-        [.version(7), .levels(levels), .levels([]), paid, .batch([paid])]
+        [.version(7), .levels(levels), .levels([]), paid, .batch([paid])] + orderOutcomes
         + [.held, .confirmed, .fulfilled, .released, .expired].map { .reservation(held($0)) }
         + furtherOutcomes + storeOutcomes + [.batch([.version(1)] + furtherOutcomes), .batch([])]
         + [.batch([.version(0), .levels(levels), .levels([]), .reservation(held(.held))])]

@@ -34,7 +34,7 @@ extension Reservation {
     }
 
     /// Returns the agreed unit price of the line at `index`, or nil if none is recorded.
-    package func price(at index: Int) -> Money? { terms?.prices.dropFirst(index).first ?? nil }
+    func price(at index: Int) -> Money? { terms?.prices.dropFirst(index).first ?? nil }
 }
 
 extension Sale {

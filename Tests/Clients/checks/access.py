@@ -10,8 +10,8 @@ import types
 import grpc
 from google.protobuf import message_factory
 
-from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, commands_pb2, ledger_pb2, reads_pb2,
-                        store_types_pb2, stores_pb2, types_pb2)
+from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, commands_pb2, ledger_pb2, orders_pb2,
+                        reads_pb2, store_types_pb2, stores_pb2, types_pb2)
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
 from checks.runner import check, eventually
@@ -29,7 +29,8 @@ DENIED = (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED)
 STREAMS = ("WatchChanges", "Verify", "Backup")
 SERVICES = [module.DESCRIPTOR.services_by_name[name] for module, name in (
     (ledger_pb2, "LedgerService"), (reads_pb2, "StockService"), (books_pb2, "BookService"),
-    (stores_pb2, "StoreService"), (cluster_pb2, "ClusterService"), (access_pb2, "AccessService"))]
+    (stores_pb2, "StoreService"), (cluster_pb2, "ClusterService"), (access_pb2, "AccessService"),
+    (orders_pb2, "OrderService"))]
 
 
 def tried(kind, /, **fields):
@@ -141,6 +142,16 @@ METHODS = {
     "GetRetention": (OPERATIONS, lambda p: books_pb2.GetRetentionRequest()),
     "ListAccess": (OPERATIONS, lambda p: access_pb2.ListAccessRequest()),
     "ListStoreAccess": (SHOP, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
+    "FindSale": (BOOKS, lambda p: orders_pb2.FindSaleRequest(number="none")),
+    "BookPaidOrder": (SHOP, lambda p: orders_pb2.BookPaidOrderRequest(
+        request_id=new_id(), actor="checks", source="market", number=new_id(), payment_reference="pi_1", validate_only=True,
+        lines=[{"sku": p.sku, "location_id": p.location, "quantity": 1, "price": {"amount": 250, "currency": "EUR"}}])),
+    "SetOrderPolicy": (ADMIN, lambda p: orders_pb2.SetOrderPolicyRequest(request_id=new_id(), actor="checks", validate_only=True)),
+    "GetOrderPolicy": (BOOKS, lambda p: orders_pb2.GetOrderPolicyRequest()),
+    "ExportCustomer": (OPERATIONS, lambda p: orders_pb2.ExportCustomerRequest(customer={"contact": "nobody@example.com"})),
+    "EraseCustomer": (ADMIN, lambda p: orders_pb2.EraseCustomerRequest(actor="checks", customer={"contact": "nobody@example.com"})),
+    "EraseRecipients": (ADMIN, lambda p: orders_pb2.EraseRecipientsRequest(
+        request_id=new_id(), actor="checks", orders=["none"], validate_only=True)),
 }
 
 ROUTES = {

@@ -9,6 +9,12 @@ import Testing
 
 /// Tests that catch a new field of an item, location or offer that some encoding or command has missed.
 @Suite struct `Each field of the catalogue` {
+    /// Valid values for the text fields that have a syntax of their own.
+    private static let texts = [
+        "coordinates": "-23.5505,-46.6333", "time_zone": "America/Sao_Paulo",
+        "opening_hours": "Mo-Fr 09:00-19:00",
+    ]
+
     /// Returns an entity in which every field has a non-default value.
     private static func filled<Thing: Entity>() -> Thing { filled(blank("x")) }
 
@@ -24,7 +30,8 @@ import Testing
         var thing = blank
         for field in Thing.fields {
             switch field.shape {
-            case .text(let path): thing[path] = "https://shop.example/\(field.name)"
+            case .text(let path):
+                thing[path] = texts[field.name] ?? "https://shop.example/\(field.name)"
             case .codes(let path):
                 thing[path] = ["z-\(field.name)=6", "a-\(field.name)=12"]
             case .attributes(let path): thing[path] = [Attribute(name: "a", value: "b")]
@@ -79,7 +86,7 @@ import Testing
                     "\(Thing.self).fields lacks \(one.label ?? "")"
                 )
             }
-            #expect(Thing.fields.map(\.mask.rawValue) == Thing.fields.indices.map { 1 << $0 })
+            #expect(Thing.fields.map(\.mask.bits) == Thing.fields.indices.map { 1 << $0 })
         }
         check(item, Self.blank("y"))
         check(location, Self.blank("y"))
@@ -126,6 +133,14 @@ import Testing
         #expect(try state.item(ItemKey(1)) == item)
         #expect(try state.location(LocationKey(1)) == location)
         #expect(try state.offer(LevelKey(location: LocationKey(2), item: ItemKey(2))) == offer)
+    }
+
+    @Test func `every location field that was added later has an option in location edit`() {
+        for field in Location.fields where field.isLater {
+            #expect(
+                LocationEdit.helpMessage().contains("--\(field.name.replacing("_", with: "-"))")
+            )
+        }
     }
 
     @Test func `every item field that was added later has a flag in item edit`() {

@@ -21,7 +21,7 @@ package enum ExportRows {
     package static let shelves = ["shelf", "title"] + stock
     package static let reservations = [
         "reservation", "owner", "state", "expires", "order", "sku", "location", "requested",
-        "fulfilled", "released", "returned", "price", "currency", "payment",
+        "fulfilled", "released", "returned",
     ]
     /// The columns of the journal's export.
     ///
@@ -84,9 +84,8 @@ package enum ExportRows {
 
     /// Returns one row for each line of a reservation.
     package static func fields(_ reservation: Reservation) -> [[String]] {
-        reservation.lines.enumerated().map { index, line in
-            let price = reservation.price(at: index)
-            return [
+        reservation.lines.map { line in
+            [
                 reservation.id.text,
                 "\(reservation.owner.kind.word.lowercased()):\(reservation.owner.reference)",
                 reservation.state.word,
@@ -94,8 +93,6 @@ package enum ExportRows {
                 reservation.orderReference?.text ?? "",
                 line.sku.text, line.location.text,
                 "\(line.requested)", "\(line.fulfilled)", "\(line.released)", "\(line.returned)",
-                price?.number ?? "", price?.currency ?? "",
-                reservation.payment?.reference.text ?? "",
             ]
         }
     }
