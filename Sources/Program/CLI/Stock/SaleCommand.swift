@@ -3,6 +3,7 @@ import CLIArguments
 import CLIOutput
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 struct SaleCommand: AsyncParsableCommand {
