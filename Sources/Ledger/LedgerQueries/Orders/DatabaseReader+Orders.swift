@@ -100,7 +100,8 @@ extension DatabaseReader {
             for hold in try HoldChunk.unpack(statement.bytes(1))
             where hold.expireTime == HoldChunk.never {
                 let key = HoldChunk.key(chunk: chunk, slot: hold.slot)
-                guard let order = try newest(key) ?? journalRow(key)?.reservation else {
+                let created = try journalRow(key)?.reservation
+                guard let order = try newest(key) ?? created else {
                     throw DatabaseError(.corrupt, "the open hold \(key) has no reservation")
                 }
                 if matches(order) { found.append(order) }
