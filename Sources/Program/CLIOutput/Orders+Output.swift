@@ -17,8 +17,8 @@ extension Reservation {
         if let terms {
             json =
                 json + [
-                    "totals": .array(agreedTotal.map(\.json)),
-                    "currentTotals": .array(currentTotal.map(\.json)),
+                    "agreedTotal": .array(agreedTotal.map(\.json)),
+                    "currentTotal": .array(currentTotal.map(\.json)),
                     "amountDue": .array(amountDue.map(\.json)),
                     "payBy": .text(terms.payBy?.text),
                     "expired": .bool(terms.isExpired),

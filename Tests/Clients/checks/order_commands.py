@@ -75,13 +75,13 @@ def an_order_keeps_its_price_through_payment_and_refund_on_the_command_line(clus
     number = confirmed["reservation"]["orderReference"]
     estoque("offer", "set", f"{sku}@{location}", "--price", "99", "--currency", "EUR")
     order = estoque("order", "get", number)["reservation"]
-    assert (order["id"], order["totals"], order["amountDue"]) == (hold, [euros(7680)], [euros(7680)]), order
+    assert (order["id"], order["agreedTotal"], order["amountDue"]) == (hold, [euros(7680)], [euros(7680)]), order
     assert (order["lines"][0]["price"], order["recipient"]["name"]) == (euros(2560), "Ada"), order
     assert "76.80 EUR" in estoque.text("sale", "get", number)
 
     estoque("reservation", "mark-paid", hold, "--payment", new_name("pi"))
     closed = estoque("reservation", "fulfill", hold, f"{sku}@{location}=2", "--release-rest")["reservation"]
-    assert (closed["lines"][0]["released"], closed["currentTotals"], closed["amountDue"]) == (1, [euros(5120)], []), closed
+    assert (closed["lines"][0]["released"], closed["currentTotal"], closed["amountDue"]) == (1, [euros(5120)], []), closed
 
     def refund(amount: str, refund_id: str, code: int = 0) -> Any:
         return estoque("reservation", "return", hold, f"{sku}@{location}=1", "--refund", amount, "--currency", "EUR",
@@ -150,7 +150,7 @@ def a_paid_order_is_booked_once_without_stock_and_its_customer_is_exported_and_e
                "--name", "Quillon Testbuyer", "--contact", contact, "--address", "Rua Nova, 1")
     booked = estoque(*booking)
     order = booked["reservation"]
-    assert (order["state"], order["totals"], order["payment"]["reference"]) == ("CONFIRMED", [euros(980)], "pi_1"), order
+    assert (order["state"], order["agreedTotal"], order["payment"]["reference"]) == ("CONFIRMED", [euros(980)], "pi_1"), order
     assert "RESERVATION_EXISTS" in estoque(*booking, code=1)
     conflicts = estoque("conflict", "list", "--location", location, "--min-position", str(booked["position"]))["conflicts"]
     assert [(one["kind"], one["quantity"]) for one in conflicts] == [("OVERSOLD", 1)], conflicts

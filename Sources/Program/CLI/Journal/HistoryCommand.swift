@@ -3,7 +3,6 @@ import CLIArguments
 import CLIOutput
 import JSON
 import Ledger
-import LedgerAPI
 import LedgerClient
 
 struct HistoryCommand: AsyncParsableCommand {
@@ -97,7 +96,8 @@ struct HistoryCommand: AsyncParsableCommand {
         do {
             let consistency = page.minPosition.map(ReadConsistency.session) ?? .stale
             found = try await client.findSale(document, consistency)
-        } catch  where [.notFound, .unimplemented, .invalidArgument].contains(error.code) {
+        } catch {
+            // The document's own entries are still worth showing, also at a node of 0.2.0 or without a volume.
             return subject
         }
         let named = try await client.history(HistoryQuestion(subject, minPosition: found.position))

@@ -42,7 +42,8 @@ struct SaleGet: AsyncParsableCommand {
     ) async throws(EstoqueError) -> ReadResult<SaleOrOrder> {
         do {
             return try await client.findSale(number, consistency)
-        } catch  where error.code == .unimplemented {
+        } catch {
+            guard error.code == .unimplemented else { throw error }
             // Stores' agents and nodes of 0.2.0 find a sale only by its id.
             let id = SaleID(unchecked: number.text)
             return try await client.sale(id, consistency).map(SaleOrOrder.sale)
