@@ -56,7 +56,7 @@ import Testing
         `the staff address serves orders and customers to anybody without roles, and by role with them`()
         async throws
     {
-        try await withPage(nil, node: .withOrders()) { server in
+        try await withPage(nil, node: .withOrders()) { server async throws in
             for call in OrderEndpointTests.calls {
                 #expect(
                     try await call.send(to: server, staff.headers(nil)).status == 200,

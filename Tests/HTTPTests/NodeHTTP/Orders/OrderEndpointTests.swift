@@ -124,7 +124,7 @@ import Testing
     {
         let node = FakeNode.withOrders()
         for (authorizer, status) in [(Staff(anonymous: .admin).authorizer, 401), (nil, 403)] {
-            try await withServer(node, authorizer: authorizer) { server in
+            try await withServer(node, authorizer: authorizer) { server async throws in
                 for call in Self.calls {
                     #expect(
                         try await call.send(to: server, staff.headers(nil)).status == status,
@@ -166,7 +166,7 @@ import Testing
 
     @Test func `an erasure that didn't happen is an error`() async throws {
         let node = FakeNode.withOrders()
-        try await withServer(node, authorizer: staff.authorizer) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server async throws in
             var call = Self.erase
             for body in ["{}", #"{"order":"W7","contact":"a@b.pt"}"#, #"{"name":"Ana"}"#] {
                 call.body = body
