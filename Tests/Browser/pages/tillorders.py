@@ -83,7 +83,7 @@ def the_till_takes_payment_for_each_part_of_an_order_once_and_cancels_the_rest(s
         agree(page, "Hand over")
         expect(page.locator(DONE)).to_contain_text(re.compile("Card €7.00.*The rest of the order is cancelled."))
         expect(card).to_have_count(0)
-        expect(takings(page)).to_contain_text(re.compile("Card €7.00.*Cash €3.50.*Total €10.50"))
+        expect(takings(page)).to_contain_text(re.compile("Cash €3.50.*Card €7.00.*Total €10.50"))
         assert ledger_level(shop, page, tea, place) == (17, 0, 0)
         assert asking.level(shop.node, tea, place).reserved == 0
 

@@ -1,4 +1,6 @@
 """Returns at the till that need more than a receipt: unknown numbers, damaged and archived goods, and exchanges."""
+import functools
+import itertools
 import re
 
 from playwright.sync_api import expect
@@ -6,7 +8,7 @@ from playwright.sync_api import expect
 from checks import asking
 from checks.runner import check, eventually
 from pages.shop import intercept
-from pages.till import Scanner, agree, till
+from pages.till import Scanner, agree, till, till_at
 from pages.tillday import DONE, REFUSED, goods, item, ledger_rows
 from pages.tillorders import assert_readable, card_of, place_order, takings
 from pages.tilltransfers import ledger_level, record_writes
@@ -31,6 +33,34 @@ def type_number(page, number):
     page.get_by_role("radio", name="Return").click()
     page.get_by_label("Receipt or order number").fill(number)
     page.keyboard.press("Enter")
+
+
+def barcode_hash(store):
+    """Printed receipts have this hash of their store's id, so it must never change."""
+    return functools.reduce(lambda digits, letter: (digits * 131 + ord(letter)) % 9973, store, 0)
+
+
+def new_store(shop, name, accepts_hash):
+    """Creates a store whose barcodes have a hash that the function accepts, and returns its id."""
+    prefix = asking.new_name("loc")
+    store = next(one for one in (f"{prefix}-{number:x}" for number in itertools.count()) if accepts_hash(barcode_hash(one)))
+    asking.ask(shop.node, "UpsertLocation", location_id=store, name=name, kind=1, state=1, sells_online=True)
+    return store
+
+
+@check
+def a_till_never_guesses_between_two_stores_whose_barcodes_are_alike(shop):
+    with till(shop) as (porto, tea, place):
+        twin = new_store(shop, "Faro", lambda digits: digits == barcode_hash(place))
+        asking.ask(shop.node, "Receive", lines=[asking.line(tea, twin, 20)])
+        number, barcode = sell(porto, tea)
+        ledger_rows(shop, porto, sku=tea)
+        with till_at(shop, twin, tea) as faro:
+            Scanner(faro).read(barcode)
+            expect(faro.get_by_label("Receipt or order number")).to_have_value(number)
+            assert sell(faro, tea)[1] == barcode
+            Scanner(faro).read(barcode)
+            expect(faro.locator(REFUSED)).to_contain_text("Type the number that is printed under it.")
 
 
 @check
@@ -98,7 +128,7 @@ def an_exchange_at_the_till_pays_out_only_the_difference_and_only_once(shop):
         read(barcode, jam)
         page.keyboard.press("F8")
         read(cork)
-        expect(page.locator("#total")).to_have_text(re.compile("Refund.*Returned €4.99.*€2.99"))
+        expect(page.locator("#total")).to_have_text(re.compile("Refund.*after a credit of €4.99.*€2.99"))
         page.keyboard.press("F2")
         expect(page.locator(REFUSED)).to_contain_text("Not enough stock")
         assert ledger_level(shop, page, jam, place) == (4, 0, 0), "a refused exchange returns nothing"
@@ -118,4 +148,4 @@ def an_exchange_at_the_till_pays_out_only_the_difference_and_only_once(shop):
         expect(page.locator(DONE)).to_contain_text("Total €0.00")
         expect(takings(page)).to_contain_text(re.compile("^Cash €5.50.?Total €5.50"))
         assert [ledger_level(shop, page, sku, place) for sku in (jam, tea)] == [(5, 0, 0), (19, 1, 0)]
-        assert [row["kind"] for row in ledger_rows(shop, page, sku=jam)].count("RETURN_GOODS") == 1
+        assert [row["kind"] for row in ledger_rows(shop, page, sku=jam)].count("RETURN") == 1

@@ -1,6 +1,8 @@
 """A day across two stores and the web, after which the tills' takings and the journal agree to the cent."""
+import json
 import re
 import time
+import urllib.request
 
 from playwright.sync_api import expect
 
@@ -12,7 +14,7 @@ from pages.shop import ready
 from pages.till import NOTICED_MS, Scanner, agree, rights, till_at
 from pages.tillday import DONE, REFUSED, ledger_rows
 from pages.tillorders import assert_readable, card_of, takings
-from pages.tillreturns import print_receipt, sell, type_number
+from pages.tillreturns import barcode_hash, new_store, print_receipt, sell, type_number
 
 
 def order_on_the_web(shop, sku, place, units):
@@ -23,6 +25,12 @@ def order_on_the_web(shop, sku, place, units):
         hold(page, units)
         page.get_by_role("link", name="View cart").click()
         return check_out(page)
+
+
+def node_list(shop, name):
+    url = f"http://127.0.0.1:{shop.node.http_port}/v1/{name}?page_size=500&consistency=linearizable"
+    with urllib.request.urlopen(url, timeout=15) as reply:
+        return json.load(reply)[name]
 
 
 def journal_total(rows):
@@ -46,9 +54,13 @@ def assert_synced(page):
 
 @check
 def two_tills_and_the_web_play_a_day_and_the_takings_agree_with_the_journal(shop):
-    lamp, north, south = shop.item("Brass lamp", price=3840, Porto=20, Faro=20)
+    # Offline, Faro can read Porto's barcodes only if no other store has the same hash.
+    taken = {barcode_hash(one["location"]) for one in node_list(shop, "locations")}
+    north = new_store(shop, "Porto", lambda digits: digits not in taken)
+    south = new_store(shop, "Faro", lambda digits: digits != barcode_hash(north))
+    lamp = asking.new_item(shop.node, title="Brass lamp", price=3840)
     mug = asking.new_item(shop.node, title="Stoneware mug", price=1299)
-    asking.ask(shop.node, "Receive", lines=[asking.line(mug, place, 20) for place in (north, south)])
+    asking.ask(shop.node, "Receive", lines=[asking.line(sku, place, 20) for sku in (lamp, mug) for place in (north, south)])
     # It is noon at both tills, so that the day doesn't end in the middle of the check.
     noon = f"Etc/GMT{time.gmtime().tm_hour - 12:+d}"
     with (Link(shop.node.rpc_port) as link,
@@ -106,11 +118,11 @@ def two_tills_and_the_web_play_a_day_and_the_takings_agree_with_the_journal(shop
         expect(faro.get_by_label("Receipt or order number")).to_have_value(mugs_number)
         faro.get_by_role("button", name="Exchange").click()
         Scanner(faro).read(lamp)
-        expect(faro.locator("#due")).to_have_text("€30.74")
+        expect(faro.locator("#due")).to_have_text("€30.75")
         faro.get_by_label("Payment").select_option("Card")
         assert_readable(shop, faro, "day-exchange")
         faro.keyboard.press("F2")
-        expect(faro.locator(DONE)).to_contain_text(re.compile("New products €43.40.*Returned -€12.66.*Total €30.74.*Card €30.74"))
+        expect(faro.locator(DONE)).to_contain_text(re.compile("New products €43.40.*Returned -€12.65.*Total €30.75.*Card €30.75"))
         assert_readable(shop, faro, "day-exchanged")
         _, exchange_barcode = print_receipt(faro)
         expect(faro.locator("#paper")).to_contain_text(re.compile("1 × Brass lamp €43.40.*Return: 1 × Stoneware mug"))
@@ -132,9 +144,9 @@ def two_tills_and_the_web_play_a_day_and_the_takings_agree_with_the_journal(shop
         expect(faro.locator("#caution")).to_contain_text("can’t check this number, what was paid, or whether")
         assert_readable(shop, faro, "day-offline-other")
         faro.keyboard.press("F2")
-        faro.get_by_role("dialog").get_by_label("Refund").fill("12.65")
+        faro.get_by_role("dialog").get_by_label("Refund").fill("12.66")
         agree(faro, "Yes, continue")
-        expect(faro.locator(DONE)).to_contain_text(re.compile("Refund €12.65.*This return wasn’t checked."))
+        expect(faro.locator(DONE)).to_contain_text(re.compile("Refund €12.66.*This return wasn’t checked."))
         assert_readable(shop, faro, "day-offline-returned")
         link.restore()
         assert_connection(faro, "connected")
@@ -153,11 +165,11 @@ def two_tills_and_the_web_play_a_day_and_the_takings_agree_with_the_journal(shop
 
         for page, place, shown, cents, lamps, mugs in (
                 (porto, north, "€102.11", 7680 + 3797 - 1266, 18, 18),
-                (faro, south, "-€50.72", -3840 + 3074 + 1299 - 4340 - 1265, 21, 21)):
+                (faro, south, "-€50.72", -3840 + 3075 + 1299 - 4340 - 1266, 21, 21)):
             expect(takings(page).locator(".large")).to_have_text(f"Total {shown}")
             rows = ledger_rows(shop, page, location=place, page_size=500)
             assert journal_total(rows) == cents, (place, journal_total(rows), rows)
             assert [asking.level(shop.node, sku, place).on_hand for sku in (lamp, mug)] == [lamps, mugs]
         assert_readable(shop, faro, "day-takings")
-        conflicts = porto.request.get(f"http://127.0.0.1:{shop.node.http_port}/v1/conflicts?consistency=linearizable").json()["conflicts"]
+        conflicts = node_list(shop, "conflicts")
         assert not [one for one in conflicts if one["location"] in (north, south)], conflicts

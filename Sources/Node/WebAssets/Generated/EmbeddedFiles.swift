@@ -6001,8 +6001,8 @@ text: ##"""
           <input id="cash" type="text" inputmode="decimal" autocomplete="off" aria-keyshortcuts="F6"></label>
         <label class="field" hidden><span data-text="tillDisposition">Condition</span>
           <select id="disposition">
-            <option value="RESTOCK" data-text="tillGood">Good</option>
-            <option value="DAMAGED" data-text="tillDamagedUnits">Damaged</option>
+            <option value="RESTOCK" data-text="tillAsGood">Good</option>
+            <option value="DAMAGED" data-text="tillAsDamaged">Damaged</option>
           </select></label>
         <button id="exchange" type="button" class="button" aria-keyshortcuts="F8" data-text="tillExchange" hidden>Exchange</button>
         <button id="discount" type="button" class="button" aria-keyshortcuts="F8" data-text="tillDiscount">Discount</button>
@@ -6327,7 +6327,7 @@ import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
 import { boundedQuantityInput } from "./tillquantity.js";
-import { openSale } from "./tillreturn.js";
+import { findSale, openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
 import { choose, pick } from "./tillslip.js";
@@ -6363,20 +6363,27 @@ async function attach(code) {
 
 const STORES_KEY = "estoque.till.stores";
 
-/** Returns the ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
+/** The ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
+let stores = [];
+try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* the agent's answer fills the list */ }
+
 export async function askStores() {
-  let stores = [];
-  try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* only the agent's answer counts then */ }
   try {
     stores = (await get("/v1/locations")).data.locations;
     localStorage.setItem(STORES_KEY, JSON.stringify(stores));
   } catch { /* the store is offline, or the browser stores nothing */ }
-  return stores;
 }
 
-/** If two stores have the same hash, only the printed number says whose receipt it is. */
+/** Two stores can have the same hash. If both have such a receipt, only the printed number says which one is meant. */
 async function openBarcode(code) {
-  const numbers = numbersOf(code, [...new Set([agent.status.location, ...await askStores()])]);
+  const candidates = () => numbersOf(code, [...new Set([agent.status.location, ...stores])]);
+  const refreshed = askStores();
+  if (candidates().length === 0) await refreshed;
+  let numbers = candidates();
+  if (numbers.length > 1) {
+    const found = await Promise.all(numbers.map(findSale));
+    numbers = numbers.filter((_, index) => found[index].sale);
+  }
   if (numbers.length === 1) await openSale(numbers[0]);
   else {
     pick("return");
@@ -7141,7 +7148,7 @@ import { basketOf, change, now, slip, switchTo, tell } from "./tillstate.js";
  * @property {number} [epoch] Only this store's own receipts have one.
  * @property {boolean} checked Whether the ledger answered.
  * @property {SoldLine[]} lines
- * @property {{receipt: string, tenders: {label: string}[]}} [payment]
+ * @property {{receipt: string, tenders: {label: string, amount: number}[], change: number}} [payment]
  * @property {Money | null} paid
  * @property {Money | null} refunded
  */
@@ -7361,6 +7368,7 @@ import { h } from "./dom.js";
 import { calendarDay, money, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
+import { sum } from "./tillmoney.js";
 import { paidRows, printReceipt, row } from "./tillpaper.js";
 import { refundOf } from "./tillreturn.js";
 import { pick } from "./tillslip.js";
@@ -7394,12 +7402,14 @@ export function cautionFor({ sale, unknownTo }) {
  */
 export function purchaseView(sale) {
   const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && calendarDay(new Date(sale.time))];
+  // Only this store's receipts have its name and barcode, and an order that was paid in parts has several receipts.
+  const canPrint = sale.epoch !== undefined && sale.payment && sum(sale.payment.tenders) - sale.payment.change === sale.paid?.amount;
   const print = () => { home(); printReceipt(sale); };
   return h("div", { class: "paid" },
     h("p", { class: "muted" }, origin.filter(Boolean).join(" · ")),
     sale.payment && !sale.reservation ? paidRows(sale) : sale.paid && row(t("tillPaid"), money(sale.paid), "large"),
     sale.refunded?.amount > 0 && row(t("tillRefundedSoFar"), money(sale.refunded)),
-    sale.payment && sale.epoch !== undefined && h("button", { type: "button", class: "button quiet", onclick: print }, t("tillPrint")));
+    canPrint && h("button", { type: "button", class: "button quiet", onclick: print }, t("tillPrint")));
 }
 
 /**
@@ -8713,7 +8723,7 @@ function drawEnd() {
   part("cash").disabled = slip.method !== "CASH" || due < 0;
   part("discount").disabled = !currency;
   say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
-  const notes = [["tillDiscount", off], ["tillReturnedProducts", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
   say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
   say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(Math.abs(due)) : "–");
   say(part("do"), t(action()));
@@ -9050,6 +9060,9 @@ export const tillWords = {
     tillPaid: "Paid",
     tillRefundedSoFar: "Already refunded",
     tillDisposition: "Condition",
+    tillAsGood: "Good",
+    tillAsDamaged: "Damaged",
+    tillLessReturned: "after a credit of",
     tillReturnedDamaged: "The returned products are marked as damaged.",
     tillExchange: "Exchange",
     tillExchangeFor: "Returned from {number}",
@@ -9319,6 +9332,9 @@ export const tillWords = {
     tillPaid: "Pago",
     tillRefundedSoFar: "Já reembolsado",
     tillDisposition: "Estado",
+    tillAsGood: "Bom",
+    tillAsDamaged: "Avariado",
+    tillLessReturned: "com crédito de",
     tillReturnedDamaged: "Os produtos devolvidos foram registrados com avaria.",
     tillExchange: "Troca",
     tillExchangeFor: "Devolução de {number}",

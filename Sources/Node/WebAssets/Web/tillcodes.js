@@ -6,7 +6,7 @@ import { complain, offer, refuse } from "./tillanswer.js";
 import { field, question } from "./tillask.js";
 import { NUMBER, numbersOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
 import { boundedQuantityInput } from "./tillquantity.js";
-import { openSale } from "./tillreturn.js";
+import { findSale, openSale } from "./tillreturn.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
 import { choose, pick } from "./tillslip.js";
@@ -42,20 +42,27 @@ async function attach(code) {
 
 const STORES_KEY = "estoque.till.stores";
 
-/** Returns the ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
+/** The ids of all stores. The browser keeps them, so that an offline till can read other stores' barcodes too. */
+let stores = [];
+try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* the agent's answer fills the list */ }
+
 export async function askStores() {
-  let stores = [];
-  try { stores = JSON.parse(localStorage.getItem(STORES_KEY)) ?? []; } catch { /* only the agent's answer counts then */ }
   try {
     stores = (await get("/v1/locations")).data.locations;
     localStorage.setItem(STORES_KEY, JSON.stringify(stores));
   } catch { /* the store is offline, or the browser stores nothing */ }
-  return stores;
 }
 
-/** If two stores have the same hash, only the printed number says whose receipt it is. */
+/** Two stores can have the same hash. If both have such a receipt, only the printed number says which one is meant. */
 async function openBarcode(code) {
-  const numbers = numbersOf(code, [...new Set([agent.status.location, ...await askStores()])]);
+  const candidates = () => numbersOf(code, [...new Set([agent.status.location, ...stores])]);
+  const refreshed = askStores();
+  if (candidates().length === 0) await refreshed;
+  let numbers = candidates();
+  if (numbers.length > 1) {
+    const found = await Promise.all(numbers.map(findSale));
+    numbers = numbers.filter((_, index) => found[index].sale);
+  }
   if (numbers.length === 1) await openSale(numbers[0]);
   else {
     pick("return");

@@ -25,7 +25,7 @@ import { basketOf, change, now, slip, switchTo, tell } from "./tillstate.js";
  * @property {number} [epoch] Only this store's own receipts have one.
  * @property {boolean} checked Whether the ledger answered.
  * @property {SoldLine[]} lines
- * @property {{receipt: string, tenders: {label: string}[]}} [payment]
+ * @property {{receipt: string, tenders: {label: string, amount: number}[], change: number}} [payment]
  * @property {Money | null} paid
  * @property {Money | null} refunded
  */

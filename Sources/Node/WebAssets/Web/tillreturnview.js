@@ -3,6 +3,7 @@ import { h } from "./dom.js";
 import { calendarDay, money, t } from "./text.js";
 import { home } from "./tillask.js";
 import { inTurn } from "./tillkeys.js";
+import { sum } from "./tillmoney.js";
 import { paidRows, printReceipt, row } from "./tillpaper.js";
 import { refundOf } from "./tillreturn.js";
 import { pick } from "./tillslip.js";
@@ -36,12 +37,14 @@ export function cautionFor({ sale, unknownTo }) {
  */
 export function purchaseView(sale) {
   const origin = [sale.order && `${t("tillOrder")} ${sale.order}`, sale.location, sale.time && calendarDay(new Date(sale.time))];
+  // Only this store's receipts have its name and barcode, and an order that was paid in parts has several receipts.
+  const canPrint = sale.epoch !== undefined && sale.payment && sum(sale.payment.tenders) - sale.payment.change === sale.paid?.amount;
   const print = () => { home(); printReceipt(sale); };
   return h("div", { class: "paid" },
     h("p", { class: "muted" }, origin.filter(Boolean).join(" · ")),
     sale.payment && !sale.reservation ? paidRows(sale) : sale.paid && row(t("tillPaid"), money(sale.paid), "large"),
     sale.refunded?.amount > 0 && row(t("tillRefundedSoFar"), money(sale.refunded)),
-    sale.payment && sale.epoch !== undefined && h("button", { type: "button", class: "button quiet", onclick: print }, t("tillPrint")));
+    canPrint && h("button", { type: "button", class: "button quiet", onclick: print }, t("tillPrint")));
 }
 
 /**

@@ -100,7 +100,7 @@ function drawEnd() {
   part("cash").disabled = slip.method !== "CASH" || due < 0;
   part("discount").disabled = !currency;
   say(part("total-name"), t(isReturn || due < 0 ? "tillRefund" : "tillTotal"));
-  const notes = [["tillDiscount", off], ["tillReturnedProducts", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
+  const notes = [["tillDiscount", off], ["tillLessReturned", credit], ["tillChange", back]].filter(([, minor]) => minor > 0);
   say(part("total-note"), notes.map(([key, minor]) => `${t(key)} ${amount(minor)}`).join("\n"));
   say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(Math.abs(due)) : "–");
   say(part("do"), t(action()));
