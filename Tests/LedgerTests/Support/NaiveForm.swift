@@ -48,8 +48,8 @@ enum NaiveForm {
                 || command.price.map { !["EUR", "USD"].contains($0.currency) } ?? false
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
-            .disconnectStore, .markPaid:
-            preconditionFailure("stores have tests of their own")
+            .disconnectStore, .markPaid, .bookPaidOrder, .setOrderPolicy, .eraseRecipients:
+            preconditionFailure("stores and orders have tests of their own")
         }
     }
 

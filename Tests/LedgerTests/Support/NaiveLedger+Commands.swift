@@ -53,8 +53,8 @@ extension NaiveLedger {
         case .batch: preconditionFailure("a batch in a batch is malformed")
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
-            .disconnectStore, .markPaid:
-            preconditionFailure("stores have tests of their own")
+            .disconnectStore, .markPaid, .bookPaidOrder, .setOrderPolicy, .eraseRecipients:
+            preconditionFailure("stores and orders have tests of their own")
         }
     }
 

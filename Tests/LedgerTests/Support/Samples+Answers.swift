@@ -39,7 +39,7 @@ extension Samples {
         case 8: .transferClosed(identifier(), random.pick([.closed, .cancelled]))
         case 9: .exceedsRequested(many { $0.shortage() })
         case 10: .exceedsInTransit(many { $0.shortage() })
-        case 11: storeRefusal()
+        case 11: random.once(in: 2) ? storeRefusal() : orderRefusal()
         default:
             .batchRefused(
                 index: Int.random(in: 0...200, using: &random),
@@ -72,7 +72,7 @@ extension Samples {
         case 5: .transfer(transfer())
         case 6: .offer(offer())
         case 7, 8: .refused(refusal())
-        case 9, 10: storeOutcome()
+        case 9, 10: random.once(in: 6) ? .erased(many { $0.identifier() }) : storeOutcome()
         default: .batch(many { $0.outcome(inBatch: true) })
         }
     }
@@ -129,7 +129,7 @@ extension Samples {
     }
 
     mutating func sale() -> Sale {
-        Sale(
+        var sale = Sale(
             id: identifier(),
             lines: many { samples in
                 let sold = Quantity.random(in: 0...LedgerLimits.bucketMax, using: &samples.random)
@@ -142,6 +142,11 @@ extension Samples {
             },
             version: number()
         )
+        sale.receipt = maybe {
+            SaleReceipt(prices: $0.many { $0.amount() }, payment: $0.maybe { $0.tillPayment() })
+        }
+        sale.refunds = refunds()
+        return sale
     }
 
     mutating func transfer() -> Transfer {

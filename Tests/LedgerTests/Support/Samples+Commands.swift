@@ -5,6 +5,7 @@ extension Samples {
     /// Returns a random command, which is never a batch if `inBatch` is true.
     mutating func command(inBatch: Bool = false) -> Command {
         if !inBatch, random.once(in: 4) { return storeCommand() }
+        if random.once(in: 4) { return orderCommand() }
         switch Int.random(in: 0..<(inBatch ? 20 : 22), using: &random) {
         case 0:
             var edit = UpsertItem(values: item())

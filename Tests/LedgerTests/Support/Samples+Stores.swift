@@ -213,7 +213,12 @@ extension Samples {
     }
 
     mutating func storeRecord() -> StoreRecord {
-        switch Int.random(in: 0..<8, using: &random) {
+        switch Int.random(in: 0..<10, using: &random) {
+        case 9: .lastErasure(Position(number()))
+        case 8:
+            .orderPolicy(
+                OrderPolicy(unpaidMinutes: UInt32(truncatingIfNeeded: number()), recipientDays: 30)
+            )
         case 7: .lastCount(time())
         case 6: .access(many { $0.grant() })
         case 0: .agent(agent())

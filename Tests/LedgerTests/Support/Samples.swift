@@ -90,7 +90,7 @@ struct Samples {
             orderReference: maybe { $0.identifier() },
             version: number()
         )
-        reservation.payment = maybe { OrderPayment(reference: $0.identifier(), time: $0.time()) }
+        if random.once(in: 2) { makeOrder(&reservation) }
         return reservation
     }
 

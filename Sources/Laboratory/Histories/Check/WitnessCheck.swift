@@ -76,10 +76,18 @@ struct WitnessCheck {
     /// An unanswered command without a model could have affected anything.
     private var canBeSplit: Bool { indexed.requests.allSatisfy(\.command.isModelled) }
 
+    /// Whether every edit of an item was answered, without which the prices that orders record can't be replayed.
+    private var knowsPrices: Bool {
+        indexed.requests.allSatisfy { $0.answer != nil || $0.command.kind != .upsertItem }
+    }
+
     private func observations() -> [Observation] {
+        let checksPrices = knowsPrices
         var observations = indexed.requests.compactMap { request in
             request.answer.map { answer in
-                Observation(
+                var answer = answer
+                if !checksPrices { answer.outcome = answer.outcome.withoutTerms }
+                return Observation(
                     position: answer.position,
                     call: request.calls[0],
                     content: .entry(request.requested, answer)
@@ -101,7 +109,10 @@ struct WitnessCheck {
                 Observation(
                     position: $0,
                     call: read.call,
-                    content: .read(read.subject, read.report.value)
+                    content: .read(
+                        read.subject,
+                        checksPrices ? read.report.value : read.report.value.withoutTerms
+                    )
                 )
             }
         }
@@ -271,6 +282,8 @@ extension InMemoryLedgerState {
         var changes = LedgerChanges()
         var entry = LedgerEntry.request(request, stamp: observed.logTime)
         entry.pacesExpiry = isPaced
+        // A client can't see an entry's feature version, but only these rules record prices.
+        entry.usesStoreLinks = observed.outcome != observed.outcome.withoutTerms
         return LedgerRules.apply(entry, at: observed.position, to: &self, changes: &changes).answer
     }
 

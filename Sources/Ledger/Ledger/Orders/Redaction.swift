@@ -86,21 +86,17 @@ extension JournalRow.Kind {
 }
 
 extension Command {
-    /// Returns the command without the text of the chosen orders' recipients, or nil if it has no such recipient.
-    package func redactingRecipients(of isChosen: (ReservationID) -> Bool) -> Command? {
+    /// The command without its recipients' text, or nil if it has no recipient.
+    private var redacted: Command? {
         switch self {
-        case .confirm(var command) where command.recipient != nil && isChosen(command.reservation):
+        case .confirm(var command) where command.recipient != nil:
             command.recipient = command.recipient?.redacted
             return .confirm(command)
-        case .bookPaidOrder(var command)
-        where command.recipient != nil && isChosen(command.reservation):
+        case .bookPaidOrder(var command) where command.recipient != nil:
             command.recipient = command.recipient?.redacted
             return .bookPaidOrder(command)
-        case .batch(let batch)
-        where batch.commands.contains { $0.redactingRecipients(of: isChosen) != nil }:
-            return .batch(
-                Batch(commands: batch.commands.map { $0.redactingRecipients(of: isChosen) ?? $0 })
-            )
+        case .batch(let batch) where batch.commands.contains { $0.redacted != nil }:
+            return .batch(Batch(commands: batch.commands.map { $0.redacted ?? $0 }))
         default: return nil
         }
     }
@@ -110,7 +106,7 @@ extension Command {
     /// A full hash would confirm a guess of an erased recipient, so only eight bits depend on the recipient. They
     /// still detect 255 of 256 request ids that are reused with another recipient.
     func storedDigest(_ digest: UInt64) -> UInt64 {
-        guard let redacted = redactingRecipients(of: { _ in true }) else { return digest }
+        guard let redacted else { return digest }
         return redacted.payloadDigest() ^ (digest & 0xFF)
     }
 }

@@ -17,6 +17,12 @@ struct DocumentAudit {
         if let reservation = row.reservation {
             let before = reservations.updateValue(reservation, forKey: reservation.id)
             replaced.remove(reservation.id)
+            let prices = reservation.terms?.prices ?? []
+            if let agreed = before?.terms?.prices,
+                !agreed.elementsEqual(prices, by: { $0 == nil || $0 == $1 })
+            {
+                found.append(LedgerViolation(invariant: 15, detail: "an agreed price has changed"))
+            }
             let handedOver = reservation.sum(\.fulfilled) - (before?.sum(\.fulfilled) ?? 0)
             let returned = reservation.sum(\.returned) - (before?.sum(\.returned) ?? 0)
             if row.sum(\.onHand) != returned - handedOver {

@@ -76,7 +76,7 @@ struct JournalAudit {
         case .upsertLocation: locationEdits[row.document?.text ?? "", default: 0] += 1
         default: break
         }
-        for violation in documents.follow(row) {
+        for violation in documents.follow(row) + row.orderViolations() {
             report(violation.invariant, row, violation.detail)
         }
     }

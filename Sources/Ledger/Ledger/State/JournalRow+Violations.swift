@@ -27,6 +27,40 @@ extension JournalRow {
                 report(4, "\(movement.key.text): available is \(movement.after.available)")
             }
         }
+        return found + orderViolations()
+    }
+
+    /// Checks the row's refund against the payment, and that an order with recorded prices has no recipient's text.
+    func orderViolations() -> [LedgerViolation] {
+        var found: [LedgerViolation] = []
+        if let order = reservation, order.terms != nil, order.recipient?.isRedacted == false {
+            found.append(
+                LedgerViolation(invariant: 14, detail: "the row has the recipient of \(order.id)")
+            )
+        }
+        guard let refund, var before = changedSale?.purchase ?? reservation?.purchase else {
+            return found
+        }
+        before.refunds.removeLast()
+        if let id = refund.id, before.refunds.contains(where: { $0.id == id }) {
+            found.append(
+                LedgerViolation(invariant: 13, detail: "the return \(id) was booked twice")
+            )
+        }
+        if case .fact(let trace, actor: _, outcome: _) = cause, trace.fate.contains(.unmatched) {
+            return found
+        }
+        if let amount = refund.amount, let left = before.refundable(in: amount.currency),
+            amount.amount > left.amount
+        {
+            found.append(
+                LedgerViolation(
+                    invariant: 13,
+                    detail:
+                        "\(amount.amount) was refunded without a conflict, but only \(left.amount) remained"
+                )
+            )
+        }
         return found
     }
 }

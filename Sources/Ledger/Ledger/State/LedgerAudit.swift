@@ -18,14 +18,16 @@ public struct LedgerViolation: Equatable, Sendable, CustomStringConvertible {
 /// 1. `reserved` and `allotted` equal the sums of the open reservations and allotments.
 /// 2. Every bucket equals the sum of its movements in the journal.
 /// 3. For each reservation line, requested = open + fulfilled + released, and no term is negative.
-/// 4. Only facts take `available` below `−backorderLimit`. A conflict is open exactly while that is the case, or while
-///    on-hand stock is negative.
+/// 4. Only facts and orders that were paid elsewhere take `available` below `−backorderLimit`. A conflict is open
+///    exactly while that is the case, or while on-hand stock is negative.
 /// 5. For transfers, shipped = received + rejected + lost + in transit, and `incoming` equals the units in transit.
 /// 6. Over all locations, on hand + in transit = receipts − sales + returns ± adjustments.
 /// 7. No line has more units returned than sold.
 /// 8. A request id has one answer while answers are retained, and each store's facts occur once and without gaps.
 /// 9. No hold outlives its expiry, and the log time increases.
 /// 10. Each change has a journal row with its cause, and with a reason where one is required.
+///
+/// It also checks the invariants of orders: refunds (13), recipients (14) and agreed prices (15).
 ///
 /// Invariant 11, equal digests at equal positions, needs two ledgers and isn't checked here. Pass the rows in the order
 /// that ``LedgerVisitor`` specifies, then call `finish()` for the violations.

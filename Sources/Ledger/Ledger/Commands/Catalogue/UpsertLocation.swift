@@ -110,6 +110,12 @@ extension UpsertLocation.Fields {
     public static func == (left: Self, right: Self) -> Bool { left.bits == right.bits }
     public static func != (left: Self, right: Self) -> Bool { left.bits != right.bits }
 
+    @discardableResult
+    public mutating func insert(_ member: Self) -> (inserted: Bool, memberAfterInsert: Self) {
+        defer { formUnion(member) }
+        return (!contains(member), member)
+    }
+
     public func union(_ other: Self) -> Self { Self(bits: bits | other.bits) }
     public func intersection(_ other: Self) -> Self { Self(bits: bits & other.bits) }
     public func symmetricDifference(_ other: Self) -> Self { Self(bits: bits ^ other.bits) }

@@ -2,7 +2,7 @@ import Ledger
 import Testing
 
 @Suite struct OrderTests {
-    private let ana = Recipient(name: "Ana", contact: "ana@example.com", address: "Praça 1")
+    private let ana = Recipient.ana
 
     @Test
     func

@@ -6,16 +6,6 @@ import Testing
     private let pay = Command.markPaid(MarkPaid(reservation: .first, payment: payment))
     private let confirm = Command.confirm(Confirm(reservation: .first))
 
-    private func expectSoundJournal(_ scene: Scene) throws {
-        #expect(LedgerAudit.check(scene.state) == [])
-        for row in scene.state.journal {
-            var bytes: [UInt8] = []
-            row.encode(into: &bytes)
-            let read = try JournalRow.decode(bytes.span.bytes)
-            #expect(read == row)
-        }
-    }
-
     @Test func `an order keeps its payment's reference and time after it is fulfilled`() throws {
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(2)), confirm)
@@ -28,7 +18,7 @@ import Testing
         #expect(row.kind == .markPaid && row.document == Self.payment && row.movements.isEmpty)
         scene.run(.fulfill(.first, .line(2)))
         #expect(try scene.reservation(.first).payment == expected.payment)
-        try expectSoundJournal(scene)
+        try scene.expectSoundJournal()
     }
 
     @Test func `an order can be paid after its goods were handed over`() throws {
@@ -36,7 +26,7 @@ import Testing
         scene.run(.reserve(.first, .line(2)), confirm, .fulfill(.first, .line(2)), pay)
         let order = try scene.reservation(.first)
         #expect(order.state == .fulfilled && order.payment?.reference == Self.payment)
-        try expectSoundJournal(scene)
+        try scene.expectSoundJournal()
     }
 
     @Test func `retrying a payment returns the original answer, and a second payment is refused`()
@@ -52,7 +42,7 @@ import Testing
             #expect(scene.send(command).outcome == .refused(.alreadyPaid(.first, Self.payment)))
         }
         #expect(try .reservation(scene.reservation(.first)) == first.outcome)
-        try expectSoundJournal(scene)
+        try scene.expectSoundJournal()
     }
 
     @Test
@@ -67,7 +57,7 @@ import Testing
         #expect(scene.send(pay).outcome == .refused(.reservationExpired(.first)))
         scene.run(confirm, .release(Release(reservation: .first)))
         #expect(scene.send(pay).outcome == .refused(.reservationClosed(.first, .released)))
-        try expectSoundJournal(scene)
+        try scene.expectSoundJournal()
     }
 
     @Test func `a batch confirms an order and marks it as paid atomically`() throws {
@@ -77,7 +67,7 @@ import Testing
         #expect(try scene.reservation(.first).state == .held)
         scene.run(.batch(Batch(commands: [confirm, pay])))
         #expect(try scene.reservation(.first).payment?.reference == Self.payment)
-        try expectSoundJournal(scene)
+        try scene.expectSoundJournal()
     }
 
     @Test func `MarkPaid requires the storeLinks feature version, even inside a batch`() {

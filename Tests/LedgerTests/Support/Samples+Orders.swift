@@ -1,0 +1,142 @@
+import Ledger
+import TestSupport
+
+extension Samples {
+    mutating func amount() -> Money {
+        Money(amount: quantity(), currency: random.pick(["EUR", "", "€"]))
+    }
+
+    mutating func tillPayment() -> Payment {
+        Payment(
+            receipt: identifier(),
+            currency: "EUR",
+            tenders: many { Payment.Part(label: Payment.cash, amount: $0.quantity()) },
+            change: quantity()
+        )
+    }
+
+    mutating func recipient() -> Recipient {
+        let recipient = Recipient(
+            name: "Ana",
+            contact: "+351 1",
+            address: random.pick(["", "Praça 1"])
+        )
+        return random.once(in: 2) ? recipient : recipient.redacted
+    }
+
+    mutating func refunds() -> [Refund] {
+        maybe {
+            [
+                Refund(
+                    id: $0.maybe { $0.identifier() },
+                    payment: $0.maybe { $0.tillPayment() },
+                    version: $0.number()
+                )
+            ]
+        }
+            ?? []
+    }
+
+    private mutating func linePrices() -> [LinePrice] {
+        many {
+            LinePrice(
+                sku: $0.identifier(),
+                location: $0.identifier(),
+                price: $0.maybe { $0.amount() }
+            )
+        }
+    }
+
+    /// Gives a reservation random prices, payments, refunds and a recipient.
+    mutating func makeOrder(_ order: inout Reservation) {
+        order.recipient = maybe { $0.recipient() }
+        order.payment = maybe { OrderPayment(reference: $0.identifier(), time: $0.time()) }
+        order.terms = maybe { [lines = order.lines] samples in
+            OrderTerms(
+                prices: lines.map { _ in samples.maybe { $0.amount() } },
+                total: samples.many { $0.amount() },
+                payBy: samples.maybe { $0.time() },
+                isExpired: samples.random.once(in: 2)
+            )
+        }
+        order.tillPayments =
+            maybe {
+                [
+                    TillPayment(
+                        receipt: $0.identifier(),
+                        amount: $0.amount(),
+                        listAmount: $0.quantity()
+                    )
+                ]
+            } ?? []
+        order.refunds = refunds()
+    }
+
+    /// Returns a command that uses the fields for orders and refunds.
+    mutating func orderCommand() -> Command {
+        switch Int.random(in: 0..<8, using: &random) {
+        case 0:
+            .confirm(
+                Confirm(
+                    reservation: identifier(),
+                    recipient: maybe { $0.recipient() },
+                    expectedPrices: linePrices()
+                )
+            )
+        case 1:
+            .fulfill(
+                Fulfill(reservation: identifier(), lines: many { $0.line() }, releasesRest: true)
+            )
+        case 2: .release(Release(reservation: identifier(), ifOverdue: true))
+        case 3: .markPaid(MarkPaid(reservation: identifier(), payment: identifier()))
+        case 4:
+            .returnGoods(
+                ReturnGoods(
+                    origin: .sale(identifier()),
+                    lines: [.back(quantity())],
+                    returnID: maybe { $0.identifier() },
+                    refund: maybe { $0.tillPayment() }
+                )
+            )
+        case 5:
+            .bookPaidOrder(
+                BookPaidOrder(
+                    source: Reference(unchecked: "market"),
+                    number: identifier(),
+                    lines: many {
+                        OrderLine(
+                            sku: .apple,
+                            location: .north,
+                            quantity: $0.quantity(),
+                            price: $0.amount()
+                        )
+                    },
+                    payment: identifier(),
+                    recipient: maybe { $0.recipient() }
+                )
+            )
+        case 6:
+            .setOrderPolicy(
+                SetOrderPolicy(
+                    unpaidMinutes: UInt32(truncatingIfNeeded: number()),
+                    recipientDays: UInt32(truncatingIfNeeded: number())
+                )
+            )
+        default:
+            .eraseRecipients(
+                EraseRecipients(orders: many { $0.identifier() }, reason: maybe { $0.identifier() })
+            )
+        }
+    }
+
+    mutating func orderRefusal() -> Refusal {
+        switch Int.random(in: 0..<6, using: &random) {
+        case 0: .priceChanged(identifier(), linePrices())
+        case 1: .notOverdue(identifier())
+        case 2: .exceedsPayment(remaining: amount())
+        case 3: .returnExists(identifier())
+        case 4: .alreadyPaid(identifier(), identifier())
+        default: .reservationNotConfirmed(identifier())
+        }
+    }
+}
