@@ -90,9 +90,7 @@ struct ChangeBuffer: Sendable {
         for batch in updates.batches {
             names.add(batch.names, at: batch.position)
             // A cached row may have the text of a recipient that is now erased.
-            if batch.names.recipients.contains(where: { $0.recipient == nil }) {
-                recent = RecentChanges()
-            }
+            if batch.names.hasErasure { recent = RecentChanges() }
             for rows in batch.rows { tail.append(rows) }
         }
         applied = updates.applied

@@ -50,5 +50,7 @@ package struct ChangedNames: Sendable {
         self.locations = locations
     }
 
+    package var hasErasure: Bool { recipients.contains { $0.recipient == nil } }
+
     var isEmpty: Bool { skus.isEmpty && locations.isEmpty && recipients.isEmpty }
 }

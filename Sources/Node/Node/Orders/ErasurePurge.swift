@@ -31,6 +31,9 @@ final class ErasurePurge {
         isPending ? min(timeout, node.limits.purgeDelayMilliseconds) : timeout
     }
 
+    /// Makes the next tick check the state, so that the metric doesn't claim that a new erasure is complete.
+    func noteErasure() { nextCheck = .distantPast }
+
     func tick() {
         let now = NIODeadline.now()
         guard now >= nextCheck, !node.isStateUnavailable, !node.isStopped else { return }
@@ -45,7 +48,7 @@ final class ErasurePurge {
         var purge = current ?? (erased, begin)
         if now < purge.begin { purge.through = erased }
         current = purge
-        // The writer retries a command for as long as the disk is full, so more of them would only pile up.
+        // While the writer waits for disk space, further commands would only pile up.
         guard now >= purge.begin, !node.health.isLogFull else { return }
         node.log.purge(
             through: LogIndex(purge.through.rawValue),

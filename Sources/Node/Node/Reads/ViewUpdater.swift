@@ -20,6 +20,7 @@ final class ViewUpdater {
 
     func update() {
         let names = changedNames()
+        if names.hasErasure { node.purge.noteErasure() }
         bringViewUpToDate()
         publishChanges(names)
     }

@@ -87,17 +87,24 @@ final class LogWriterLoop {
             return next
         case .compact(let index):
             if let base = try storage.compact(through: index) { report(.compacted(to: base)) }
-        case .purge(let last, let limit):
-            // Allocating a segment on this thread would delay the writes behind this command.
-            guard storage.prepareToPurge(through: last) else { break }
-            let (base, isDone) = try storage.purge(through: last, limit: limit)
-            if let base { report(.compacted(to: base)) }
-            if isDone { report(.purged(through: last)) }
+        case .purge(let last, let limit): try purge(through: last, limit: limit)
         case .reset(let base):
             try storage.reset(to: base)
             report(.reset(to: base))
         }
         return position + 1
+    }
+
+    /// Takes a step of a purge unless that means waiting for a segment or for space, because writes queue behind it.
+    private func purge(through last: LogIndex, limit: LogIndex) throws(LogError) {
+        guard storage.prepareToPurge(through: last) else { return }
+        do {
+            let (base, isDone) = try storage.purge(through: last, limit: limit)
+            if let base { report(.compacted(to: base)) }
+            if isDone { report(.purged(through: last)) }
+        } catch {
+            guard case .noSpace = error, storage.failure == nil else { throw error }
+        }
     }
 
     private func sync() throws(LogError) {
