@@ -46,12 +46,16 @@ import Testing
     @Test func `subscribers get a recipient and its erasure before the database has them`()
         async throws
     {
-        try await NodeCluster.run(1, change: { $0.limits.sealMilliseconds = 3_600_000 }) { cluster in
+        try await NodeCluster.run(1, change: { $0.limits.sealMilliseconds = 3_600_000 }) {
+            cluster in
             try await cluster.fill(10, at: try await cluster.leader())
             let order = try #require(try await cluster.order("first", for: .maria, at: "n1"))
             let node = try await cluster.node("n1")
             #expect(try await node.recipientsInChanges() == [.maria])
-            try await cluster.commit(.eraseRecipients(EraseRecipients(orders: [order.id])), at: "n1")
+            try await cluster.commit(
+                .eraseRecipients(EraseRecipients(orders: [order.id])),
+                at: "n1"
+            )
             #expect(try await node.recipientsInChanges() == [Recipient.maria.redacted])
         }
     }
@@ -76,9 +80,13 @@ import Testing
             )
 
             for key in [CustomerKey.order("1001"), .order(""), .contact(" ")] {
-                await #expect(throws: ErasureFailure.self) { try await cluster.erase(key, at: "n1") }
+                await #expect(throws: ErasureFailure.self) {
+                    try await cluster.erase(key, at: "n1")
+                }
             }
-            #expect(try await cluster.erase(.order("1002"), at: "n1").orders.map(\.text) == ["d", "c"])
+            #expect(
+                try await cluster.erase(.order("1002"), at: "n1").orders.map(\.text) == ["d", "c"]
+            )
             #expect(try await cluster.erase(.order("1002"), at: "n1").orders == [])
             #expect(try await cluster.erase(.contact("351912345678"), at: "n1").orders.count == 1)
             #expect(try await export(.contact("351912345678")) == [])
@@ -102,7 +110,9 @@ import Testing
             try await cluster.erase(.order("a"), at: leader)
             for id in cluster.ids where id != absent { try await expectPurged(cluster, id) }
             try await cluster.start(absent)
-            try await cluster.waitForMetric("estoque_snapshots_installed_total", of: absent) { $0 > 0 }
+            try await cluster.waitForMetric("estoque_snapshots_installed_total", of: absent) {
+                $0 > 0
+            }
             try await expectPurged(cluster, absent)
             try await cluster.expectEqualDigests()
         }

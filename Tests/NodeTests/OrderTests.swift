@@ -32,7 +32,8 @@ import Testing
                 for command in [.confirm(id, for: .maria), fulfill] {
                     let request = Request("\(id)-\(command.kind)", command)
                     node.submit([request], options: options, deadline: .now() + .seconds(60)) {
-                        _, result in results.withLock { $0.append(result) }
+                        _,
+                        result in results.withLock { $0.append(result) }
                     }
                 }
             }
@@ -74,7 +75,10 @@ import Testing
             try await eventually {
                 (try? await cluster.erase(.contact(Recipient.maria.contact), at: leader)) != nil
             }
-            #expect(try await cluster.find("early", at: leader)?.order?.recipient == Recipient.maria.redacted)
+            #expect(
+                try await cluster.find("early", at: leader)?.order?.recipient
+                    == Recipient.maria.redacted
+            )
         }
     }
 
@@ -96,7 +100,9 @@ import Testing
             #expect(try await cluster.find("cart", at: "n1") == nil)
             #expect(try await cluster.find("W999", at: "n1") == nil)
             for number in ["", "two words", String(repeating: "9", count: 65)] {
-                await #expect(throws: QueryFailure.self) { try await cluster.find(number, at: "n1") }
+                await #expect(throws: QueryFailure.self) {
+                    try await cluster.find(number, at: "n1")
+                }
             }
         }
     }
@@ -111,7 +117,8 @@ import Testing
             #expect(try #require(try await cluster.find("1001", at: "n1")).order == nil)
             let node = try await cluster.node("n1")
             let found = await withCheckedContinuation { continuation in
-                node.findOrder("1001", consistency: .linearizable, deadline: .now() + .seconds(60)) {
+                node.findOrder("1001", consistency: .linearizable, deadline: .now() + .seconds(60))
+                {
                     continuation.resume(returning: $0)
                 }
             }
@@ -183,7 +190,12 @@ import Testing
             let found = try #require(try await cluster.find("first", at: "n1"))
             func recipient(for role: AccessRole, at location: String) -> Recipient? {
                 let locations = [LocationID(unchecked: location)]
-                let grant = AccessGrant(name: .anonymous, role: role, locations: locations, tokens: [])
+                let grant = AccessGrant(
+                    name: .anonymous,
+                    role: role,
+                    locations: locations,
+                    tokens: []
+                )
                 return found.shown(to: grant).order?.recipient
             }
             #expect(recipient(for: .store, at: "s1") == .maria)
