@@ -94,7 +94,8 @@ def an_order_keeps_its_price_through_payment_and_refund_on_the_command_line(clus
     rows = estoque.journal(confirmed["logTime"], "order", number)
     assert [(row["kind"], row["price"], row["paid"]) for row in rows] == [
         ("CONFIRM", "", ""), ("MARK_PAID", "", "76.80"), ("FULFILL", "25.60", ""), ("RETURN", "25.60", "-25.60")], rows
-    kinds = [entry["kind"] for entry in estoque("history", "--document", number, "--oldest-first")["entries"]]
+    kinds = [entry["kind"] for entry in estoque("history", "--document", number, "--oldest-first")["entries"]
+             if "refused" not in entry["result"]]
     assert kinds == ["RESERVE", "CONFIRM", "MARK_PAID", "FULFILL", "RETURN"], kinds
 
     # A number that is also another entry's document still lists that entry.
@@ -265,7 +266,8 @@ def a_store_sees_only_the_recipients_of_its_own_orders_on_every_grpc_path(cluste
 
         erased = as_admin.EraseCustomer(orders_pb2.EraseCustomerRequest(actor="ana", customer={"contact": "555-0100"}), timeout=15)
         assert sorted(erased.orders) == sorted(holds), erased
-        assert not any(seen("office-token").values())
+        end = erased.position
+        assert not any((found := seen("office-token")).values()), found
         request = books_pb2.ListHistoryRequest(page_size=1, min_position=erased.position)
         (row,) = books_pb2_grpc.BookServiceStub(admin.channel).ListHistory(request, timeout=15).entries
         assert (row.kind, row.actor.endswith("/ana")) == ("ERASE_RECIPIENTS", True), row

@@ -3,6 +3,7 @@ import CLIArguments
 import CLIOutput
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 struct HistoryCommand: AsyncParsableCommand {
@@ -98,6 +99,7 @@ struct HistoryCommand: AsyncParsableCommand {
             found = try await client.findSale(document, consistency)
         } catch {
             // The document's own entries are still worth showing, also at a node of 0.2.0 or without a volume.
+            if error.isUnavailable, error.reason != .volumeMissing { throw error }
             return subject
         }
         let named = try await client.history(HistoryQuestion(subject, minPosition: found.position))
