@@ -138,6 +138,31 @@ extension LedgerBackedNode: LedgerQueryService {
         completion(.failure(.cancelled))
     }
 
+    func findSale(
+        _ number: String,
+        consistency: Consistency,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<FoundSale?>, QueryFailure>) -> Void
+    ) {
+        completion(.failure(.cancelled))
+    }
+
+    func orders(
+        of customer: CustomerKey,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<[Reservation]>, QueryFailure>) -> Void
+    ) {
+        completion(.failure(.cancelled))
+    }
+
+    func orderIDs(
+        of customer: CustomerKey,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<[ReservationID]>, QueryFailure>) -> Void
+    ) {
+        completion(.failure(.cancelled))
+    }
+
     func verify(
         progress: @escaping @Sendable (VerifyProgress) -> Void,
         completion: @escaping @Sendable (Result<VerifyReport, QueryFailure>) -> Void

@@ -102,6 +102,8 @@ def an_order_keeps_its_price_through_payment_and_refund_on_the_command_line(clus
     position = estoque("stock", "receive", f"{sku}@{location}=1", "--document", number)["position"]
     entries = estoque("history", "--document", number, "--oldest-first", "--min-position", str(position))["entries"]
     assert [entry["kind"] for entry in entries] == ["CONFIRM", "RECEIVE"], entries
+    estoque("stock", "sell", f"{sku}@{location}=1", "--sale", number)
+    assert (estoque("sale", "get", number)["sale"]["id"], estoque("order", "get", number)["reservation"]["id"]) == (number, hold)
     assert "SALE_NOT_FOUND" in estoque("order", "get", new_name("W"), code=1)
 
 
@@ -255,6 +257,18 @@ def a_store_sees_only_the_recipients_of_its_own_orders_on_every_grpc_path(cluste
         for token, names in (("office-token", {"OwnBuyer", "SharedBuyer", "ForeignBuyer"}), ("till-token", {"OwnBuyer", "SharedBuyer"})):
             found = seen(token)
             assert found == dict.fromkeys(found, names), (token, found)
+
+        # A store that loses a location also loses its recipients in a stream that is already waiting.
+        grant(admin, "till", STORE, [mine, theirs])
+        stream = books.WatchChanges(books_pb2.WatchChangesRequest(location_id=theirs, after_position=end), timeout=30,
+                                    metadata=[("authorization", "Bearer till-token")])
+        late = reserve(admin, sku, theirs, 1).reservation_id
+        assert next(entry for message in stream for entry in message.entries).kind == "RESERVE"
+        grant(admin, "till", STORE, [mine])
+        ask(admin, "Confirm", reservation_id=late, recipient={"name": "LateBuyer", "contact": "late@example.com"})
+        confirmed = next(entry for message in stream for entry in message.entries if entry.kind == "CONFIRM")
+        stream.cancel()
+        assert confirmed.answer.reservation.HasField("recipient") and "Late" not in str(confirmed), confirmed
 
         as_admin = orders_pb2_grpc.OrderServiceStub(admin.channel)
         booked = as_admin.BookPaidOrder(orders_pb2.BookPaidOrderRequest(

@@ -37,6 +37,9 @@ package nonisolated struct ProtoFindSaleRequest: Sendable {
   /// Clears the value of `consistency`. Subsequent reads from it will return its default value.
   package mutating func clearConsistency() {self._consistency = nil}
 
+  /// Accepts only an order's number or a reservation's id. Otherwise a sale whose id is the same text comes first.
+  package var ordersOnly: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -380,7 +383,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoFindSaleRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FindSaleRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}consistency\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}consistency\0\u{3}orders_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -390,6 +393,7 @@ nonisolated extension ProtoFindSaleRequest: SwiftProtobuf.Message, SwiftProtobuf
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularStringField(value: &self.number) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._consistency) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.ordersOnly) }()
       default: break
       }
     }
@@ -406,12 +410,16 @@ nonisolated extension ProtoFindSaleRequest: SwiftProtobuf.Message, SwiftProtobuf
     try { if let v = self._consistency {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    if self.ordersOnly != false {
+      try visitor.visitSingularBoolField(value: self.ordersOnly, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoFindSaleRequest, rhs: ProtoFindSaleRequest) -> Bool {
     if lhs.number != rhs.number {return false}
     if lhs._consistency != rhs._consistency {return false}
+    if lhs.ordersOnly != rhs.ordersOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -5,14 +5,17 @@ import LedgerAPI
 extension EstoqueClient {
     /// Finds a sale or an order by a receipt's number, a sale's id, an order's number or a reservation's id.
     ///
-    /// An unknown number throws `SALE_NOT_FOUND`.
+    /// An unknown number throws `SALE_NOT_FOUND`. With `ordersOnly`, only an order's number or a reservation's id
+    /// matches, even if a sale has the same text as its id.
     public func findSale(
         _ number: Reference,
         _ consistency: ReadConsistency = .stale,
+        ordersOnly: Bool = false,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<SaleOrOrder> {
         var query = ProtoFindSaleRequest()
         query.number = number.text
+        query.ordersOnly = ordersOnly
         query.consistency = ProtoConsistency(consistency)
         let answer: ProtoFindSaleResponse =
             try await ask(ServicePath.findSale, query, timeout: timeout)

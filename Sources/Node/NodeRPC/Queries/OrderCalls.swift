@@ -68,16 +68,20 @@ extension LedgerServices {
             response.stamp = ProtoReadStamp(read.stamp)
             return response
         }
-        queries.findSale(
-            number.text,
-            consistency: try Consistency(request.consistency),
-            deadline: deadline(of: call)
-        ) { result in
+        let finish: @Sendable (Result<Stamped<FoundSale?>, QueryFailure>) -> Void = { result in
             if case .success(let read) = result, read.value == nil {
                 handle.fail(GRPCStatus(.unknownNumber(number.text)))
             } else {
                 respond(result)
             }
+        }
+        let (consistency, deadline) = (try Consistency(request.consistency), deadline(of: call))
+        if request.ordersOnly {
+            queries.findOrder(number.text, consistency: consistency, deadline: deadline) { result in
+                finish(result.map { Stamped(value: $0.value.map(FoundSale.order), stamp: $0.stamp) })
+            }
+        } else {
+            queries.findSale(number.text, consistency: consistency, deadline: deadline, completion: finish)
         }
     }
 

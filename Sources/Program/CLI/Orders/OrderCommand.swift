@@ -3,6 +3,7 @@ import CLIArguments
 import CLIOutput
 import JSON
 import Ledger
+import LedgerAPI
 import LedgerClient
 import ProcessSupport
 
@@ -31,14 +32,25 @@ struct OrderGet: AsyncParsableCommand {
     func run() async throws {
         try await read.run { client, consistency in
             let found = try await client.findSale(number, consistency)
-            guard case .order = found.value else {
-                throw CommandFailure(
-                    "\(number) is a sale, not an order; to see it, run: estoque sale get \(number)"
-                )
-            }
-            return found
+            guard case .sale = found.value else { return found }
+            return try await orderBehindSale(client, consistency)
         } report: {
             $0.report
+        }
+    }
+
+    /// Returns the order whose number is also a sale's id or receipt number.
+    private func orderBehindSale(
+        _ client: EstoqueClient,
+        _ consistency: ReadConsistency
+    ) async throws -> ReadResult<SaleOrOrder> {
+        do {
+            return try await client.findSale(number, consistency, ordersOnly: true)
+        } catch {
+            guard error.reason == .saleNotFound else { throw error }
+            throw CommandFailure(
+                "\(number) is a sale, not an order; to see it, run: estoque sale get \(number)"
+            )
         }
     }
 }
