@@ -56,7 +56,8 @@ def goods_come_back_after_their_item_was_archived(cluster: Cluster) -> None:
     estoque("item", "edit", sku, "--archive")
     returned = estoque("sale", "return", sale, f"{sku}@{location}=1", "--damaged", "--reason", "faulty")
     assert returned["sale"]["lines"][0]["returned"] == 1, returned
-    (movement,) = estoque("history", "--request", returned["requestID"], "--min-position", str(returned["position"]))["entries"][0]["movements"]
+    (entry,) = estoque("history", "--request", returned["requestID"], "--min-position", str(returned["position"]))["entries"]
+    (movement,) = entry["movements"]
     assert (movement["balance"]["onHand"], movement["balance"]["unavailable"]) == (1, 1), movement
 
 

@@ -78,10 +78,17 @@ extension LedgerServices {
         let (consistency, deadline) = (try Consistency(request.consistency), deadline(of: call))
         if request.ordersOnly {
             queries.findOrder(number.text, consistency: consistency, deadline: deadline) { result in
-                finish(result.map { Stamped(value: $0.value.map(FoundSale.order), stamp: $0.stamp) })
+                finish(
+                    result.map { Stamped(value: $0.value.map(FoundSale.order), stamp: $0.stamp) }
+                )
             }
         } else {
-            queries.findSale(number.text, consistency: consistency, deadline: deadline, completion: finish)
+            queries.findSale(
+                number.text,
+                consistency: consistency,
+                deadline: deadline,
+                completion: finish
+            )
         }
     }
 
