@@ -5,11 +5,11 @@ import re
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.runner import check, eventually
 from pages.accessible import assert_accessible, narrow_enough
 from pages.shop import intercept
 from pages.till import Scanner, agree, till
-from pages.tillday import DONE, REFUSED, goods, quantity
+from pages.tillday import DONE, REFUSED, goods, item, quantity
 from pages.tilltransfers import ledger_level, record_writes
 
 
@@ -121,3 +121,20 @@ def no_order_leaves_the_till_unpaid_without_a_question_or_is_paid_twice(shop):
         card_of(page, late_number).get_by_role("button", name="Hand over").click()
         expect(page.locator(DONE)).to_contain_text("16 on the shelf now")
         expect(takings(page)).to_contain_text("Sales 0")
+
+
+@check
+def an_order_without_a_recorded_price_is_paid_at_the_tills_price(shop):
+    with till(shop) as (page, _, place):
+        jam, _ = goods(shop, page, place, "Fig jam", 0, 5, currency="")
+        _, number = place_order(shop, place, {jam: 2})
+        card = card_of(page, number)
+        expect(card.locator(".payment")).to_have_text("Unpaid, no recorded price")
+        asking.ask(shop.node, "UpsertItem", sku=jam, title="Fig jam", state=1, price=499, currency="EUR")
+        eventually(lambda: item(page, jam)["price"], 30, "the agent knows the price")
+        card.get_by_role("button", name="Take payment").click()
+        expect(page.locator("#guide")).to_contain_text("cost today’s price")
+        page.keyboard.press("F2")
+        expect(page.locator(DONE)).to_contain_text("Total €9.98")
+        Scanner(page).read(page.locator(f"{DONE} .receipt").inner_text(), jam)
+        expect(page.locator("#due")).to_have_text("€4.99")
