@@ -82,7 +82,7 @@ def stores_are_sorted_by_distance_and_the_position_stays_in_the_browser(shop):
         hold(page)
         page.get_by_role("link", name="View cart").click()
         fill_in(page)
-        expect(page.locator("#store option")).to_have_text(["Porto · 11 km", "Faro · 473 km", "Braga"])
+        expect(page.locator("#store option")).to_have_text(["11 km · Porto", "473 km · Faro", "Braga"])
         expect(page.get_by_label("Pick-up store")).to_have_value(faro)
         page.get_by_role("button", name="Place order").click()
         expect(page.locator(".order-number")).to_be_visible()

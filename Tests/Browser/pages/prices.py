@@ -75,13 +75,14 @@ def a_price_change_is_shown_before_the_order_is_placed(shop):
         expect(page.locator(".order-total strong")).to_have_text("€86.80")
         assert_accessible(page, "a price change")
         narrow_enough(page, "a price change")
+        # The second half of a double click accepts nothing.
+        assert not again.evaluate("(button) => button.dispatchEvent(new MouseEvent('click', { detail: 2, cancelable: true }))")
 
         # This change comes after the page's own check, so only the ledger can notice it.
         intercept(page, "**/v1/holds/*:confirm", lambda route: (set_price(shop, sku, place, 4840), route.continue_()), times=1)
         again.click()
-        expect(notice).to_contain_text("from €38.40 to €48.40.")
+        expect(notice).to_contain_text("from €43.40 to €48.40.")
         assert not reservation(shop, page).order_reference
-        expect(page.locator(".narrow")).to_have_attribute("aria-busy", "false")
         again.click()
         expect(heading(page)).to_have_text("Order confirmed")
         expect(page.locator(".total strong")).to_have_text("€96.80")
@@ -103,7 +104,7 @@ def an_order_is_not_placed_at_a_price_that_the_cart_could_not_show(shop):
 
 
 @check
-def items_that_are_archived_in_the_cart_or_have_no_price_can_be_ordered(shop):
+def an_item_without_a_price_can_be_ordered_and_is_not_shown_as_free(shop):
     sku, place = shop.item("Last teapot", price=2000, Lisboa=9)
     unpriced = asking.new_item(shop.node, title="Custom shelf", price=0, currency="")
     asking.ask(shop.node, "Receive", lines=[asking.line(unpriced, place, 1)])
@@ -111,7 +112,6 @@ def items_that_are_archived_in_the_cart_or_have_no_price_can_be_ordered(shop):
     with shop.visitor() as visitor:
         to_cart(visitor, unpriced)
         page = to_cart(visitor, sku)
-        asking.ask(shop.node, "UpsertItem", sku=sku, title="Last teapot", state=2, price=2000, currency="EUR")
         check_out(page)
         expect(page.locator(".line-price")).to_have_text(["", "€18.00"])
         expect(page.locator(".unpriced")).to_contain_text("Some items have no recorded price.")

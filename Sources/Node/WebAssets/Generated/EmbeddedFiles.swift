@@ -1148,7 +1148,18 @@ export function checkout(run, quote, onPrices) {
     return false;
   }
 
-  const node = h("form", { class: "panel checkout", hidden: true, onsubmit: (event) => { event.preventDefault(); run(order); } },
+  let isOrdering = false;
+  async function onsubmit(event) {
+    event.preventDefault();
+    if (isOrdering) return;
+    isOrdering = true;
+    try { await run(order); } finally { isOrdering = false; }
+  }
+  // A double click or a key that is held down must not accept a notice that its first press has brought up.
+  submit.addEventListener("click", (event) => { if (event.detail > 1) event.preventDefault(); });
+  const onkeydown = (event) => { if (event.key === "Enter" && event.repeat) event.preventDefault(); };
+
+  const node = h("form", { class: "panel checkout", hidden: true, onsubmit, onkeydown },
     h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
     field("pickUpAt", store, nearby.node, cards), field("deliverTo", address),
@@ -1163,7 +1174,7 @@ export function checkout(run, quote, onPrices) {
   function drawStores() {
     const chosen = store.value || cart.lines[0]?.location;
     store.replaceChildren(...nearby.arrange(stores).map((place) => h("option", { value: place.location, selected: place.location === chosen },
-      [nameOf(place), nearby.distanceOf(place.location)].filter(Boolean).join(" · "))));
+      [nearby.distanceOf(place.location), nameOf(place)].filter(Boolean).join(" · "))));
   }
 
   function drawPrices() {
@@ -2134,7 +2145,8 @@ function weekList(week) {
     else rows.push({ first: day, last: day, text });
   }
   return h("dl", { class: "hours number" }, rows.map(({ first, last, text }) => [
-    h("dt", {}, first === last ? dayName(first) : `${dayName(first)}–${dayName(last)}`), h("dd", {}, text)]));
+    h("dt", {}, first === last ? dayName(first) : `${dayName(first)}–${dayName(last)}`),
+    h("dd", {}, text.split(/(?<=,) /).map((span, index) => [index > 0 && " ", h("span", {}, span)]))]));
 }
 
 /**
@@ -4561,8 +4573,6 @@ import { money, t } from "./text.js";
 /** @typedef {{ sku: string, location: string }} Line */
 /** @typedef {Line & { price: Price }} LinePrice */
 
-const LATEST = "consistency=linearizable";
-
 /** @param {Line} line */
 const keyOf = ({ sku, location }) => `${location} ${sku}`;
 
@@ -4574,20 +4584,6 @@ const keyOf = ({ sku, location }) => `${location} ${sku}`;
 const isSamePrice = (one, other) => one?.amount === other?.amount && one?.currency === other?.currency;
 
 /**
- * Returns the price of an item that was archived while it was in the cart, which its availability doesn't give.
- *
- * @param {Line} line
- * @returns {Promise<Price>}
- */
-async function archivedPrice({ sku, location }) {
-  const offer = await get(`/v1/offers/${segment(location)}/${segment(sku)}?${LATEST}`).catch((failure) => {
-    if (failure.status !== 404) throw failure;
-    return null;
-  });
-  return offer?.data.price ?? (await get(`/v1/items/${segment(sku)}?${LATEST}`)).data.price;
-}
-
-/**
  * Returns the current price of each item at each location that the lines name.
  *
  * @param {Line[]} lines
@@ -4597,11 +4593,8 @@ async function currentPrices(lines) {
   const found = new Map();
   await Promise.all([...new Set(lines.map((line) => line.location))].map(async (location) => {
     const skus = new Set(lines.filter((line) => line.location === location).map((line) => `sku=${segment(line.sku)}`));
-    const { data } = await get(`/v1/availability?${[...skus].join("&")}&location=${segment(location)}&${LATEST}`);
-    for (const { sku, status, price } of data.items) {
-      const line = { sku, location };
-      found.set(keyOf(line), { ...line, price: status === "UNKNOWN_ITEM" ? await archivedPrice(line) : price });
-    }
+    const { data } = await get(`/v1/availability?${[...skus].join("&")}&location=${segment(location)}&consistency=linearizable`);
+    for (const { sku, price } of data.items) found.set(keyOf({ sku, location }), { sku, location, price });
   }));
   return found;
 }
@@ -4613,7 +4606,7 @@ export class Quote {
   /** @type {Map<string, LinePrice>} */
   #shown = new Map();
   /**
-   * The price that the customer first saw for each item at each location.
+   * The price that the notice compares with, for each item at each location: the last that the customer accepted or first saw.
    *
    * @type {Map<string, Price>}
    */
@@ -5215,6 +5208,7 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .hours { display: grid; grid-template-columns: auto 1fr; gap: .1rem 1rem; margin: .25rem 0; font-size: .95rem; }
 .hours dt { color: var(--muted); }
 .hours dd { margin: 0; }
+.hours span { display: inline-block; }
 .place-stock { align-self: center; padding: .1rem .3rem; }
 .place-stock:is([data-kind="offline"], [data-kind="partly"]) { flex-basis: 100%; padding-left: 1.95rem; }
 .order { display: grid; gap: .75rem; }

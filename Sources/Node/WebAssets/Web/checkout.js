@@ -75,7 +75,18 @@ export function checkout(run, quote, onPrices) {
     return false;
   }
 
-  const node = h("form", { class: "panel checkout", hidden: true, onsubmit: (event) => { event.preventDefault(); run(order); } },
+  let isOrdering = false;
+  async function onsubmit(event) {
+    event.preventDefault();
+    if (isOrdering) return;
+    isOrdering = true;
+    try { await run(order); } finally { isOrdering = false; }
+  }
+  // A double click or a key that is held down must not accept a notice that its first press has brought up.
+  submit.addEventListener("click", (event) => { if (event.detail > 1) event.preventDefault(); });
+  const onkeydown = (event) => { if (event.key === "Enter" && event.repeat) event.preventDefault(); };
+
+  const node = h("form", { class: "panel checkout", hidden: true, onsubmit, onkeydown },
     h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
     field("pickUpAt", store, nearby.node, cards), field("deliverTo", address),
@@ -90,7 +101,7 @@ export function checkout(run, quote, onPrices) {
   function drawStores() {
     const chosen = store.value || cart.lines[0]?.location;
     store.replaceChildren(...nearby.arrange(stores).map((place) => h("option", { value: place.location, selected: place.location === chosen },
-      [nameOf(place), nearby.distanceOf(place.location)].filter(Boolean).join(" · "))));
+      [nearby.distanceOf(place.location), nameOf(place)].filter(Boolean).join(" · "))));
   }
 
   function drawPrices() {

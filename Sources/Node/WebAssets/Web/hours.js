@@ -99,7 +99,8 @@ function weekList(week) {
     else rows.push({ first: day, last: day, text });
   }
   return h("dl", { class: "hours number" }, rows.map(({ first, last, text }) => [
-    h("dt", {}, first === last ? dayName(first) : `${dayName(first)}–${dayName(last)}`), h("dd", {}, text)]));
+    h("dt", {}, first === last ? dayName(first) : `${dayName(first)}–${dayName(last)}`),
+    h("dd", {}, text.split(/(?<=,) /).map((span, index) => [index > 0 && " ", h("span", {}, span)]))]));
 }
 
 /**

@@ -8,8 +8,6 @@ import { money, t } from "./text.js";
 /** @typedef {{ sku: string, location: string }} Line */
 /** @typedef {Line & { price: Price }} LinePrice */
 
-const LATEST = "consistency=linearizable";
-
 /** @param {Line} line */
 const keyOf = ({ sku, location }) => `${location} ${sku}`;
 
@@ -21,20 +19,6 @@ const keyOf = ({ sku, location }) => `${location} ${sku}`;
 const isSamePrice = (one, other) => one?.amount === other?.amount && one?.currency === other?.currency;
 
 /**
- * Returns the price of an item that was archived while it was in the cart, which its availability doesn't give.
- *
- * @param {Line} line
- * @returns {Promise<Price>}
- */
-async function archivedPrice({ sku, location }) {
-  const offer = await get(`/v1/offers/${segment(location)}/${segment(sku)}?${LATEST}`).catch((failure) => {
-    if (failure.status !== 404) throw failure;
-    return null;
-  });
-  return offer?.data.price ?? (await get(`/v1/items/${segment(sku)}?${LATEST}`)).data.price;
-}
-
-/**
  * Returns the current price of each item at each location that the lines name.
  *
  * @param {Line[]} lines
@@ -44,11 +28,8 @@ async function currentPrices(lines) {
   const found = new Map();
   await Promise.all([...new Set(lines.map((line) => line.location))].map(async (location) => {
     const skus = new Set(lines.filter((line) => line.location === location).map((line) => `sku=${segment(line.sku)}`));
-    const { data } = await get(`/v1/availability?${[...skus].join("&")}&location=${segment(location)}&${LATEST}`);
-    for (const { sku, status, price } of data.items) {
-      const line = { sku, location };
-      found.set(keyOf(line), { ...line, price: status === "UNKNOWN_ITEM" ? await archivedPrice(line) : price });
-    }
+    const { data } = await get(`/v1/availability?${[...skus].join("&")}&location=${segment(location)}&consistency=linearizable`);
+    for (const { sku, price } of data.items) found.set(keyOf({ sku, location }), { sku, location, price });
   }));
   return found;
 }
@@ -60,7 +41,7 @@ export class Quote {
   /** @type {Map<string, LinePrice>} */
   #shown = new Map();
   /**
-   * The price that the customer first saw for each item at each location.
+   * The price that the notice compares with, for each item at each location: the last that the customer accepted or first saw.
    *
    * @type {Map<string, Price>}
    */

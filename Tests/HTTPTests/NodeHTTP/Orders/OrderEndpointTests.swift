@@ -198,6 +198,7 @@ import Testing
         var booked = FakeNode.order
         booked.id = "market:17"
         booked.owner = Owner(kind: .order, reference: "market:17")
+        booked.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
         try await withServer(node, authorizer: staff.authorizer) { server in
             node.with { $0.books.reservation = FakeNode.order }
             let own = try await server.get("/v1/reservations/r%2F7")
