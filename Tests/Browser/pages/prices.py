@@ -120,16 +120,20 @@ def an_item_without_a_price_can_be_ordered_and_is_not_shown_as_free(shop):
 @check
 def an_order_is_placed_while_the_cluster_cannot_compare_prices_yet(shop):
     sku, _ = shop.item("Sea salt", Lisboa=9)
+    # An older node doesn't know the member, and a newer one refuses it while any node is older.
+    refusals = [{"parameter": "expectedPrices"}, {"violations": [{"field": "command"}]}]
 
     def like_an_older_node(route):
         if "expectedPrices" not in route.request.post_data_json:
             return route.continue_()
-        route.fulfill(status=400, json={"reason": "INVALID_ARGUMENT", "parameter": "expectedPrices"})
+        route.fulfill(status=400, json={"reason": "INVALID_ARGUMENT", **refusals.pop()})
 
     with shop.visitor() as visitor:
         visitor.page.route("**/v1/holds/*:confirm", like_an_older_node)
-        page = to_cart(visitor, sku)
-        assert check_out(page) == reservation(shop, page).order_reference
+        for _ in range(2):
+            page = to_cart(visitor, sku)
+            assert check_out(page) == reservation(shop, page).order_reference
+    assert not refusals
 
 
 @check
@@ -162,7 +166,10 @@ def an_orders_page_shows_what_is_paid_cancelled_and_refunded(shop):
 
         post("orders", source="market", number="M-1", payment="pay-2",
              lines=[{"sku": "tea", "location": "lisbon", "quantity": 20, "price": {"amount": 300, "currency": "EUR"}}])
+        post("customers:export", contact="ana@example.com")
         post("customers:erase", contact="ana@example.com")
+        log = (node.directory / "log").read_text()
+        assert "customer exported" in log and "customer erased" in log and "ana@" not in log, log
         page = visitor.go("/ops")
         expect(page.locator("#journal .kind")).to_contain_text(["customer data erased", "order paid elsewhere", "order policy changed"])
         expect(page.locator("#conflicts .kind")).to_have_text("oversold")

@@ -30,7 +30,12 @@ package struct ImportServer: Service {
             ImportResponder(
                 service: service,
                 writes: WriteResponder(node: node, access: access, limits: HTTPLimits()),
-                orders: OrderResponder(node: node, access: access, limits: HTTPLimits()),
+                orders: OrderResponder(
+                    node: node,
+                    access: access,
+                    limits: HTTPLimits(),
+                    log: requestLog
+                ),
                 session: SessionResponder(
                     authorizer: authorizer,
                     cookie: .node,

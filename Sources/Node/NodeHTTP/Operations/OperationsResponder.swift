@@ -1,3 +1,4 @@
+import Access
 import ChangeFeed
 import HTTPCommon
 import HTTPSupport
@@ -33,6 +34,7 @@ struct OperationsResponder: HTTPResponder {
         session: SessionResponder,
         pages: PageResponder,
         holds: HoldResponder,
+        requestLog: RequestLog?,
         samples: @escaping @Sendable () -> [NodeMetrics.Sample]
     ) {
         self.node = node
@@ -51,7 +53,7 @@ struct OperationsResponder: HTTPResponder {
         self.holds = holds
         let access = session.authorizer.map(WriteAccess.admitted) ?? .nobody
         writes = WriteResponder(node: node, access: access, limits: limits)
-        orders = OrderResponder(node: node, access: access, limits: limits)
+        orders = OrderResponder(node: node, access: access, limits: limits, log: requestLog)
     }
 
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {

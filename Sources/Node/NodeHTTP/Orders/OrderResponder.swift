@@ -1,3 +1,4 @@
+import Access
 import HTTPCommon
 import HTTPSupport
 import Ledger
@@ -16,12 +17,14 @@ final class OrderResponder: Sendable {
     private let node: any LedgerNode
     private let access: WriteAccess
     private let limits: HTTPLimits
+    private let log: RequestLog?
     private let inFlight = Atomic<Int>(0)
 
-    init(node: any LedgerNode, access: WriteAccess, limits: HTTPLimits) {
+    init(node: any LedgerNode, access: WriteAccess, limits: HTTPLimits, log: RequestLog?) {
         self.node = node
         self.access = access
         self.limits = limits
+        self.log = log
     }
 
     /// Handles a request whose route is ``Route/isAboutOrders``.
@@ -39,8 +42,8 @@ final class OrderResponder: Sendable {
                 case .order: try await order(numbered: try target.name(), for: grant)
                 case .findSale: try await saleOrOrder(numbered: query.others["number"], for: grant)
                 case .orderPolicy: try await policy()
-                case .eraseCustomer: try await erase(try await customer(in: request), by: grant)
-                case .exportCustomer: try await export(try await customer(in: request), for: grant)
+                case .eraseCustomer: try await erase(request, by: grant)
+                case .exportCustomer: try await export(request, for: grant)
                 default: preconditionFailure("not a route about orders")
                 }
             body.writeStaticString("\n")
@@ -129,9 +132,10 @@ final class OrderResponder: Sendable {
     }
 
     private func erase(
-        _ customer: CustomerKey,
+        _ request: HTTPRequest,
         by grant: AccessGrant?
     ) async throws(HTTPProblem) -> ByteBuffer {
+        let customer = try await customer(in: request)
         let actor = grant?.name ?? WriteResponder.anonymousActor
         switch await node.eraseCustomer(
             customer,
@@ -140,6 +144,10 @@ final class OrderResponder: Sendable {
             .now() + limits.writeTimeout
         ) {
         case .success(let erasure):
+            let facts = [
+                "orders": "\(erasure.orders.count)", "position": "\(erasure.position.rawValue)",
+            ]
+            log?.audit("customer erased", facts, by: grant?.name, from: RequestOrigin(request))
             var body = ByteBuffer()
             body.writeList("{\"erasedOrders\":", erasure.orders) { $0.writeJSONString($1.text) }
             body.writeNumber("position", Int64(clamping: erasure.position.rawValue))
@@ -153,12 +161,20 @@ final class OrderResponder: Sendable {
     }
 
     private func export(
-        _ customer: CustomerKey,
+        _ request: HTTPRequest,
         for grant: AccessGrant?
     ) async throws(HTTPProblem) -> ByteBuffer {
+        let customer = try await customer(in: request)
         let read = try await queries.exportCustomer(customer, .now() + limits.writeTimeout)
+        let orders = try read.mapError(HTTPProblem.init).get().value
+        log?.audit(
+            "customer exported",
+            ["orders": "\(orders.count)"],
+            by: grant?.name,
+            from: RequestOrigin(request)
+        )
         var body = ByteBuffer()
-        body.writeList("{\"orders\":", try read.mapError(HTTPProblem.init).get().value) {
+        body.writeList("{\"orders\":", orders) {
             $0.writeReservation($1.shown(to: grant), namesRecipient: true)
         }
         body.writeStaticString("}")

@@ -62,6 +62,7 @@ package struct NodeHTTPServer: Service {
             ),
             pages: PageResponder(configuration.storefront),
             holds: HoldResponder(carts: carts, limits: limits),
+            requestLog: configuration.requestLog,
             samples: samples
         )
         let serveHTTP1: ChannelPreparation = { channel in
