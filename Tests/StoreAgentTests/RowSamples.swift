@@ -83,7 +83,26 @@ struct RowSamples {
                     damage: next(2) == 0 ? nil : OpenCountLine.Damage(counted: 1, book: 3)
                 )
             )
-        case .answerOrder: .name("till-\(next(100))")
+        case .openReturn:
+            .openReturn(
+                StoredReturn(
+                    request: RequestID(unchecked: name),
+                    digest: 7,
+                    returnID: Reference(unchecked: "return-1"),
+                    goods: fact(1).fact,
+                    sale: next(2) == 0 ? nil : fact(2).fact
+                )
+            )
+        case .checkedReturn:
+            .checkedReturn(
+                CheckedReturn(
+                    fact: fact(1).fact,
+                    afterSequence: 4,
+                    time: LogTime(microseconds: 9),
+                    till: fact(2).till
+                )
+            )
+        case .answerOrder, .handOvers: .name("till-\(next(100))")
         case .edit:
             .edit(
                 PriceEdit(
@@ -93,7 +112,7 @@ struct RowSamples {
                     base: money()
                 )
             )
-        case .returned, .stale, .receipt: .number(Int64(next(1_000)) - 500)
+        case .returned, .stale, .receipt, .returnIndex, .followsErasures: .number(Int64(next(1_000)) - 500)
         }
     }
 
@@ -183,6 +202,24 @@ struct RowSamples {
                 )
             )
         return AnsweredTill(request: request, digest: .max, answer: answer)
+    }
+
+    /// A receipt with each possible ending: any detail, with or without a payment.
+    mutating func receipts() -> [TillReceipt] {
+        let tenders = [Payment.Part(label: Payment.cash, amount: 250)]
+        let payment = Payment(receipt: Reference(unchecked: "shop-261225-1"), currency: "EUR", tenders: tenders)
+        let line = TillReceipt.Line(sku: sku(), quantity: 1, price: money(), overdrawn: 0, onHand: 4)
+        let order = ReservationID(unchecked: "order")
+        return [nil, payment].flatMap { payment in
+            func receipt(_ detail: TillReceipt.Detail?) -> TillReceipt {
+                TillReceipt(epoch: 1, sequence: 2, sale: nil, time: LogTime(microseconds: 3), lines: [line], payment: payment, detail: detail)
+            }
+            let details: [TillReceipt.Detail?] = [
+                nil, .handOver(order, number: nil), .handOver(order, number: Reference(unchecked: "W1")),
+                .returned(.checked), .returned(.notFound), .exchange(for: receipt(.returned(.offline))),
+            ]
+            return details.map(receipt)
+        }
     }
 
     mutating func fact(_ sequence: UInt64) -> OutboxRow {

@@ -207,6 +207,22 @@ struct RowsTests {
         #expect(try first.head().location == Self.shop)
     }
 
+    @Test("Every kind of receipt is stored whole, and damaged bytes are refused or decode to what they encode")
+    func storesReceipts() throws {
+        var samples = RowSamples(seed: 3)
+        for receipt in samples.receipts() {
+            let till = AnsweredTill(request: RequestID(unchecked: "r"), digest: 1, answer: .done(receipt))
+            #expect(try AnsweredTill(till.encoded()) == till)
+            for _ in 0..<200 {
+                var bytes = till.encoded()
+                bytes[samples.next(bytes.count)] = UInt8(samples.next(4))
+                if samples.next(3) == 0 { bytes.removeLast(samples.next(bytes.count)) }
+                guard let decoded = try? AnsweredTill(bytes) else { continue }
+                #expect(try AnsweredTill(decoded.encoded()) == decoded)
+            }
+        }
+    }
+
     @Test("Decoding a record fails if its bytes are truncated or too long")
     func refusesBytes() {
         var samples = RowSamples(seed: 9)
