@@ -69,6 +69,8 @@ import Testing
         let id = shop.order([there, Shop.line(1)])
         shop.cluster.apply(.markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi"))))
         shop.cluster.apply(.fulfill(Fulfill(reservation: id)))
+        shop.settle()
+        shop.sell(99)
         var archive = UpsertItem(sku: Shop.tea, title: "", fields: .state)
         archive.state = .archived
         #expect(!shop.cluster.apply(archive.command).isRefusal)

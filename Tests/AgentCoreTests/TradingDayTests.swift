@@ -6,16 +6,19 @@ import Testing
 @Suite struct `Seeded days of orders, sales and returns at two stores` {
     private func play(_ seed: UInt64, hasFaults: Bool) async -> TradingDay {
         var day = TradingDay(seed: seed)
-        day.run(steps: 100, isOpen: false)
+        day.run(steps: 50, isOpen: false)
         for _ in 0..<8 {
             day.run(steps: 50, isOpen: true, hasFaults: hasFaults)
             await Task.yield()
         }
-        day.run(steps: 700, isOpen: false)
+        for _ in 0..<20 {
+            day.run(steps: 50, isOpen: false)
+            if day.isQuiet { break }
+        }
         return day
     }
 
-    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    @Test(arguments: 1...40 as ClosedRange<UInt64>)
     func `connected tills never refund more than was paid, or take back more than was sold`(seed: UInt64) async throws {
         var day = await play(seed, hasFaults: false)
         var refunded: [Reference: Int64] = [:]
@@ -41,7 +44,7 @@ import Testing
         try expectAgreement(&day)
     }
 
-    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    @Test(arguments: 1...40 as ClosedRange<UInt64>)
     func `takings and the journal agree despite lost answers, outages, full disks and crashes`(seed: UInt64) async throws {
         var day = await play(seed, hasFaults: true)
         let details = day.devices.flatMap(\.reported.values).map { Optional($0).receipt?.detail }

@@ -59,7 +59,8 @@ extension Shop {
         cluster.apply(
             .reserve(Reserve(reservation: id, owner: owner, lines: lines, ttl: LedgerLimits.ttlMax))
         )
-        let outcome = cluster.apply(.confirm(Confirm(reservation: id, recipient: recipient)))
+        let number = Reference(unchecked: "W-\(mint())")
+        let outcome = cluster.apply(.confirm(Confirm(reservation: id, order: number, recipient: recipient)))
         #expect(!outcome.isRefusal)
         settle()
         return id

@@ -29,6 +29,14 @@ struct TradingDay {
         }
     }
 
+    /// Whether every till has its answer, and every agent has sent its facts and seen the whole journal.
+    var isQuiet: Bool {
+        devices.allSatisfy {
+            $0.operations.isEmpty && $0.calls.isEmpty && $0.core.head.outboxDepth == 0
+                && $0.core.head.mirror?.position == cluster.state.header.position
+        }
+    }
+
     /// Runs steps of 50 ms; with `hasFaults`, messages get lost, stores go offline, disks fill up and agents crash.
     mutating func run(steps: Int, isOpen: Bool, hasFaults: Bool = false) {
         for _ in 0..<steps {

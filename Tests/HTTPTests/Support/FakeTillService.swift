@@ -32,7 +32,8 @@ final class FakeTillService: TillService {
     /// Creates an agent with ten units of tea, three of them allotted; without `isReady`, it has no data yet.
     init(
         policy: AgentSettings.CutOffPolicy = .block,
-        isReady: Bool = true
+        isReady: Bool = true,
+        orders: [Reservation] = []
     ) {
         var settings = AgentSettings()
         settings.policy = policy
@@ -42,6 +43,9 @@ final class FakeTillService: TillService {
             instance: Reference(unchecked: "instance")
         )
         if isReady { rows.commit(Self.furniture) }
+        var writes = AgentWrites()
+        for order in orders { writes.records[AgentKey(.reservation, order.id.text)] = .reservation(order) }
+        rows.commit(writes)
         let core = Core(
             rows: rows,
             codec: EntryFactCodec(),
