@@ -176,6 +176,51 @@ import Testing
         shop.expectTakingsMatchJournal()
     }
 
+    /// Takes back one unit of an order by its number while offline, between two sales, and returns the order.
+    private mutating func returnOrderOffline() throws -> ReservationID {
+        let there = StockLine(sku: Shop.tea, location: Shop.depot, quantity: 1)
+        shop.cluster.apply(.receive(Receive(lines: [there])))
+        let id = shop.order([there])
+        shop.cluster.apply(.markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi"))))
+        shop.cluster.apply(.fulfill(Fulfill(reservation: id)))
+        let number = try #require(shop.cluster.state.reservation(id)?.orderReference)
+        shop.cut()
+        shop.sell(1)
+        #expect(shop.refund(.sale(SaleID(unchecked: number.text)), 1, 250).receipt?.detail == .returned(.offline))
+        shop.sell(1)
+        return id
+    }
+
+    @Test(arguments: 0...6)
+    mutating func `an offline return by number matches its order later, wherever the agent crashes`(calls: Int) throws {
+        let id = try returnOrderOffline()
+        shop.restart()
+        for _ in 0..<calls where !shop.calls.isEmpty {
+            let call = shop.calls.removeFirst()
+            shop.handle([.answered(call: call.id, shop.cluster.answer(call.payload))])
+        }
+        for call in shop.calls { _ = shop.cluster.answer(call.payload) }
+        shop.restart()
+        shop.reconnect()
+        #expect(shop.cluster.state.reservation(id)?.lines.map(\.returned) == [1])
+        #expect(shop.cluster.conflicts.isEmpty && shop.core.head.frozen == nil)
+        shop.expectTakingsMatchJournal()
+        shop.expectAgreement()
+    }
+
+    @Test mutating func `a number that can't be looked up doesn't block the outbox`() throws {
+        _ = try returnOrderOffline()
+        shop.handle([.connected(to: nil)])
+        for _ in 0..<30 {
+            shop.pass(500)
+            guard !shop.calls.isEmpty else { continue }
+            let call = shop.calls.removeFirst()
+            let isFind = if case .find = call.payload { true } else { false }
+            shop.handle([.answered(call: call.id, isFind ? .failed : shop.cluster.answer(call.payload))])
+        }
+        #expect(shop.core.head.outboxDepth == 0 && shop.cluster.conflicts.map(\.kind) == [.unmatched])
+    }
+
     @Test mutating func `a checked return is deleted after a hundred days`() throws {
         let sale = try shop.sellPaid(3)
         let name = SaleID(unchecked: "261225-2")

@@ -49,6 +49,7 @@ import Testing
         var day = await play(seed, hasFaults: true)
         let details = day.devices.flatMap(\.reported.values).map { Optional($0).receipt?.detail }
         #expect(details.contains(.returned(.offline)), "the day must have unchecked returns")
+        #expect(!day.cluster.conflicts.contains { $0.mismatch == .saleNotFound })
         try expectAgreement(&day)
     }
 

@@ -102,7 +102,7 @@ struct RowSamples {
                     till: fact(2).till
                 )
             )
-        case .answerOrder, .handOvers: .name("till-\(next(100))")
+        case .answerOrder, .handOvers, .unresolvedReturn: .name("till-\(next(100))")
         case .edit:
             .edit(
                 PriceEdit(

@@ -148,6 +148,11 @@ struct TradingDay {
             // A till doesn't know where the goods were sold.
             back.goods.lines[0].soldAt = device.location
             origins[id] = back.goods.origin
+            if case .sale(let sale) = back.goods.origin, random.once(in: 2),
+                let number = cluster.state.sale(sale)?.receipt?.payment?.receipt
+            {
+                back.goods.origin = .sale(SaleID(unchecked: number.text))
+            }
             let credit = min(due, back.refund)
             if choice == 0 {
                 request.payment = .paying(due, discount: discount, credit: credit)

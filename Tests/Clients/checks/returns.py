@@ -75,7 +75,7 @@ def a_receipt_is_returned_at_another_store_once_and_an_offline_till_says_what_it
         # The link holds back all calls until the till has given up on them.
         link.stall()
         assert http_ask(other, f"/v1/sales/{number}", timeout=30).json["checked"] == "STORE"
-        late = post(other, "/v1/returns", {**one, "sale": sold["sale"], "payment": cash(2500)}).json
+        late = post(other, "/v1/returns", {**one, "payment": cash(2500)}).json
         assert late["unchecked"] == "OFFLINE", late
         link.restore()
         wait_until_synced(other)

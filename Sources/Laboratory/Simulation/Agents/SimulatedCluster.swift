@@ -96,7 +96,7 @@ struct SimulatedCluster {
             let first = skus.prefix(pageRows)
             let items = first.compactMap { state.itemKey($0).flatMap { state.item($0) } }
             return .items(items, ofFirst: first.count)
-        case .find(let id): return usesStoreLinks ? .found(state.document(withID: id)) : .failed
+        case .find(let id): return usesStoreLinks ? .found(state.document(withID: id)) : .declined
         }
     }
 

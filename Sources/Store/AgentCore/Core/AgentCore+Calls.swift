@@ -23,6 +23,7 @@ extension AgentCore {
         try pumpMirror()
         try answerRecalls()
         try rebalanceAllotments()
+        try pumpUnresolved()
         try pumpFacts()
         pumpReturns()
         try pumpItems()
@@ -84,6 +85,7 @@ extension AgentCore {
             noteLogTime(answer)
             try finish(edit: number, answer.outcome)
         case (.returnGoods(let request), _): try take(answer, forReturn: request)
+        case (.resolve(let sequence), _): try take(answer, resolving: sequence)
         case (.page, .page(let page)): try take(page)
         case (.items(let edited), .items(let items, ofFirst: let count)):
             try take(items, for: edited.prefix(count))

@@ -10,7 +10,7 @@ extension AgentCore {
                 after: link.sentThrough,
                 limit: min(settings.factsPerSubmission, LedgerLimits.factsMax, link.freeCredit)
             )
-            let fitting = settings.sendable(rows, behind: link.inFlightBytes)
+            let fitting = settings.sendable(rows.filter { $0.sequence <= sendableThrough }, behind: link.inFlightBytes)
             guard let first = fitting.first else { return }
             submit(fitting, after: link.sentThrough, first.previous)
         }
@@ -22,7 +22,7 @@ extension AgentCore {
     /// A call costs the cluster as much as several facts, so a slower cluster should get fewer calls.
     private var shouldSubmit: Bool {
         let fewest = link.inFlightFacts == 0 ? 1 : settings.factsPerSubmission
-        return link.sentThrough + UInt64(fewest) <= head.sequence
+        return link.sentThrough + UInt64(fewest) <= sendableThrough
     }
 
     /// Sends a heartbeat, an empty submission, if the agent has been idle for the heartbeat interval.

@@ -97,7 +97,7 @@ extension AgentCore {
     }
 
     /// Recomputes the hashes of the facts after `sequence` for the current epoch, leaving their payloads unchanged.
-    private mutating func relink(
+    mutating func relink(
         after sequence: UInt64,
         _ hash: FactHash
     ) throws(Rows.Failure) {
@@ -120,7 +120,7 @@ extension AgentCore {
         head.hash = previous
     }
 
-    private mutating func reloadOutbox() throws(Rows.Failure) {
+    mutating func reloadOutbox() throws(Rows.Failure) {
         outbox.restart()
         var next = head.acknowledged + 1
         while next <= head.sequence, let row = try staged.fact(next) {

@@ -35,6 +35,11 @@ extension AgentCore {
             )
         } else {
             append(encoded, till)
+            if check == .offline, open.stage == .finding, case .sale(let name) = goods.origin,
+                try staged.fact(selling: name) == nil
+            {
+                markUnresolved(goods.origin.id)
+            }
         }
         if let sale = open.sale { receipt = try sell(sale, for: receipt, open) }
         answer(open.callers.map(\.ticket), .done(receipt))

@@ -112,8 +112,9 @@ extension AgentCore {
                 goods.lines = lines
                 goods.returnID = goods.returnID ?? open.returnID
                 goods.refund = open.refund ?? goods.refund
+                // Every attempt has one request id, so a delayed one can't be booked after a later one was refused.
                 let request = Request(
-                    id: mintRequest(),
+                    id: RequestID(unchecked: open.returnID.text),
                     actor: Actor(unchecked: head.location.text),
                     command: .returnGoods(goods)
                 )
@@ -125,8 +126,6 @@ extension AgentCore {
     }
 
     /// Handles the answer to a return's call.
-    ///
-    /// A failure doesn't take the agent offline, because a node of an earlier release fails these calls and no others.
     mutating func take(_ answer: ClusterAnswer, forReturn request: RequestID) throws(Rows.Failure) {
         guard let index = returns.index(of: request) else { return }
         switch answer {
@@ -137,7 +136,7 @@ extension AgentCore {
             returns.all[index].unanswered -= 1
             try decide(index, by: answer)
         case .declined:
-            returns.all[index].unanswered -= 1
+            if returns.all[index].stage != .finding { returns.all[index].unanswered -= 1 }
             try finish(returns.all.remove(at: index), .offline)
         case .failed, .page, .items: try finish(returns.all.remove(at: index), .offline)
         }

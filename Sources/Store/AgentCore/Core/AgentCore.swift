@@ -40,6 +40,8 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var outbox: OutboxSizes
     var waiting: [WaitingSale] = []
     var returns = OpenReturns()
+    /// The unsent returns whose numbers must be looked up first, in sequence order.
+    var unresolved: [UnresolvedReturn] = []
     var edits: [SKU: NumberedEdit] = [:]
     var editCount = 0
     var demand: DemandMeter
@@ -207,6 +209,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             after = last.sequence
         }
         try loadReturns()
+        try loadUnresolved()
         if try mayHaveErasedRecipients() { needsResync = true }
         var name: String?
         while true {

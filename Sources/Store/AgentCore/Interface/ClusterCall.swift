@@ -84,7 +84,7 @@ package enum ClusterAnswer: Equatable, Sendable {
     case items([Item], ofFirst: Int)
     /// The sale or order that was requested, or nil if the ledger has none with that number.
     indirect case found(Document?)
-    /// The cluster did not accept a return, and certainly has not applied it.
+    /// The cluster can't find sales yet, or has certainly not applied a return.
     case declined
     /// The call failed, and may or may not have been applied.
     case failed

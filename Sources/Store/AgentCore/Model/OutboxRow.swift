@@ -2,7 +2,7 @@ package import Ledger
 
 /// A fact as the agent stores and sends it, with its hashes in the store's chain.
 ///
-/// The payload never changes. The epoch and the hashes change if a new epoch begins before the fact is acknowledged.
+/// The payload never changes once it may have been sent. The epoch and the hashes change if a new epoch begins before the fact is acknowledged.
 package struct OutboxRow: Equatable, Sendable {
     /// The fact's number, counted from 1 without a gap.
     package var sequence: UInt64

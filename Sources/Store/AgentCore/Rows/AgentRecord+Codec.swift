@@ -61,7 +61,7 @@ extension AgentRecord {
             }
             self = .allotment(allotment)
         case .answer: self = .answer(try AnsweredTill(from: &reader))
-        case .answerOrder, .handOvers: self = .name(try reader.text())
+        case .answerOrder, .handOvers, .unresolvedReturn: self = .name(try reader.text())
         case .edit:
             self = .edit(
                 PriceEdit(

@@ -65,6 +65,8 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case handOvers = 26
         /// Marks a mirror that has received every erasure of a recipient.
         case followsErasures = 27
+        /// The numbers in unsent returns that the ledger must look up first, keyed by the fact's sequence.
+        case unresolvedReturn = 28
 
         /// The kind that a row of a new mirror gets when the download is complete, or nil for other kinds.
         package var promoted: Kind? {

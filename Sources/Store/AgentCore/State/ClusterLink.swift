@@ -13,6 +13,8 @@ struct ClusterLink: Sendable {
         case edit(UInt64)
         /// A step of the open return with this request id.
         case returnGoods(RequestID)
+        /// The lookup of the number in the unchecked return that has this sequence.
+        case resolve(UInt64)
     }
 
     struct OpenCall: Sendable {

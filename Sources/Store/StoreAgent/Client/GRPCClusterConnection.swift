@@ -126,19 +126,21 @@ package final class GRPCClusterConnection: ClusterConnection {
         case .page(let table, let token, atLeast: let position):
             .page(try await page(table, token, position))
         case .items(let skus, atLeast: let position): try await items(skus, position)
-        case .find(let number): .found(try await document(numbered: number))
+        case .find(let number): try await findSale(number)
         }
     }
 
-    private func document(numbered number: Reference) async throws(EstoqueError) -> Document? {
+    private func findSale(_ number: Reference) async throws(EstoqueError) -> ClusterAnswer {
         do throws(EstoqueError) {
-            return switch try await client.findSale(number, .linearizable, timeout: timeout).value {
-            case .sale(let sale): .sale(sale)
-            case .order(let order): .reservation(order)
+            switch try await client.findSale(number, .linearizable, timeout: timeout).value {
+            case .sale(let sale): return .found(.sale(sale))
+            case .order(let order): return .found(.reservation(order))
             }
         } catch {
-            guard error.reason == .saleNotFound else { throw error }
-            return nil
+            if error.reason == .saleNotFound { return .found(nil) }
+            // A node of an earlier release lacks the method.
+            guard error.code == .unimplemented else { throw error }
+            return .declined
         }
     }
 
