@@ -13,14 +13,21 @@ import Testing
         paying amount: Int64?,
         releasesRest: Bool = false
     ) -> TillAnswer? {
-        let command = Fulfill(reservation: id, lines: [Shop.line(quantity)], releasesRest: releasesRest)
+        let command = Fulfill(
+            reservation: id,
+            lines: [Shop.line(quantity)],
+            releasesRest: releasesRest
+        )
         return shop.submit(.fulfill(command)) { $0.payment = amount.map { .paying($0) } }
     }
 
-    @Test mutating func `an order is paid at its agreed price, in as many parts as it is handed over`() {
+    @Test
+    mutating func `an order is paid at its agreed price, in as many parts as it is handed over`() {
         let id = shop.order([Shop.line(3)])
         let dearer = Money(amount: 400, currency: "EUR")
-        shop.cluster.apply(.setOffer(SetOffer(sku: Shop.tea, location: Shop.location, price: dearer)))
+        shop.cluster.apply(
+            .setOffer(SetOffer(sku: Shop.tea, location: Shop.location, price: dearer))
+        )
         shop.settle()
         #expect(handOver(id, 1, paying: 400).refusal?.reason == .malformed)
         #expect(handOver(id, 1, paying: 250).receipt?.payment?.receipt.text == "shop-261225-1")
@@ -64,17 +71,25 @@ import Testing
         shop.expectAgreement()
     }
 
-    @Test mutating func `a payment for an order that was paid during an outage is booked, with a conflict`() {
+    @Test
+    mutating func
+        `a payment for an order that was paid during an outage is booked, with a conflict`()
+    {
         let id = shop.order([Shop.line(1)])
         shop.cut()
-        shop.cluster.apply(.markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi"))))
+        shop.cluster.apply(
+            .markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi")))
+        )
         #expect(handOver(id, 1, paying: 250).receipt != nil)
         shop.reconnect()
         #expect(shop.cluster.conflicts.map(\.mismatch) == [.alreadyPaid])
         shop.expectTakingsMatchJournal()
     }
 
-    @Test mutating func `an offline till finds its hand-over by either number, and takes it back once`() throws {
+    @Test
+    mutating func `an offline till finds its hand-over by either number, and takes it back once`()
+        throws
+    {
         let id = shop.order([Shop.line(2)])
         for _ in 1...2 { #expect(handOver(id, 1, paying: 250).receipt != nil) }
         let number = try #require(shop.cluster.state.reservation(id)?.orderReference)
@@ -105,7 +120,9 @@ import Testing
         return id
     }
 
-    @Test mutating func `an erasure during an outage reaches the order, which stays a delivery`() throws {
+    @Test mutating func `an erasure during an outage reaches the order, which stays a delivery`()
+        throws
+    {
         let id = try orderWithRecipient(followsErasures: true)
         shop.cut()
         shop.restart()
@@ -118,7 +135,9 @@ import Testing
         #expect(shop.core.counts.resyncs == 0)
     }
 
-    @Test mutating func `recipients from an earlier release are fetched again, because it ignored erasures`()
+    @Test
+    mutating func
+        `recipients from an earlier release are fetched again, because it ignored erasures`()
         throws
     {
         let id = try orderWithRecipient(followsErasures: false)

@@ -13,12 +13,16 @@ import Testing
         while true {
             let call = try #require(shop.calls.first)
             shop.calls.removeFirst()
-            if case .command(let sent) = call.payload, sent.command.kind == .returnGoods { return call }
+            if case .command(let sent) = call.payload, sent.command.kind == .returnGoods {
+                return call
+            }
             shop.handle([.answered(call: call.id, shop.cluster.answer(call.payload))])
         }
     }
 
-    private func returned(_ sale: SaleID) -> Quantity? { shop.cluster.state.sale(sale)?.lines[0].returned }
+    private func returned(_ sale: SaleID) -> Quantity? {
+        shop.cluster.state.sale(sale)?.lines[0].returned
+    }
 
     @Test mutating func `a connected till refuses units that came back elsewhere`() throws {
         let sale = try shop.sellPaid(1)
@@ -32,7 +36,8 @@ import Testing
         shop.expectAgreement()
     }
 
-    @Test mutating func `a checked return has a receipt and no fact, and is answered once`() throws {
+    @Test mutating func `a checked return has a receipt and no fact, and is answered once`() throws
+    {
         let sale = try shop.sellPaid(3, discount: 50)
         let request = shop.refundRequest(.sale(SaleID(unchecked: "261225-1")), 1, 233)
         let receipt = try #require(shop.submit(request).receipt)
@@ -61,13 +66,17 @@ import Testing
         shop.expectTakingsMatchJournal()
     }
 
-    @Test mutating func `an order from two locations is returned by its number, as archived and damaged goods`()
+    @Test
+    mutating func
+        `an order from two locations is returned by its number, as archived and damaged goods`()
         throws
     {
         let there = StockLine(sku: Shop.tea, location: Shop.depot, quantity: 2)
         shop.cluster.apply(.receive(Receive(lines: [there])))
         let id = shop.order([there, Shop.line(1)])
-        shop.cluster.apply(.markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi"))))
+        shop.cluster.apply(
+            .markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi")))
+        )
         shop.cluster.apply(.fulfill(Fulfill(reservation: id)))
         shop.settle()
         shop.sell(99)
@@ -83,7 +92,9 @@ import Testing
         #expect(shop.stock().unavailable == 3 && shop.cluster.conflicts.isEmpty)
     }
 
-    @Test mutating func `an unknown number is accepted as earlier releases did, and the receipt says so`() {
+    @Test
+    mutating func `an unknown number is accepted as earlier releases did, and the receipt says so`()
+    {
         let answer = shop.refund(.sale(SaleID(unchecked: "nobody-1")), 1, 250)
         #expect(answer.receipt?.detail == .returned(.notFound))
         #expect(shop.cluster.conflicts.map(\.kind) == [.unmatched])
@@ -99,11 +110,16 @@ import Testing
         #expect(shop.answers[ticket].receipt?.detail == .returned(.checked))
     }
 
-    @Test mutating func `a write-off waits for the damaged return before it, and other sales don't`() throws {
+    @Test
+    mutating func `a write-off waits for the damaged return before it, and other sales don't`()
+        throws
+    {
         var goods = Shop.goods(.sale(try shop.sellPaid(1)), 1)
         goods.disposition = .damaged
         _ = shop.begin(.returnGoods(goods))
-        let writeOff = shop.begin(.writeOff(WriteOff(lines: [Shop.line(1)], reason: Reference(unchecked: "BROKEN"))))
+        let writeOff = shop.begin(
+            .writeOff(WriteOff(lines: [Shop.line(1)], reason: Reference(unchecked: "BROKEN")))
+        )
         let cup = shop.begin(.sell(Sell(lines: [Shop.line(1, Shop.cup)])))
         #expect(shop.answers[writeOff] == nil && shop.answers[cup].receipt != nil)
         shop.settle()
@@ -114,9 +130,11 @@ import Testing
     enum Arrival: CaseIterable { case beforeTheFact, afterTheFact, never }
 
     @Test(arguments: Arrival.allCases)
-    mutating func `an unanswered return is unchecked, and is booked once whenever its command arrives`(
-        arrival: Arrival
-    ) throws {
+    mutating func
+        `an unanswered return is unchecked, and is booked once whenever its command arrives`(
+            arrival: Arrival
+        ) throws
+    {
         let sale = try shop.sellPaid(2)
         let call = try command(of: shop.refundRequest(.sale(sale), 1, 250))
         if arrival == .beforeTheFact { _ = shop.cluster.answer(call.payload) }
@@ -130,7 +148,9 @@ import Testing
         shop.expectAgreement()
     }
 
-    @Test mutating func `a return that the ledger booked before a crash reaches the takings without a retry`()
+    @Test
+    mutating func
+        `a return that the ledger booked before a crash reaches the takings without a retry`()
         throws
     {
         let sale = try shop.sellPaid(1)
@@ -160,7 +180,10 @@ import Testing
         #expect(!shop.core.status().isCutOff)
     }
 
-    @Test mutating func `a restored ledger gets the checked returns that it lost, and no other twice`() throws {
+    @Test
+    mutating func `a restored ledger gets the checked returns that it lost, and no other twice`()
+        throws
+    {
         let sale = try shop.sellPaid(3)
         shop.refund(.sale(sale), 1, 250)
         shop.handle([.connected(to: Reference(unchecked: "old"))])
@@ -181,18 +204,25 @@ import Testing
         let there = StockLine(sku: Shop.tea, location: Shop.depot, quantity: 1)
         shop.cluster.apply(.receive(Receive(lines: [there])))
         let id = shop.order([there])
-        shop.cluster.apply(.markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi"))))
+        shop.cluster.apply(
+            .markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi")))
+        )
         shop.cluster.apply(.fulfill(Fulfill(reservation: id)))
         let number = try #require(shop.cluster.state.reservation(id)?.orderReference)
         shop.cut()
         shop.sell(1)
-        #expect(shop.refund(.sale(SaleID(unchecked: number.text)), 1, 250).receipt?.detail == .returned(.offline))
+        #expect(
+            shop.refund(.sale(SaleID(unchecked: number.text)), 1, 250).receipt?.detail
+                == .returned(.offline)
+        )
         shop.sell(1)
         return id
     }
 
     @Test(arguments: 0...6)
-    mutating func `an offline return by number matches its order later, wherever the agent crashes`(calls: Int) throws {
+    mutating func `an offline return by number matches its order later, wherever the agent crashes`(
+        calls: Int
+    ) throws {
         let id = try returnOrderOffline()
         shop.restart()
         for _ in 0..<calls where !shop.calls.isEmpty {
@@ -200,6 +230,8 @@ import Testing
             shop.handle([.answered(call: call.id, shop.cluster.answer(call.payload))])
         }
         for call in shop.calls { _ = shop.cluster.answer(call.payload) }
+        // A new request id also gives the next run a new seed.
+        _ = shop.mint()
         shop.restart()
         shop.reconnect()
         #expect(shop.cluster.state.reservation(id)?.lines.map(\.returned) == [1])
@@ -211,14 +243,18 @@ import Testing
     @Test mutating func `a number that can't be looked up doesn't block the outbox`() throws {
         _ = try returnOrderOffline()
         shop.handle([.connected(to: nil)])
-        for _ in 0..<30 {
+        for _ in 0..<60 {
             shop.pass(500)
             guard !shop.calls.isEmpty else { continue }
             let call = shop.calls.removeFirst()
             let isFind = if case .find = call.payload { true } else { false }
-            shop.handle([.answered(call: call.id, isFind ? .failed : shop.cluster.answer(call.payload))])
+            shop.handle([
+                .answered(call: call.id, isFind ? .failed : shop.cluster.answer(call.payload))
+            ])
         }
-        #expect(shop.core.head.outboxDepth == 0 && shop.cluster.conflicts.map(\.kind) == [.unmatched])
+        #expect(
+            shop.core.head.outboxDepth == 0 && shop.cluster.conflicts.map(\.kind) == [.unmatched]
+        )
     }
 
     @Test mutating func `a checked return is deleted after a hundred days`() throws {
@@ -234,19 +270,28 @@ import Testing
     // MARK: Exchanges
 
     /// Returns one tea, and buys cups that cost 3.00 each.
-    private mutating func exchange(_ sale: SaleID, cups: Quantity, credit: Int64 = 250) -> TillRequest {
+    private mutating func exchange(
+        _ sale: SaleID,
+        cups: Quantity,
+        credit: Int64 = 250
+    ) -> TillRequest {
         var request = TillRequest(
             id: shop.mint(),
             command: .sell(Sell(lines: [Shop.line(cups, Shop.cup)])),
             prices: [ItemPrice(sku: Shop.cup, price: Money(amount: 300, currency: "EUR"))]
         )
         request.payment = .paying(300 * cups, credit: credit)
-        request.exchanged = ExchangedGoods(goods: Shop.goods(.sale(sale), 1), refund: .paying(250, credit: 250))
+        request.exchanged = ExchangedGoods(
+            goods: Shop.goods(.sale(sale), 1),
+            refund: .paying(250, credit: 250)
+        )
         return request
     }
 
     @Test(arguments: [false, true])
-    mutating func `an exchange has one receipt number, and only the difference changes hands`(isOffline: Bool)
+    mutating func `an exchange has one receipt number, and only the difference changes hands`(
+        isOffline: Bool
+    )
         throws
     {
         let request = exchange(try shop.sellPaid(1), cups: 1)
@@ -257,11 +302,20 @@ import Testing
             return
         }
         #expect(back.detail == .returned(isOffline ? .offline : .checked))
-        #expect([back, receipt].map(\.payment?.receipt.text) == ["shop-261225-2", "shop-261225-2"])
+        #expect(
+            [back, receipt].map(\.payment?.receipt.text) == ["shop-261225-2", "shop-261225-2"]
+        )
         #expect(shop.submit(request).receipt == receipt)
         shop.reconnect()
-        #expect(shop.takings().amounts == ["taken CASH": 300, "taken EXCHANGE": 250, "refunded EXCHANGE": 250])
-        #expect(shop.core.purchase(numbered: Reference(unchecked: "261225-2"))?.purchase.paid?.first?.amount == 300)
+        #expect(
+            shop.takings().amounts == [
+                "taken CASH": 300, "taken EXCHANGE": 250, "refunded EXCHANGE": 250,
+            ]
+        )
+        #expect(
+            shop.core.purchase(numbered: Reference(unchecked: "261225-2"))?.purchase.paid?.first?
+                .amount == 300
+        )
         shop.expectTakingsMatchJournal()
         shop.expectAgreement()
     }

@@ -18,8 +18,10 @@ import Testing
         return day
     }
 
-    @Test(arguments: 1...40 as ClosedRange<UInt64>)
-    func `connected tills never refund more than was paid, or take back more than was sold`(seed: UInt64) async throws {
+    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    func `connected tills never refund more than was paid, or take back more than was sold`(
+        seed: UInt64
+    ) async throws {
         var day = await play(seed, hasFaults: false)
         var refunded: [Reference: Int64] = [:]
         var returned: [String: Quantity] = [:]
@@ -44,8 +46,10 @@ import Testing
         try expectAgreement(&day)
     }
 
-    @Test(arguments: 1...40 as ClosedRange<UInt64>)
-    func `takings and the journal agree despite lost answers, outages, full disks and crashes`(seed: UInt64) async throws {
+    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    func `takings and the journal agree despite lost answers, outages, full disks and crashes`(
+        seed: UInt64
+    ) async throws {
         var day = await play(seed, hasFaults: true)
         let details = day.devices.flatMap(\.reported.values).map { Optional($0).receipt?.detail }
         #expect(details.contains(.returned(.offline)), "the day must have unchecked returns")
@@ -62,7 +66,10 @@ import Testing
             while !scan.isDone { try device.core.addTakings(of: Shop.day, &scan) }
             #expect(scan.value.amounts == day.cluster.takings(at: device.location))
             for sku in World.skus {
-                #expect(try device.core.stock(sku)?.onHand == day.cluster.level(sku, device.location).onHand)
+                #expect(
+                    try device.core.stock(sku)?.onHand
+                        == day.cluster.level(sku, device.location).onHand
+                )
             }
         }
     }

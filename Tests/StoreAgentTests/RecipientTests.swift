@@ -22,8 +22,15 @@ import Testing
             orderReference: nil,
             version: 2
         )
-        let address = String(repeating: "Buyer\(number)x Straße ", count: number % 50 == 0 ? 300 : number % 7)
-        order.recipient = Recipient(name: "Buyer\(number)x", contact: "a@example.com", address: address)
+        let address = String(
+            repeating: "Buyer\(number)x Straße ",
+            count: number % 50 == 0 ? 300 : number % 7
+        )
+        order.recipient = Recipient(
+            name: "Buyer\(number)x",
+            contact: "a@example.com",
+            address: address
+        )
         return order
     }
 
@@ -35,7 +42,8 @@ import Testing
     private static func buyers(in path: String) throws -> Set<Int> {
         var found: Set<Int> = []
         for name in try FileManager.default.contentsOfDirectory(atPath: path) {
-            for part in Folder.read("\(path)/\(name)").split(separator: UInt8(ascii: "B")) where part.starts(with: "uyer".utf8) {
+            for part in Folder.read("\(path)/\(name)").split(separator: UInt8(ascii: "B"))
+            where part.starts(with: "uyer".utf8) {
                 let digits = part.dropFirst(4).prefix { (48...57).contains($0) }
                 guard part.dropFirst(4 + digits.count).first == UInt8(ascii: "x"),
                     let number = Int(String(decoding: digits, as: UTF8.self))
@@ -57,11 +65,15 @@ import Testing
             insert.bind(2, AgentRecord.reservation(order(number)).encoded())
             try insert.run()
         }
-        try connection.execute("COMMIT; DELETE FROM record WHERE kind = 5 AND substr(name, -1) % 2 = 1")
+        try connection.execute(
+            "COMMIT; DELETE FROM record WHERE kind = 5 AND substr(name, -1) % 2 = 1"
+        )
     }
 
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
-    func `after every commit, the files have exactly the recipients of the open orders`(seed: UInt64) throws {
+    func `after every commit, the files have exactly the recipients of the open orders`(
+        seed: UInt64
+    ) throws {
         let folder = Folder()
         let rows = try RowsTests.open(folder)
         var random = SplitMix(seed: seed)
@@ -72,7 +84,10 @@ import Testing
             for _ in 0..<min(open.count, round < 12 ? 10 : 45) {
                 let number = open.removeLast()
                 let erased = AgentRecord.reservation(Self.order(number).redacted)
-                writes.records.updateValue(random.once(in: 2) ? nil : erased, forKey: Self.key(number))
+                writes.records.updateValue(
+                    random.once(in: 2) ? nil : erased,
+                    forKey: Self.key(number)
+                )
             }
             for _ in 0..<30 {
                 writes.records[Self.key(next)] = .reservation(Self.order(next))
@@ -82,16 +97,25 @@ import Testing
             try rows.commit(writes)
             #expect(try Self.buyers(in: folder.path) == Set(open))
         }
-        for number in open { #expect(try rows.record(Self.key(number)) == .reservation(Self.order(number))) }
-        #expect(try rows.connection.integer("SELECT count(*) FROM recipient") < next / 2, "erased rows are dropped")
+        for number in open {
+            #expect(try rows.record(Self.key(number)) == .reservation(Self.order(number)))
+        }
+        #expect(
+            try rows.connection.integer("SELECT count(*) FROM recipient") < next / 2,
+            "erased rows are dropped"
+        )
     }
 
-    @Test func `a new mirror keeps the recipients of the orders that it still has, and no others`() throws {
+    @Test func `a new mirror keeps the recipients of the orders that it still has, and no others`()
+        throws
+    {
         let folder = Folder()
         let rows = try RowsTests.open(folder)
         var writes = AgentWrites()
         for number in [1, 2] { writes.records[Self.key(number)] = .reservation(Self.order(number)) }
-        for number in [2, 3] { writes.records[Self.key(number, .nextReservation)] = .reservation(Self.order(number)) }
+        for number in [2, 3] {
+            writes.records[Self.key(number, .nextReservation)] = .reservation(Self.order(number))
+        }
         try rows.commit(writes)
         writes = AgentWrites()
         (writes.cleared, writes.promotesMirror) = ([.reservation], true)
@@ -100,14 +124,20 @@ import Testing
         #expect(try rows.record(Self.key(2)) == .reservation(Self.order(2)))
     }
 
-    @Test func `an earlier release's file loses its closed orders' recipients, and the others can be erased`() throws {
+    @Test
+    func
+        `an earlier release's file loses its closed orders' recipients, and the others can be erased`()
+        throws
+    {
         let folder = Folder()
         try Self.writeReleasedFile(folder.file(), orders: 0..<200)
         let open = Set(stride(from: 0, to: 200, by: 2))
         #expect(try Self.buyers(in: folder.path).isStrictSuperset(of: open))
         let rows = try RowsTests.open(folder)
         #expect(try Self.buyers(in: folder.path) == open)
-        for number in open { #expect(try rows.record(Self.key(number)) == .reservation(Self.order(number))) }
+        for number in open {
+            #expect(try rows.record(Self.key(number)) == .reservation(Self.order(number)))
+        }
         var writes = AgentWrites()
         writes.records[Self.key(50)] = .reservation(Self.order(50).redacted)
         try rows.commit(writes)
@@ -115,13 +145,18 @@ import Testing
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable))
-    func `an earlier release's file opens on a full disk, and is cleaned at a later start`() throws {
+    func `an earlier release's file opens on a full disk, and is cleaned at a later start`() throws
+    {
         let disk = try SmallDisk(bytes: 4 << 20)
         let path = disk.path + "/agent.sqlite"
         try Self.writeReleasedFile(path, orders: 0..<200)
         try disk.fill()
         do {
-            let rows = try AgentFile.open(path, location: Self.shop, instance: Reference(unchecked: "0123"))
+            let rows = try AgentFile.open(
+                path,
+                location: Self.shop,
+                instance: Reference(unchecked: "0123")
+            )
             #expect(try rows.record(Self.key(2)) == .reservation(Self.order(2)))
         }
         try disk.free()
@@ -129,14 +164,23 @@ import Testing
         #expect(try Self.buyers(in: disk.path) == Set(stride(from: 0, to: 200, by: 2)))
     }
 
-    @Test func `replaced databases lose all recipients, and a damaged one is reported and left alone`() throws {
+    @Test
+    func `replaced databases lose all recipients, and a damaged one is reported and left alone`()
+        throws
+    {
         let folder = Folder()
         defer { try? FileManager.default.removeItem(atPath: folder.path) }
         let (whole, damaged) = (folder.file("old-1"), folder.file("old-2"))
-        for path in [whole, damaged] { try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true) }
+        for path in [whole, damaged] {
+            try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
+        }
         try Self.writeReleasedFile(whole + "/agent.sqlite", orders: 0..<20)
         Folder.write(Array("Buyer7x".utf8), to: damaged + "/agent.sqlite")
-        #expect(AgentDirectory(folder.path).eraseRecipientsOfReplacedDatabases(of: Self.shop) == [damaged])
+        #expect(
+            AgentDirectory(folder.path).eraseRecipientsOfReplacedDatabases(of: Self.shop) == [
+                damaged
+            ]
+        )
         #expect(try Self.buyers(in: whole).isEmpty)
         #expect(try Self.buyers(in: damaged) == [7])
     }

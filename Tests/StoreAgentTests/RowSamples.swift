@@ -112,7 +112,8 @@ struct RowSamples {
                     base: money()
                 )
             )
-        case .returned, .stale, .receipt, .returnIndex, .followsErasures: .number(Int64(next(1_000)) - 500)
+        case .returned, .stale, .receipt, .returnIndex, .followsErasures:
+            .number(Int64(next(1_000)) - 500)
         }
     }
 
@@ -207,16 +208,36 @@ struct RowSamples {
     /// A receipt with each possible ending: any detail, with or without a payment.
     mutating func receipts() -> [TillReceipt] {
         let tenders = [Payment.Part(label: Payment.cash, amount: 250)]
-        let payment = Payment(receipt: Reference(unchecked: "shop-261225-1"), currency: "EUR", tenders: tenders)
-        let line = TillReceipt.Line(sku: sku(), quantity: 1, price: money(), overdrawn: 0, onHand: 4)
+        let payment = Payment(
+            receipt: Reference(unchecked: "shop-261225-1"),
+            currency: "EUR",
+            tenders: tenders
+        )
+        let line = TillReceipt.Line(
+            sku: sku(),
+            quantity: 1,
+            price: money(),
+            overdrawn: 0,
+            onHand: 4
+        )
         let order = ReservationID(unchecked: "order")
         return [nil, payment].flatMap { payment in
             func receipt(_ detail: TillReceipt.Detail?) -> TillReceipt {
-                TillReceipt(epoch: 1, sequence: 2, sale: nil, time: LogTime(microseconds: 3), lines: [line], payment: payment, detail: detail)
+                TillReceipt(
+                    epoch: 1,
+                    sequence: 2,
+                    sale: nil,
+                    time: LogTime(microseconds: 3),
+                    lines: [line],
+                    payment: payment,
+                    detail: detail
+                )
             }
             let details: [TillReceipt.Detail?] = [
-                nil, .handOver(order, number: nil), .handOver(order, number: Reference(unchecked: "W1")),
-                .returned(.checked), .returned(.notFound), .exchange(for: receipt(.returned(.offline))),
+                nil, .handOver(order, number: nil),
+                .handOver(order, number: Reference(unchecked: "W1")),
+                .returned(.checked), .returned(.notFound),
+                .exchange(for: receipt(.returned(.offline))),
             ]
             return details.map(receipt)
         }

@@ -207,11 +207,17 @@ struct RowsTests {
         #expect(try first.head().location == Self.shop)
     }
 
-    @Test("Every kind of receipt is stored whole, and damaged bytes are refused or decode to what they encode")
+    @Test(
+        "Every kind of receipt is stored whole, and damaged bytes are refused or decode to what they encode"
+    )
     func storesReceipts() throws {
         var samples = RowSamples(seed: 3)
         for receipt in samples.receipts() {
-            let till = AnsweredTill(request: RequestID(unchecked: "r"), digest: 1, answer: .done(receipt))
+            let till = AnsweredTill(
+                request: RequestID(unchecked: "r"),
+                digest: 1,
+                answer: .done(receipt)
+            )
             #expect(try AnsweredTill(till.encoded()) == till)
             for _ in 0..<200 {
                 var bytes = till.encoded()

@@ -25,7 +25,10 @@ extension Shop {
     }
 
     static func goods(_ origin: ReturnGoods.Origin, _ quantity: Quantity) -> ReturnGoods {
-        ReturnGoods(origin: origin, lines: [ReturnLine(sku: tea, soldAt: location, quantity: quantity)])
+        ReturnGoods(
+            origin: origin,
+            lines: [ReturnLine(sku: tea, soldAt: location, quantity: quantity)]
+        )
     }
 
     mutating func refundRequest(
@@ -60,7 +63,9 @@ extension Shop {
             .reserve(Reserve(reservation: id, owner: owner, lines: lines, ttl: LedgerLimits.ttlMax))
         )
         let number = Reference(unchecked: "W-\(mint())")
-        let outcome = cluster.apply(.confirm(Confirm(reservation: id, order: number, recipient: recipient)))
+        let outcome = cluster.apply(
+            .confirm(Confirm(reservation: id, order: number, recipient: recipient))
+        )
         #expect(!outcome.isRefusal)
         settle()
         return id
@@ -82,13 +87,15 @@ extension Payment {
     /// A till's payment in cash, of which `credit` is instead set against the other half of an exchange.
     static func paying(_ amount: Int64, discount: Int64 = 0, credit: Int64 = 0) -> Payment {
         let tenders = [
-            Part(label: ExchangedGoods.tender, amount: credit), Part(label: cash, amount: amount - credit),
+            Part(label: ExchangedGoods.tender, amount: credit),
+            Part(label: cash, amount: amount - credit),
         ]
         return Payment(
             receipt: Reference(unchecked: Shop.day),
             currency: "EUR",
             tenders: tenders.filter { $0.amount > 0 },
-            discounts: discount > 0 ? [Part(label: Reference(unchecked: "staff"), amount: discount)] : []
+            discounts: discount > 0
+                ? [Part(label: Reference(unchecked: "staff"), amount: discount)] : []
         )
     }
 }
@@ -96,7 +103,9 @@ extension Payment {
 extension Takings {
     /// The amounts by keys such as `taken CASH` and `refunded CASH`.
     var amounts: [String: Int64] {
-        let all = taken.map { ("taken \($0.label)", $0.amount) } + refunded.map { ("refunded \($0.label)", $0.amount) }
+        let all =
+            taken.map { ("taken \($0.label)", $0.amount) }
+            + refunded.map { ("refunded \($0.label)", $0.amount) }
         return Dictionary(uniqueKeysWithValues: all)
     }
 }

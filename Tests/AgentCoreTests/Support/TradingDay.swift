@@ -20,10 +20,14 @@ struct TradingDay {
         for shop in World.shops {
             cluster.apply(.upsertLocation(UpsertLocation(id: shop, name: shop.text)))
             let rows = InMemoryAgentRows(location: shop, instance: Reference(unchecked: shop.text))
-            devices.append(Device(location: shop, rows: rows, settings: AgentSettings(), seed: random.next()))
+            devices.append(
+                Device(location: shop, rows: rows, settings: AgentSettings(), seed: random.next())
+            )
         }
         for sku in World.skus {
-            cluster.apply(.upsertItem(UpsertItem(sku: sku, title: sku.text, price: 333, currency: "EUR")))
+            cluster.apply(
+                .upsertItem(UpsertItem(sku: sku, title: sku.text, price: 333, currency: "EUR"))
+            )
             let lines = World.shops.map { StockLine(sku: sku, location: $0, quantity: 1_000) }
             cluster.apply(.receive(Receive(lines: lines)))
         }
@@ -75,7 +79,9 @@ struct TradingDay {
             let isLate = hasFaults && random.once(in: 30)
             if isLate { device.calls.append((due: step + 30, call: call)) }
             let answer = isLate ? .failed : cluster.answer(call.payload)
-            inputs.append(.answered(call: call.id, hasFaults && random.once(in: 20) ? .failed : answer))
+            inputs.append(
+                .answered(call: call.id, hasFaults && random.once(in: 20) ? .failed : answer)
+            )
         }
         let end = cluster.state.header.position
         if let start = device.feedAt, start < end {
@@ -83,7 +89,8 @@ struct TradingDay {
             inputs.append(.changes(rows, after: start, through: end))
             device.feedAt = end
         }
-        for (ticket, operation) in device.operations.sorted(by: { $0.key < $1.key }) where !operation.isRequested {
+        for (ticket, operation) in device.operations.sorted(by: { $0.key < $1.key })
+        where !operation.isRequested {
             device.operations[ticket]?.isRequested = true
             inputs.append(.till(ticket: ticket, operation.request))
         }
@@ -101,14 +108,25 @@ struct TradingDay {
     private mutating func orderOnline() {
         let (id, shop) = (ReservationID(unchecked: "order-\(step)"), random.pick(World.shops))
         let owner = Owner(kind: .customer, reference: Reference(unchecked: id.text))
-        cluster.apply(.reserve(Reserve(reservation: id, owner: owner, lines: lines(at: shop), ttl: LedgerLimits.ttlMax)))
+        cluster.apply(
+            .reserve(
+                Reserve(
+                    reservation: id,
+                    owner: owner,
+                    lines: lines(at: shop),
+                    ttl: LedgerLimits.ttlMax
+                )
+            )
+        )
         cluster.apply(.confirm(Confirm(reservation: id)))
         if random.once(in: 3) {
             cluster.apply(.markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "pi"))))
         }
         orders.append(id)
         let price = Money(amount: Int64.random(in: 1...999, using: &random), currency: "EUR")
-        cluster.apply(.setOffer(SetOffer(sku: random.pick(World.skus), location: shop, price: price)))
+        cluster.apply(
+            .setOffer(SetOffer(sku: random.pick(World.skus), location: shop, price: price))
+        )
     }
 
     /// Returns what the ledger knows of a sale or an order.
@@ -131,17 +149,28 @@ struct TradingDay {
         let lines = [ReturnLine(sku: sold.sku, soldAt: sold.location, quantity: quantity)]
         // Some tills ask for everything that was paid, whatever came back before.
         let amounts = random.once(in: 4) ? purchase.paid : purchase.refund(for: lines)
-        let goods = ReturnGoods(origin: origin, lines: lines, disposition: random.once(in: 3) ? .damaged : .restock)
+        let goods = ReturnGoods(
+            origin: origin,
+            lines: lines,
+            disposition: random.once(in: 3) ? .damaged : .restock
+        )
         return (goods, amounts?.first?.amount ?? 0)
     }
 
-    private mutating func serve(_ back: (goods: ReturnGoods, refund: Int64)?, at device: inout Device) {
+    private mutating func serve(
+        _ back: (goods: ReturnGoods, refund: Int64)?,
+        at device: inout Device
+    ) {
         let id = RequestID(unchecked: "\(device.location)-\(step)")
         let lines = lines(at: device.location)
         let price = Money(amount: Int64.random(in: 100...999, using: &random), currency: "EUR")
         let discount = Int64.random(in: 0...99, using: &random)
         let due = lines.reduce(0) { $0 + $1.quantity * price.amount } - discount
-        var request = TillRequest(id: id, command: .sell(Sell(lines: lines)), prices: lines.map { ItemPrice(sku: $0.sku, price: price) })
+        var request = TillRequest(
+            id: id,
+            command: .sell(Sell(lines: lines)),
+            prices: lines.map { ItemPrice(sku: $0.sku, price: price) }
+        )
         request.payment = .paying(due, discount: discount)
         let choice = Int.random(in: 0..<8, using: &random)
         if choice < 4, var back {
@@ -156,7 +185,10 @@ struct TradingDay {
             let credit = min(due, back.refund)
             if choice == 0 {
                 request.payment = .paying(due, discount: discount, credit: credit)
-                request.exchanged = ExchangedGoods(goods: back.goods, refund: .paying(back.refund, credit: credit))
+                request.exchanged = ExchangedGoods(
+                    goods: back.goods,
+                    refund: .paying(back.refund, credit: credit)
+                )
             } else {
                 request = TillRequest(id: id, command: .returnGoods(back.goods))
                 request.payment = .paying(back.refund)
@@ -169,13 +201,20 @@ struct TradingDay {
     }
 
     private mutating func handOver(_ id: RequestID, at shop: LocationID) -> TillRequest? {
-        let waiting = orders.compactMap { cluster.state.reservation($0) }.filter { $0.state == .confirmed && $0.lines[0].location == shop }
+        let waiting = orders.compactMap { cluster.state.reservation($0) }.filter {
+            $0.state == .confirmed && $0.lines[0].location == shop
+        }
         guard let order = waiting.first, let index = order.lines.firstIndex(where: { $0.open > 0 }),
             let price = order.terms?.prices[index]
         else { return nil }
         let quantity = Quantity.random(in: 1...order.lines[index].open, using: &random)
         let line = StockLine(sku: order.lines[index].sku, location: shop, quantity: quantity)
-        var request = TillRequest(id: id, command: .fulfill(Fulfill(reservation: order.id, lines: [line], releasesRest: random.once(in: 3))))
+        var request = TillRequest(
+            id: id,
+            command: .fulfill(
+                Fulfill(reservation: order.id, lines: [line], releasesRest: random.once(in: 3))
+            )
+        )
         if !order.isPaid { request.payment = .paying(price.amount * quantity) }
         return request
     }

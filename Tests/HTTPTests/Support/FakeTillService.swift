@@ -44,7 +44,9 @@ final class FakeTillService: TillService {
         )
         if isReady { rows.commit(Self.furniture) }
         var writes = AgentWrites()
-        for order in orders { writes.records[AgentKey(.reservation, order.id.text)] = .reservation(order) }
+        for order in orders {
+            writes.records[AgentKey(.reservation, order.id.text)] = .reservation(order)
+        }
         rows.commit(writes)
         let core = Core(
             rows: rows,

@@ -10,7 +10,10 @@ extension AgentCore {
                 after: link.sentThrough,
                 limit: min(settings.factsPerSubmission, LedgerLimits.factsMax, link.freeCredit)
             )
-            let fitting = settings.sendable(rows.filter { $0.sequence <= sendableThrough }, behind: link.inFlightBytes)
+            let fitting = settings.sendable(
+                rows.filter { $0.sequence <= sendableThrough },
+                behind: link.inFlightBytes
+            )
             guard let first = fitting.first else { return }
             submit(fitting, after: link.sentThrough, first.previous)
         }

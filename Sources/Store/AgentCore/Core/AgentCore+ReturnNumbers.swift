@@ -7,7 +7,7 @@ import Ledger
 /// from there on is sent while the mark exists, and the mark is deleted in the commit that changes the fact.
 extension AgentCore {
     /// How often finding a number may fail before its fact is sent unchanged, so that it can't block the outbox.
-    private static var findAttemptsMax: Int { 3 }
+    private static var findAttemptsMax: Int { 5 }
 
     /// Marks the last fact as a return whose origin may be a number.
     mutating func markUnresolved(_ number: Reference) {
@@ -17,7 +17,9 @@ extension AgentCore {
 
     mutating func loadUnresolved() throws(Rows.Failure) {
         unresolved = try staged.records(.unresolvedReturn, after: nil, limit: .max).compactMap {
-            guard case .name(let number) = $0.record, let sequence = UInt64($0.name) else { return nil }
+            guard case .name(let number) = $0.record, let sequence = UInt64($0.name) else {
+                return nil
+            }
             return UnresolvedReturn(sequence: sequence, number: Reference(unchecked: number))
         }
     }
