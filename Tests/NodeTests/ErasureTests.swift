@@ -46,8 +46,10 @@ import Testing
     @Test func `subscribers get a recipient and its erasure before the database has them`()
         async throws
     {
-        try await NodeCluster.run(1, change: { $0.limits.sealMilliseconds = 3_600_000 }) {
-            cluster in
+        let change: @Sendable (inout NodeSettings) -> Void = {
+            $0.limits.sealMilliseconds = 3_600_000
+        }
+        try await NodeCluster.run(1, change: change) { cluster in
             try await cluster.fill(10, at: try await cluster.leader())
             let order = try #require(try await cluster.order("first", for: .maria, at: "n1"))
             let node = try await cluster.node("n1")
