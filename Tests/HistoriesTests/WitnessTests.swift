@@ -47,6 +47,23 @@ import Testing
         }
     }
 
+    @Test(arguments: [250, 251] as [Int64])
+    func `an order must record the price that its item had at the order's position`(cents: Int64) {
+        var play = Play(usesStoreLinks: true)
+        play.call(
+            .upsertItem(UpsertItem(sku: Play.sku, title: "Thing", price: 250, currency: "EUR")),
+            100...110
+        )
+        play.call(.receive(5), 120...130)
+        play.call(.reserve("order", 1), 140...150)
+        play.call(.confirm(Confirm(reservation: ReservationID(unchecked: "order"))), 160...170) {
+            guard case .reservation(var order) = $0.outcome else { return }
+            order.terms?.prices = [Money(amount: cents, currency: "EUR")]
+            $0.outcome = .reservation(order)
+        }
+        #expect(kinds(play) == (cents == 250 ? [] : [.witnessDiffers]))
+    }
+
     @Test func `fields that an availability answer omits are not compared`() {
         var play = Play()
         play.call(.receive(5), 100...110)

@@ -5,6 +5,8 @@ struct SequentialLedger {
     private(set) var state: InMemoryLedgerState
     /// Whether the next entries use paced expiry.
     var isPaced = false
+    /// Whether the next entries follow the rules that record prices.
+    var usesStoreLinks = false
 
     init(_ state: InMemoryLedgerState = InMemoryLedgerState()) { self.state = state }
 
@@ -33,6 +35,7 @@ struct SequentialLedger {
         var changes = LedgerChanges()
         var entry = entry
         entry.pacesExpiry = isPaced
+        entry.usesStoreLinks = usesStoreLinks
         let next = Position(position.rawValue + 1)
         return LedgerRules.apply(entry, at: next, to: &state, changes: &changes)
     }

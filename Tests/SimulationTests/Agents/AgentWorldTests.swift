@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct `Simulated stores keep every invariant` {
     /// These seeds cover stores that are cut off, killed, cloned, restored and lost, and a restored ledger.
-    @Test(arguments: [4, 13, 26, 46, 82, 95, 137, 189, 273, 314] as [UInt64])
+    @Test(arguments: [4, 13, 26, 46, 82, 95, 137, 189, 273, 314, 188_599_456] as [UInt64])
     func `the store simulation violates no invariant with known seeds`(seed: UInt64) {
         check(seed)
     }
@@ -34,6 +34,8 @@ import Testing
         #expect(total.clusterRestores > 0 && total.secondAgents > 0)
         #expect(total.forks + total.outdatedDatabases > 0)
         #expect(total.doneAfterRecall > 100 && total.recallTimeouts > 0)
+        #expect(total.paidAtTills > 0 && total.paidElsewhere > 0 && total.unpaid > 0)
+        #expect(total.refunds > 0 && total.refundsRefused > 0)
     }
 
     #if KNOWN_BUGS

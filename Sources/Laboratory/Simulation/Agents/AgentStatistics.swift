@@ -33,6 +33,13 @@ package struct AgentStatistics: Equatable, Sendable {
     package var recallTimeouts = 0
     /// The number of stock counts that opened a conflict because they included sales that the ledger received later.
     package var lateCounts = 0
+    package var paidAtTills = 0
+    package var paidElsewhere = 0
+    /// The number of orders that were cancelled because they were not paid in time.
+    package var unpaid = 0
+    package var refunds = 0
+    /// The number of refunds that tills refused because they exceeded the payment.
+    package var refundsRefused = 0
 
     package init() {}
 
@@ -66,6 +73,11 @@ package struct AgentStatistics: Equatable, Sendable {
         doneAfterRecall += other.doneAfterRecall
         recallTimeouts += other.recallTimeouts
         lateCounts += other.lateCounts
+        paidAtTills += other.paidAtTills
+        paidElsewhere += other.paidElsewhere
+        unpaid += other.unpaid
+        refunds += other.refunds
+        refundsRefused += other.refundsRefused
     }
 
     /// The counters as human-readable lines.
@@ -83,6 +95,8 @@ package struct AgentStatistics: Equatable, Sendable {
             """,
             "recalls    \(recalls) sent, \(doneAfterRecall) requests done after one, \(recallTimeouts) timed out",
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
+            "orders     \(paidAtTills) paid at tills, \(paidElsewhere) paid elsewhere, \(unpaid) cancelled unpaid",
+            "refunds    \(refunds) booked, \(refundsRefused) refused as too large",
             "cluster    \(revocations) revocations, \(clusterRestores) restores",
         ]
     }

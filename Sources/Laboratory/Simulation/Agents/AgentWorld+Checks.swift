@@ -84,6 +84,7 @@ extension AgentWorld {
         for agent in agents { try checkAllotments(of: agent) }
         let found = LedgerAudit.check(cluster.state)
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
+        try judgeOrders()
         let taken = try takenFacts()
         statistics.facts = taken.count
         for agent in agents {
@@ -157,7 +158,11 @@ extension AgentWorld {
             }
             guard !agent.isDuplicated else { continue }
             var moved: [SKU: Quantity] = [:]
-            for movement in row.movements where movement.onHand != 0 {
+            // If the return's command came first, the command's row has the movements.
+            let booked = acknowledgedFacts.returnID.flatMap { id in
+                cluster.state.journal.first { $0.refund?.id == id }
+            }
+            for movement in (booked ?? row).movements where movement.onHand != 0 {
                 guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
                 moved[sku, default: 0] += movement.onHand
             }

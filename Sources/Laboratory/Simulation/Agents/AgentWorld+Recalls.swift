@@ -78,7 +78,9 @@ extension AgentWorld {
             throw Violation(.shelf, "shown online, but refused: \(answer.outcome)")
         }
         if !isFirst { statistics.doneAfterRecall += 1 }
-        if case .reservation(let hold) = answer.outcome, !waiting.mustSucceed { checkOut(hold.id) }
+        if case .reservation(let hold) = answer.outcome, hold.state == .held, !waiting.mustSucceed {
+            checkOut(hold.id)
+        }
     }
 
     /// Checks, once all stores are idle and connected, that online stock equals each shelf and can all be reserved.

@@ -12,7 +12,7 @@ extension AgentWorld {
         guard !open.isEmpty else { return }
         let agent = chance.pick(open)
         lastRequest += 1
-        let request = request(at: agent)
+        let request = addingPayment(to: request(at: agent))
         try submit(request, at: agent)
         // An impatient till sends its request twice.
         if chance.once(in: 20) { try submit(request, at: agent) }
@@ -85,18 +85,18 @@ extension AgentWorld {
     /// Records the answer that a till received, which must stay true whatever happens to the agent later.
     func receive(_ answer: TillAnswer, _ ticket: UInt64, _ agent: SimulatedAgent) throws(Violation)
     {
-        guard let request = agent.open.removeValue(forKey: ticket) else {
+        guard agent.open.removeValue(forKey: ticket) != nil else {
             throw Violation(.answers, "a till request was answered twice: \(answer)")
         }
         switch answer {
-        case .refused: statistics.refused += 1
+        case .refused(let refusal):
+            statistics.refused += 1
+            if refusal.reason == .exceedsPayment { statistics.refundsRefused += 1 }
         case .unavailable: statistics.unanswered += 1
         case .done(let receipt):
             statistics.done += 1
             guard receipt.sequence > 0 else { return }
-            let acknowledgedFacts = SimulatedAgent.AcknowledgedFact(
-                changes: changes(of: request, at: agent, receipt)
-            )
+            let acknowledgedFacts = acknowledgedFact(behind: receipt, at: agent)
             if let before = agent.acknowledgedFacts[receipt.sequence],
                 before.changes != acknowledgedFacts.changes
             {
@@ -114,18 +114,20 @@ extension AgentWorld {
         }
     }
 
-    /// Returns the change in units on hand, by item, of the committed fact behind a receipt.
-    private func changes(
-        of request: TillRequest,
-        at agent: SimulatedAgent,
-        _ receipt: TillReceipt
-    ) -> [SKU: Quantity] {
+    /// Returns the effect of the committed fact behind a receipt.
+    private func acknowledgedFact(
+        behind receipt: TillReceipt,
+        at agent: SimulatedAgent
+    ) -> SimulatedAgent.AcknowledgedFact {
+        var known = SimulatedAgent.AcknowledgedFact(changes: [:])
         guard let row = agent.rows.fact(receipt.sequence),
             let fact = EntryFactCodec().decode(row.fact, at: agent.location)
-        else { return [:] }
-        var changes: [SKU: Quantity] = [:]
-        for line in fact.command.movedOnHand { changes[line.sku, default: 0] += line.quantity }
-        return changes
+        else { return known }
+        for line in fact.command.movedOnHand {
+            known.changes[line.sku, default: 0] += line.quantity
+        }
+        if case .returnGoods(let goods) = fact.command { known.returnID = goods.returnID }
+        return known
     }
 
     // MARK: - Online orders and head office
@@ -158,8 +160,7 @@ extension AgentWorld {
     /// Lets the customer confirm, release or abandon a hold, at random.
     func checkOut(_ id: ReservationID) {
         if chance.once(in: 2) {
-            cluster.send(.confirm(Confirm(reservation: id, order: nil)))
-            orders.append(id)
+            confirm(id)
         } else if chance.once(in: 3) {
             cluster.send(.release(Release(reservation: id, lines: [], reason: nil)))
         }
@@ -175,6 +176,7 @@ extension AgentWorld {
             location: location,
             quantity: Quantity(chance.number(in: 1...20))
         )
+        try administerOrders(line)
         switch chance.below(plan.corrects ? 10 : 6) {
         case 6:
             let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)

@@ -16,12 +16,12 @@ struct HoldBurst: Sendable {
 extension World {
     var isBurstBuilding: Bool { burst.map { $0.missing > 0 && now < $0.endsAt } ?? false }
 
-    /// Requests the feature version for paced expiry, and repeats that until the version is committed.
+    /// Requests a feature version with paced expiry, and repeats that until the version is committed.
     func raiseLevel() {
-        guard stage == .breaking, let every = plan.burst?.raiseEvery, !checks.committed.pacesExpiry
+        guard stage == .breaking, let planned = plan.burst, !checks.committed.pacesExpiry
         else { return }
-        schedule(.levelWanted, after: faults.chance.span(about: every))
-        let change = MembershipChange.raise(level: FeatureVersion.pacedExpiry.rawValue)
+        schedule(.levelWanted, after: faults.chance.span(about: planned.raiseEvery))
+        let change = MembershipChange.raise(level: planned.version.rawValue)
         trace.add(now, nil, .change(change))
         ask(.change(change, expecting: nil))
     }

@@ -1,3 +1,4 @@
+import Ledger
 import Node
 import Raft
 import RaftLog
@@ -110,6 +111,9 @@ struct SwarmPlan: Sendable {
         /// The number of operations that start before the burst's first hold.
         var after: Int
         var holds: Int
+
+        /// The version to raise to, which is the first with paced expiry or the newest.
+        var version: FeatureVersion { after.isMultiple(of: 2) ? .pacedExpiry : .newest }
     }
 
     var nodes: Int

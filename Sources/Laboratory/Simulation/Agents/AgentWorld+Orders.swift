@@ -1,0 +1,118 @@
+import AgentCore
+import Ledger
+
+/// Generates the payments, refunds and erasures of orders, and checks them at the end of a run.
+extension AgentWorld {
+    private static let recipient = Recipient(name: "A customer", contact: "customer@example.com")
+    /// The unit price at which tills sell when they report a payment.
+    private static let price = Money(amount: 100, currency: "EUR")
+
+    func confirm(_ id: ReservationID) {
+        cluster.send(
+            .confirm(Confirm(reservation: id, recipient: chance.once(in: 2) ? Self.recipient : nil))
+        )
+        if chance.once(in: 3) {
+            cluster.send(
+                .markPaid(MarkPaid(reservation: id, payment: Reference(unchecked: "card")))
+            )
+        }
+        orders.append(id)
+    }
+
+    /// Lets head office act on an order, or book one that a marketplace has sold.
+    func administerOrders(_ line: StockLine) throws(Violation) {
+        switch chance.below(4) {
+        case 0:
+            let minutes = UInt32(chance.pick([0, 1, 60]))
+            cluster.send(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: minutes, recipientDays: 0)))
+        case 1 where !orders.isEmpty:
+            cluster.send(.eraseRecipients(EraseRecipients(orders: [chance.pick(orders)])))
+        // Such an order may oversell, which only some plans allow.
+        case 2 where plan.corrects:
+            lastOrder += 1
+            let order = BookPaidOrder(
+                source: Reference(unchecked: "market"),
+                number: Reference(unchecked: "\(lastOrder)"),
+                lines: [
+                    OrderLine(
+                        sku: line.sku,
+                        location: line.location,
+                        quantity: line.quantity,
+                        price: Self.price
+                    )
+                ],
+                payment: Reference(unchecked: "card"),
+                recipient: Self.recipient
+            )
+            orders.append(order.reservation)
+            try submit(.bookPaidOrder(order))
+        default:
+            for id in orders.suffix(3) {
+                cluster.send(.release(Release(reservation: id, ifOverdue: true)))
+            }
+        }
+    }
+
+    /// Adds a payment to most sales, pick-ups and returns; some refunds are larger than the payment.
+    func addingPayment(to request: TillRequest) -> TillRequest {
+        guard !chance.once(in: 4) else { return request }
+        var request = request
+        let amount: Int64
+        switch request.command {
+        case .sell(let sale):
+            request.prices = sale.lines.map { ItemPrice(sku: $0.sku, price: Self.price) }
+            amount = sale.lines.reduce(0) { $0 + $1.quantity * Self.price.amount }
+        case .returnGoods: amount = Self.price.amount * chance.pick([1, 1, 3])
+        case .fulfill(var pickUp):
+            guard let order = cluster.state.reservation(pickUp.reservation),
+                let price = order.terms?.prices[0]
+            else { return request }
+            let line = order.lines[0]
+            pickUp.lines = [
+                StockLine(sku: line.sku, location: pickUp.lines[0].location, quantity: 1)
+            ]
+            pickUp.releasesRest = chance.once(in: 2)
+            request.command = .fulfill(pickUp)
+            amount = price.amount
+        default: return request
+        }
+        request.payment = Payment(
+            receipt: Reference(unchecked: "231114"),
+            currency: Self.price.currency,
+            tenders: [Payment.Part(label: Payment.cash, amount: amount)]
+        )
+        return request
+    }
+
+    /// Checks that exactly the recipients that were never erased are stored, and counts what happened to orders.
+    ///
+    /// ``LedgerAudit`` checks the prices and the refunds.
+    func judgeOrders() throws(Violation) {
+        var isStored: [ReservationID: Bool] = [:]
+        for row in cluster.state.journal {
+            if row.refund?.amount != nil { statistics.refunds += 1 }
+            switch row.outcome {
+            case .erased(let erased)?: for id in erased { isStored[id] = false }
+            case .reservation(let order)?:
+                if row.kind == .confirm || row.kind == .bookPaidOrder {
+                    isStored[order.id] = order.recipient != nil
+                }
+                if row.kind == .bookPaidOrder { statistics.paidElsewhere += 1 }
+                if row.reason == .unpaid { statistics.unpaid += 1 }
+                if case .fact(let trace, actor: _, outcome: _) = row.cause, row.kind == .fulfill,
+                    trace.payment != nil
+                {
+                    statistics.paidAtTills += 1
+                }
+            default: break
+            }
+        }
+        for id in isStored.keys.sorted()
+        where isStored[id] != (cluster.state.recipient(of: id) != nil) {
+            throw Violation(
+                .ledger,
+                "the recipient of \(id) was lost, or was stored after its erasure"
+            )
+        }
+    }
+}
