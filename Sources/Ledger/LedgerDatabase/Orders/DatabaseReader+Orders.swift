@@ -26,7 +26,7 @@ extension DatabaseReader {
     ) throws(DatabaseError) -> [ReservationID] {
         try snapshot { (reader) throws(DatabaseError) in
             var found: Set<ReservationID> = []
-            try rows.recipients?.forEach { if matches($1) { found.insert($0) } }
+            try rows.recipients?.visitAll { if matches($1) { found.insert($0) } }
             func add(_ row: JournalRow) throws(DatabaseError) {
                 for order in row.ordersWithRecipient {
                     guard let text = order.recipient, !text.isRedacted, matches(text),

@@ -100,7 +100,7 @@ final class RecipientTables {
     }
 
     /// Calls `body` with every recipient that is not erased.
-    func forEach(_ body: (ReservationID, Recipient) -> Void) throws(DatabaseError) {
+    func visitAll(_ body: (ReservationID, Recipient) -> Void) throws(DatabaseError) {
         let rows = try connection.prepare(
             "SELECT reservation, body FROM recipient JOIN recipient_text USING (slot)"
         )
