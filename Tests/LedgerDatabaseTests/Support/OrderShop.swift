@@ -3,6 +3,7 @@ import LedgerVerify
 import SQLiteSupport
 import TestSupport
 import Testing
+import Threads
 
 @testable import Ledger
 @testable import LedgerDatabase

@@ -9,8 +9,8 @@ import SQLiteSupport
 /// 2. If it had recipients, or if rows were ever archived, the database is compacted.
 /// 3. Each volume is read. One that has recipients is rewritten under its ``SealedVolume/redacted`` name.
 ///
-/// Every step can be repeated, and records its progress in the transaction that does the work. So after a crash, the
-/// upgrade continues where it was.
+/// Every step can be repeated, and its progress is in the database. So after a crash, the upgrade continues with the
+/// batch or the volume that it had reached.
 struct OldRowUpgrade {
     let reader: DatabaseReader
     /// Has the writer perform a task, and waits for the result.

@@ -112,7 +112,7 @@ struct ErasureTests {
         let line = ReturnLine(sku: OrderShop.lamp, soldAt: OrderShop.place, quantity: 1)
         try shop.send(.returnGoods(ReturnGoods(origin: .reservation(OrderShop.id(3)), lines: [line])))
         try shop.pass(days: 4, archiving: false)
-        try await shop.runThreads { try $0.recipient(of: OrderShop.id(1)) == .unknown }
+        try await shop.runThreads(until: { try $0.recipient(of: OrderShop.id(1)) == .unknown })
         let snapshot = try SnapshotCopier(shop.twin.file, to: shop.directory.path("snapshot"))
         while try !snapshot.step() {}
         // The third order has a later return, and the fourth is still open.

@@ -75,8 +75,10 @@ struct OldRowUpgradeTests {
         var steps = 0
         while try shop.reader.isMovingRecipients() {
             if steps % 3 == 0 { try expectWhole(shop, erased: erased) }
-            try shop.upgrade(steps: 1)
+            // A volume is read from its start again, which takes up to three steps.
+            try shop.upgrade(steps: 1 + steps % 3)
             steps += 1
+            try #require(steps < 60)
             try shop.twin.crash()
             try shop.send(.sell(Sell(lines: OrderShop.lines)))
             try shop.twin.settle()
@@ -105,7 +107,7 @@ struct OldRowUpgradeTests {
         let file = try #require(FileManager.default.contents(atPath: shop.twin.file.path))
         #expect(!OrderShop.marks(in: [UInt8](file)).isEmpty)
         try shop.adoptStoreLinks()
-        try await shop.runThreads { try !$0.isMovingRecipients() }
+        try await shop.runThreads(until: { try !$0.isMovingRecipients() })
         #expect(try shop.customersInFiles() == [])
         try shop.verify()
     }
