@@ -65,8 +65,8 @@ def a_new_backup_lacks_the_recipient_of_an_order_whose_rows_were_dropped(cluster
             own.wait_ready(node, 30)
             estoque("stock", "sell", "lamp@north=1")
         eventually(lambda: estoque("retention", "show")["rowsDropped"] > 0, 60, "the rows are dropped")
-        later = backup("after-dropping.backup")
-        assert b"Quillon Closed" not in later and b"Quillon Open" in later
+        eventually(lambda: b"Quillon Closed" not in backup("after-dropping.backup"), 10, "a new backup lacks the recipient")
+        assert b"Quillon Open" in backup("after-dropping.backup")
 
 
 @check

@@ -198,6 +198,11 @@ struct OrderShop {
         try twin.crash()
     }
 
+    /// Returns the sorted names of all files in the directory of volumes.
+    func volumeFiles() throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: twin.file.archive.directory).sorted()
+    }
+
     /// Returns the customers whose marks are in any file of the directory, or in the unpacked parts of any volume.
     func customersInFiles() throws -> Set<Int> {
         var found: Set<Int> = []

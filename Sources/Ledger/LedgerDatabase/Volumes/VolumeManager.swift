@@ -81,18 +81,15 @@ package final class VolumeManager: Sendable {
             number += 1
             // Ignore a failure to open the database, because the scrubber reports any damage.
             guard let reader = try? file.openReader() else { return }
-            var failure: DatabaseError?
-            // An upgrade that can't continue must not keep old rows from being archived.
-            for isUpgrade in [true, false]
-            where !file.archive.isReadOnly && file.archive.isLedgerKnown {
-                do throws(DatabaseError) {
-                    if isUpgrade { try upgrade(reader) } else { try maintain(reader, report) }
-                } catch {
-                    if error.code == .cancelled { return }
-                    failure = error
-                }
+            var failures: [DatabaseError] = []
+            if !file.archive.isReadOnly, file.archive.isLedgerKnown {
+                do throws(DatabaseError) { try upgrade(reader) } catch { failures.append(error) }
+                guard !isStopping.current else { return }
+                // An upgrade that can't continue must not keep old rows from being archived.
+                do throws(DatabaseError) { try maintain(reader, report) } catch { failures.append(error) }
+                guard !isStopping.current else { return }
             }
-            report(try? reader.retentionReport().report, failure)
+            report(try? reader.retentionReport().report, failures.last)
         }
 
         private func upgrade(_ reader: DatabaseReader) throws(DatabaseError) {
@@ -120,6 +117,7 @@ package final class VolumeManager: Sendable {
             guard horizon.microseconds > 0 else { return }
             let sealed = try reader.rows.volumes?.all() ?? []
             try drop(sealed.prefix { !file.archive.wants($0.end.logTime, horizon: horizon) })
+            try dropRecipients(reader)
             let status = try reader.retentionReport().report
             let missing = status.missing
             if !missing.isEmpty { report(status, nil) }
@@ -135,10 +133,6 @@ package final class VolumeManager: Sendable {
             while let next = try reader.sealVolume(pause: { sleepAfterWork() }) {
                 try perform(.record(next))
                 try cut(reader)
-            }
-            while case let orders = try reader.droppedOrders(), !orders.isEmpty {
-                try perform(.dropRecipients(orders))
-                try pause()
             }
             guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
             let volume = sealed[Int.random(in: sealed.indices)].volume
@@ -161,6 +155,14 @@ package final class VolumeManager: Sendable {
         private func cut(_ reader: DatabaseReader) throws(DatabaseError) {
             while try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
                 try perform(.cut)
+                try dropRecipients(reader)
+                try pause()
+            }
+        }
+
+        private func dropRecipients(_ reader: DatabaseReader) throws(DatabaseError) {
+            while case let orders = try reader.droppedOrders(), !orders.isEmpty {
+                try perform(.dropRecipients(orders))
                 try pause()
             }
         }

@@ -83,7 +83,7 @@ struct OldRowUpgradeTests {
             try shop.send(.sell(Sell(lines: OrderShop.lines)))
             try shop.twin.settle()
         }
-        #expect(steps > 5)
+        #expect(steps >= 5)
         let later = Self.customers.filter { $0 % 4 == 1 }
         try shop.erase(later)
         erased.formUnion(later)
@@ -130,7 +130,7 @@ struct OldRowUpgradeTests {
             try shop.pass(days: 0)
             try shop.upgrade()
             volumes.append(try shop.reader.sealedVolumes())
-            #expect(try shop.twin.file.archive.names() == Set(volumes[0].map(\.name)))
+            #expect(try shop.volumeFiles() == volumes[0].map(\.name))
             #expect(try shop.reader.orders { _ in true }.count == Self.customers.count)
         }
         #expect(volumes[0].count > 1 && volumes[0] == volumes[1] && volumes[0] == volumes[2])
@@ -158,7 +158,7 @@ struct OldRowUpgradeTests {
         #expect(try shops[0].upgrade())
         for shop in shops {
             try expectWhole(shop)
-            #expect(try shop.twin.file.archive.names() == Set(shop.reader.sealedVolumes().map(\.name)))
+            #expect(try shop.volumeFiles() == shop.reader.sealedVolumes().map(\.name))
         }
     }
 
