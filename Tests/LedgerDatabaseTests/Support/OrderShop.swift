@@ -52,16 +52,22 @@ struct OrderShop {
         reader = try file.openReader()
         self.usesStoreLinks = usesStoreLinks
         if !usesStoreLinks { try twin.writer.connection.execute("PRAGMA secure_delete = OFF") }
-        try send(.upsertItem(UpsertItem(sku: Self.lamp, title: "Lamp", price: 500, currency: "EUR")))
+        try send(
+            .upsertItem(UpsertItem(sku: Self.lamp, title: "Lamp", price: 500, currency: "EUR"))
+        )
         try send(.upsertLocation(UpsertLocation(id: Self.place, name: "North")))
         let stock = StockLine(sku: Self.lamp, location: Self.place, quantity: 100_000)
         try send(.receive(Receive(lines: [stock])))
-        try send(.registerStore(RegisterStore(location: Self.place, instance: .init(unchecked: "a"))))
+        try send(
+            .registerStore(RegisterStore(location: Self.place, instance: .init(unchecked: "a")))
+        )
     }
 
     var now: LogTime { LogTime(microseconds: 1_700_000_000_000_000).advanced(by: .days(day)) }
 
-    static func id(_ customer: Int) -> ReservationID { ReservationID(unchecked: "order-\(customer)") }
+    static func id(_ customer: Int) -> ReservationID {
+        ReservationID(unchecked: "order-\(customer)")
+    }
 
     /// Returns a customer's recipient, whose every part consists of the customer's mark, such as `<<17>>`.
     static func recipient(_ customer: Int) -> Recipient {
@@ -93,7 +99,9 @@ struct OrderShop {
         try send(
             .reserve(Reserve(reservation: id, owner: owner, lines: Self.lines, ttl: .init(60_000)))
         )
-        try send(.confirm(Confirm(reservation: id, recipient: recipient ?? Self.recipient(customer))))
+        try send(
+            .confirm(Confirm(reservation: id, recipient: recipient ?? Self.recipient(customer)))
+        )
     }
 
     mutating func fulfill(_ customer: Int) throws {
@@ -212,7 +220,8 @@ struct OrderShop {
                 guard let data = FileManager.default.contents(atPath: "\(folder)/\(name)") else {
                     continue
                 }
-                let bytes = name.contains(".volume") ? try Self.unpacked([UInt8](data)) : [UInt8](data)
+                let bytes =
+                    name.contains(".volume") ? try Self.unpacked([UInt8](data)) : [UInt8](data)
                 found.formUnion(Self.marks(in: bytes))
             }
         }

@@ -86,7 +86,9 @@ package final class VolumeManager: Sendable {
                 do throws(DatabaseError) { try upgrade(reader) } catch { failures.append(error) }
                 guard !isStopping.current else { return }
                 // An upgrade that can't continue must not keep old rows from being archived.
-                do throws(DatabaseError) { try maintain(reader, report) } catch { failures.append(error) }
+                do throws(DatabaseError) { try maintain(reader, report) } catch {
+                    failures.append(error)
+                }
                 guard !isStopping.current else { return }
             }
             report(try? reader.retentionReport().report, failures.last)

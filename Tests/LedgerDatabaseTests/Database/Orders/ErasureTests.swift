@@ -110,7 +110,9 @@ struct ErasureTests {
         try shop.erase([2])
         try shop.pass(days: 7)
         let line = ReturnLine(sku: OrderShop.lamp, soldAt: OrderShop.place, quantity: 1)
-        try shop.send(.returnGoods(ReturnGoods(origin: .reservation(OrderShop.id(3)), lines: [line])))
+        try shop.send(
+            .returnGoods(ReturnGoods(origin: .reservation(OrderShop.id(3)), lines: [line]))
+        )
         try shop.pass(days: 4, archiving: false)
         try await shop.runThreads(until: { try $0.recipient(of: OrderShop.id(1)) == .unknown })
         let snapshot = try SnapshotCopier(shop.twin.file, to: shop.directory.path("snapshot"))
@@ -144,7 +146,8 @@ struct ErasureTests {
         "DELETE FROM unpaid_order",
         "UPDATE unpaid_order SET pay_by = 1",
     ])
-    func `verification finds damage in the tables that the digest leaves out`(damage: String) throws {
+    func `verification finds damage in the tables that the digest leaves out`(damage: String) throws
+    {
         var shop = try OrderShop()
         try shop.send(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: 60, recipientDays: 0)))
         try shop.order(1)
@@ -161,7 +164,10 @@ struct ErasureTests {
         for customer in 0..<500 {
             var slot = OrderShop.recipient(customer).slot
             #expect((try? Recipient(slot: slot)) == OrderShop.recipient(customer))
-            slot[Int.random(in: slot.indices, using: &random)] = .random(in: 0...255, using: &random)
+            slot[Int.random(in: slot.indices, using: &random)] = .random(
+                in: 0...255,
+                using: &random
+            )
             slot.removeLast(Int.random(in: 0..<64, using: &random))
             if (try? Recipient(slot: slot)) == nil { failures += 1 }
         }

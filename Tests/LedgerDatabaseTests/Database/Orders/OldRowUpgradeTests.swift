@@ -14,7 +14,8 @@ struct OldRowUpgradeTests {
     ///
     /// Every tenth order stays open. The others close on the day on which they were placed, which is a tenth of their
     /// number.
-    private func oldShop(archiving: Bool = true, archive: VolumeArchive? = nil) throws -> OrderShop {
+    private func oldShop(archiving: Bool = true, archive: VolumeArchive? = nil) throws -> OrderShop
+    {
         var shop = try OrderShop(usesStoreLinks: false, archive: archive)
         if archiving { try shop.send(.setRetention(SetRetention(days: 8))) }
         for customer in Self.customers {
@@ -44,7 +45,10 @@ struct OldRowUpgradeTests {
             #expect(shown == (erased.contains(customer) ? recipient.redacted : recipient))
         }
         for day in [0, 11] {
-            let sales = try shop.reader.rows(withReceipt: .init(unchecked: "north-\(day)"), limit: 9)
+            let sales = try shop.reader.rows(
+                withReceipt: .init(unchecked: "north-\(day)"),
+                limit: 9
+            )
             #expect(sales.map(\.sale?.text) == ["sale-north-\(day)"])
         }
     }
@@ -90,12 +94,17 @@ struct OldRowUpgradeTests {
         try await shop.runThreads()
         #expect(try shop.customersInFiles() == Set(Self.customers).subtracting(erased))
         try expectWhole(shop, erased: erased)
-        let due = try shop.reader.recipientsDue(closedBy: shop.now.earlier(by: .days(10)), limit: 99)
+        let due = try shop.reader.recipientsDue(
+            closedBy: shop.now.earlier(by: .days(10)),
+            limit: 99
+        )
         #expect(due == [2, 3, 6, 7, 11, 14, 15, 18, 19].map(OrderShop.id))
     }
 
     @Test
-    func `recipients of rows that an older release dropped are cleared from its pages`() async throws {
+    func `recipients of rows that an older release dropped are cleared from its pages`()
+        async throws
+    {
         var shop = try OrderShop(usesStoreLinks: false, volumeDays: 0)
         try shop.send(.setRetention(SetRetention(days: 8)))
         for customer in Self.customers {
@@ -176,7 +185,9 @@ struct OldRowUpgradeTests {
         let archive = peer.twin.file.archive
         try await shop.runThreads { volume, node, offset, answer in
             guard node == 0 else { return answer(.nobody) }
-            answer(archive.chunk(of: volume, at: offset, count: 1 << 20).map { .bytes($0) } ?? .lacking)
+            answer(
+                archive.chunk(of: volume, at: offset, count: 1 << 20).map { .bytes($0) } ?? .lacking
+            )
         } until: {
             try !$0.isMovingRecipients()
         }

@@ -12,7 +12,9 @@ struct OrderReadTests {
         try shop.order(0)
         try shop.send(.setOrderPolicy(SetOrderPolicy(unpaidMinutes: 60, recipientDays: 30)))
         for customer in 1...5 { try shop.order(customer) }
-        try shop.send(.markPaid(MarkPaid(reservation: OrderShop.id(1), payment: .init(unchecked: "p"))))
+        try shop.send(
+            .markPaid(MarkPaid(reservation: OrderShop.id(1), payment: .init(unchecked: "p")))
+        )
         try shop.fulfill(2)
         try shop.send(.release(Release(reservation: OrderShop.id(3))))
         try shop.twin.settle()
@@ -22,7 +24,9 @@ struct OrderReadTests {
         #expect(try shop.reader.overdueOrders(at: later, limit: 9) == [4, 5].map(OrderShop.id))
         #expect(try shop.reader.overdueOrders(at: later, limit: 1) == [OrderShop.id(4)])
         #expect(try shop.reader.recipientsDue(closedBy: shop.now, limit: 9) == [])
-        #expect(try shop.reader.recipientsDue(closedBy: later, limit: 9) == [2, 3].map(OrderShop.id))
+        #expect(
+            try shop.reader.recipientsDue(closedBy: later, limit: 9) == [2, 3].map(OrderShop.id)
+        )
         try shop.erase([2])
         try shop.twin.settle()
         #expect(try shop.reader.recipientsDue(closedBy: later, limit: 9) == [OrderShop.id(3)])
@@ -45,7 +49,9 @@ struct OrderReadTests {
         for days in [0, 10] {
             try shop.pass(days: days)
             func kinds(_ receipt: String, limit: Int = 9) throws -> [JournalRow.Kind] {
-                try shop.reader.rows(withReceipt: .init(unchecked: receipt), limit: limit).map(\.kind)
+                try shop.reader.rows(withReceipt: .init(unchecked: receipt), limit: limit).map(
+                    \.kind
+                )
             }
             #expect(try kinds("north-1") == [.sell])
             #expect(try kinds("north-3") == [.returnGoods, .sell])
@@ -94,12 +100,18 @@ struct OrderReadTests {
     func `a location's address and hours are stored, and can be cleared`() throws {
         var shop = try OrderShop()
         for (address, hours) in [("Rua Augusta 1", "Mo-Fr 09:00-19:00"), ("", "24/7")] {
-            var edit = UpsertLocation(id: OrderShop.place, name: "", fields: [.address, .openingHours])
+            var edit = UpsertLocation(
+                id: OrderShop.place,
+                name: "",
+                fields: [.address, .openingHours]
+            )
             (edit.address, edit.openingHours) = (address, hours)
             try shop.send(.upsertLocation(edit))
             try shop.twin.settle()
             let stored = try shop.reader.location(OrderShop.place)?.location
-            #expect([stored?.address, stored?.openingHours, stored?.name] == [address, hours, "North"])
+            #expect(
+                [stored?.address, stored?.openingHours, stored?.name] == [address, hours, "North"]
+            )
             try shop.verify()
         }
     }
