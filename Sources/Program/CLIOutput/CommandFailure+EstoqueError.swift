@@ -42,6 +42,12 @@ extension EstoqueError {
 
     /// A description of each order line that is short of stock or, if there is none, the error's message.
     package var explanation: String {
+        if case .exceedsPayment(let remaining)? = refusal {
+            return "the refund exceeds what remains of the payment: \(remaining.text)"
+        }
+        if code == .unimplemented {
+            return Printable.text(message) + "; use a node of this release, not an older one or a store's agent"
+        }
         let left =
             switch reason {
             case .exceedsOpenQuantity: "open"

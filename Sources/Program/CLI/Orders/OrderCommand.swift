@@ -97,11 +97,17 @@ struct OrderBook: AsyncParsableCommand {
     @OptionGroup var recipient: RecipientOptions
     @OptionGroup var write: WriteOptions
 
+    func validate() throws { _ = try orderLines() }
+
+    private func orderLines() throws -> [OrderLine] {
+        try lines.map { try Arguments.orderLine($0, currency: currency) }
+    }
+
     func run() async throws {
         let order = BookPaidOrder(
             source: source,
             number: number,
-            lines: try lines.map { try Arguments.orderLine($0, currency: currency) },
+            lines: try orderLines(),
             payment: payment,
             recipient: recipient.value
         )
