@@ -46,7 +46,8 @@ extension EstoqueError {
             return "the refund exceeds what remains of the payment: \(remaining.text)"
         }
         if code == .unimplemented {
-            return Printable.text(message) + "; use a node of this release, not an older one or a store's agent"
+            return Printable.text(message)
+                + "; use a node of this release, not an older one or a store's agent"
         }
         let left =
             switch reason {
