@@ -1,15 +1,20 @@
 """Returns, paid hand-overs and erasures at real stores' agents."""
+import copy
 import json
+import os
 from typing import Any
 
+from checks.access import closed, places
 from checks.asking import ask, new_id, reserve, stocked
 from checks.backup import run
-from checks.cluster import Cluster
+from checks.cluster import Cluster, listens
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from checks.store_agent import Link, StoreAgent
+from checks.tills import people, running
 
 DAY = "2026-12-25"
+NAMES = ERASED, COLLECTED, WAITING = "Erasmo Apagado", "Coleta Feita", "Espera Ainda"
 
 
 def post(agent: StoreAgent, path: str, body: dict[str, Any]) -> Any:
@@ -35,6 +40,23 @@ def sell(agent: StoreAgent, sku: str, quantity: int) -> Any:
     assert sold.status == 200, sold.json
     wait_until_synced(agent)
     return sold.json
+
+
+def new_orders(node: Any, sku: str, location: str) -> dict[str, str]:
+    """Confirms one order for each name, and returns the reservations by name."""
+    orders = {name: reserve(node, sku, location, 1).reservation_id for name in NAMES}
+    for name, order in orders.items():
+        ask(node, "Confirm", reservation_id=order, recipient={"name": name, "contact": f"{new_id()}@example.com"})
+    return orders
+
+
+def waiting(agent: StoreAgent) -> dict[str, Any]:
+    return {order["reservation"]: order for order in http_ask(agent, "/v1/pickups").json.get("pickups", [])}
+
+
+def stored_names(agent: StoreAgent) -> set[str]:
+    data = b"".join(path.read_bytes() for path in agent.data.iterdir() if path.is_file())
+    return {name for name in NAMES if name.encode() in data}
 
 
 @check
@@ -89,22 +111,76 @@ def a_receipt_is_returned_at_another_store_once_and_an_offline_till_says_what_it
 def an_agent_keeps_no_erased_or_collected_orders_recipient_and_its_receipt_finds_the_order(cluster: Cluster) -> None:
     node = cluster.leader()
     sku, location = stocked(node, 20)
-    orders = {}
-    for name in ("Erasmo Apagado", "Coleta Feita", "Espera Ainda"):
-        orders[name] = reserve(node, sku, location, 1).reservation_id
-        ask(node, "Confirm", reservation_id=orders[name], recipient={"name": name, "contact": f"{new_id()}@example.com"})
+    orders = new_orders(node, sku, location)
     with StoreAgent(cluster, location) as till:
-        def stored() -> set[str]:
-            data = b"".join(path.read_bytes() for path in till.data.iterdir() if path.is_file())
-            return {name for name in orders if name.encode() in data}
-
-        eventually(lambda: len(http_ask(till, "/v1/pickups").json.get("pickups", [])) == 3, 60, "the agent has the orders")
-        assert stored() == set(orders)
-        run(cluster, "customer", "erase", "--order", orders["Erasmo Apagado"], "--yes", "--node", f"127.0.0.1:{node.rpc_port}")
-        listed = {order["reservation"]: order for order in http_ask(till, "/v1/pickups").json["pickups"]}
-        price = listed[orders["Coleta Feita"]]["lines"][0]["price"] or {"amount": 990, "currency": "EUR"}
+        eventually(lambda: len(waiting(till)) == 3, 60, "the agent has the orders")
+        assert stored_names(till) == set(NAMES)
+        run(cluster, "customer", "erase", "--order", orders[ERASED], "--node", f"127.0.0.1:{node.rpc_port}")
+        price = waiting(till)[orders[COLLECTED]]["lines"][0]["price"] or {"amount": 990, "currency": "EUR"}
         body = {"lines": [{"sku": sku, "quantity": 1, "price": price}], "payment": cash(price["amount"])}
-        receipt = post(till, f"/v1/pickups/{orders['Coleta Feita']}/fulfill", body).json
-        eventually(lambda: stored() == {"Espera Ainda"}, 30, "the agent's files have only the waiting customer")
+        receipt = post(till, f"/v1/pickups/{orders[COLLECTED]}/fulfill", body).json
+        eventually(lambda: stored_names(till) == {WAITING}, 30, "the agent's files have only the waiting customer")
         found = http_ask(till, f"/v1/sales/{receipt['payment']['receipt']}").json
-        assert (found["reservation"], found["checked"], found["paid"]) == (orders["Coleta Feita"], True, price), found
+        assert (found["reservation"], found["checked"], found["paid"]) == (orders[COLLECTED], True, price), found
+
+
+@check
+def the_role_of_a_store_is_enough_to_take_back_another_stores_order(cluster: Cluster) -> None:
+    with closed(cluster, "returns") as own:
+        node = own.leader()
+        mine, theirs = places(node)
+        tokens = people(node, mine, theirs)
+        ask(node, "Confirm", reservation_id=theirs.hold, order_reference="W-other")
+        ask(node, "Fulfill", reservation_id=theirs.hold)
+        with running(own, mine, tokens.agent) as till:
+            eventually(lambda: till.ask("/v1/sales/W-other", tokens.ana).status == 200, 30, "the till finds the order")
+            assert theirs.location in till.ask("/v1/locations", tokens.ana).json["locations"]
+            body = json.dumps({"sale": "W-other", "lines": [{"sku": mine.sku, "quantity": 1}]})
+
+            def send(path: str, token: str | None) -> Any:
+                headers = {"content-type": "application/json", "idempotency-key": new_id()}
+                return till.ask(path, token, method="POST", body=body, headers=headers)
+
+            assert [send(path, None).status for path in ("/v1/refunds:quote", "/v1/exchanges")] == [401, 401]
+            assert till.ask("/v1/locations").status == 401
+            eventually(lambda: till.ask("/v1/status", tokens.ana).json["state"] == "CONNECTED", 30, "the till is ready")
+            back = send("/v1/returns", tokens.ana).json
+            assert back.get("checked") is True, back
+
+
+def both_programs_go_on_when_an_upgraded_agent_takes_back_goods_at_a_released_node(cluster: Cluster) -> None:
+    released = copy.copy(cluster)
+    released.binary = os.environ["CLIENTS_RELEASED"]
+    with released.extra_node("released-returns") as node:
+        eventually(lambda: listens(node.http_port) and http_ask(node, "/readyz/write").status == 200, 30, "the node takes writes")
+        sku, location = stocked(node, 20)
+        with StoreAgent(cluster, location, ports=[node.rpc_port]) as till:
+            till.wait_for_allotment(node, sku)
+            body = {"sale": sell(till, sku, 1)["sale"], "lines": [{"sku": sku, "quantity": 1}], "payment": cash(2500)}
+            assert post(till, "/v1/returns", body).json["unchecked"] == "OFFLINE"
+            assert post(till, "/v1/returns", {**body, "sale": "elsewhere-261225-1"}).json["unchecked"] == "OFFLINE"
+            wait_until_synced(till)
+            counts = http_ask(till, "/v1/status").json["sinceStart"]
+            assert (counts["conflicts"], counts["quarantined"]) == (1, 0), counts
+
+
+def both_programs_go_on_and_an_upgraded_agent_drops_the_recipients_that_the_released_one_kept(cluster: Cluster) -> None:
+    node = cluster.leader()
+    sku, location = stocked(node, 20)
+    orders = new_orders(node, sku, location)
+    with StoreAgent(cluster, location, binary=os.environ["CLIENTS_RELEASED"]) as till:
+        eventually(lambda: len(waiting(till)) == 3, 60, "the agent has the orders")
+        run(cluster, "customer", "erase", "--order", orders[ERASED], "--node", f"127.0.0.1:{node.rpc_port}")
+        ask(node, "Fulfill", reservation_id=orders[COLLECTED])
+        eventually(lambda: len(waiting(till)) == 2, 30, "the agent has read past the erasure")
+        till.kill()
+        till.command[0] = cluster.binary
+        till.start()
+        eventually(lambda: stored_names(till) == {WAITING}, 60, "the agent's files have only the waiting customer")
+        assert waiting(till)[orders[WAITING]]["recipient"]["name"] == WAITING
+
+
+# Release 0.1.0 has neither payments nor recipients.
+if os.environ.get("CLIENTS_RELEASED") and os.environ.get("CLIENTS_RELEASE") != "0.1.0":
+    check(both_programs_go_on_when_an_upgraded_agent_takes_back_goods_at_a_released_node)
+    check(both_programs_go_on_and_an_upgraded_agent_drops_the_recipients_that_the_released_one_kept)
