@@ -251,6 +251,28 @@ let program: [Target] = [
     executable("estoque", in: "Sources/Program", imports: ["CLI"]),
 ]
 
+/// The `estoque-connect` program, which links other systems to a cluster, and its tests.
+let connector: [Target] = [
+    module(
+        "ConnectSupport",
+        in: "Sources/Connect",
+        imports: [
+            "CLIArguments", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
+            .logging, .nioCore, .nioHTTP1, .serviceLifecycle, .toml,
+        ]
+    ),
+    module(
+        "Connect",
+        in: "Sources/Connect",
+        imports: [
+            "CLIOutput", "ConnectSupport", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
+            "LedgerClient", "ProcessSupport", .argumentParser, .logging, .nioCore, .nioPosix,
+            .serviceLifecycle, .unixSignals,
+        ]
+    ),
+    executable("EstoqueConnect", in: "Sources/Connect", imports: ["Connect"]),
+]
+
 /// The simulator, load generators and the demo, which no product module imports.
 let laboratory: [Target] = [
     module("FreePorts", in: "Sources/Laboratory"),
@@ -484,6 +506,16 @@ let package = Package(
     ].flatMap { $0 }
 )
 
+// The connector needs unixODBC and more packages, which nobody should have to fetch to build a node or a client.
+if Context.environment["BUILD_CONNECTOR"] != nil {
+    package.targets += connector
+    package.products.append(.executable(name: "estoque-connect", targets: ["EstoqueConnect"]))
+    package.dependencies += [
+        .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
+        .package(url: "https://github.com/swift-server/async-http-client", from: "1.37.0"),
+    ]
+}
+
 // For `cluster/test --quick`: keep only the targets that need no third-party package.
 if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
@@ -578,6 +610,7 @@ extension Target.Dependency {
     static var deque: Self { .product(name: "DequeModule", package: "swift-collections") }
     static var heap: Self { .product(name: "HeapModule", package: "swift-collections") }
     static var histogram: Self { .product(name: "Histogram", package: "hdrhistogram-swift") }
+    static var httpClient: Self { .product(name: "AsyncHTTPClient", package: "async-http-client") }
     static var logging: Self { .product(name: "Logging", package: "swift-log") }
     static var nioCore: Self { .product(name: "NIOCore", package: "swift-nio") }
     static var nioEmbedded: Self { .product(name: "NIOEmbedded", package: "swift-nio") }
@@ -592,6 +625,7 @@ extension Target.Dependency {
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
     }
     static var system: Self { .product(name: "SystemPackage", package: "swift-system") }
+    static var toml: Self { .product(name: "TOMLKit", package: "TOMLKit") }
     static var unixSignals: Self {
         .product(name: "UnixSignals", package: "swift-service-lifecycle")
     }

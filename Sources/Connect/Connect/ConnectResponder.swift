@@ -1,0 +1,56 @@
+import ConnectSupport
+import Foundation
+import HTTPSupport
+import JSON
+import NIOCore
+import NIOHTTP1
+
+/// Serves `/healthz` and `/metrics`, and offers every other request to the components.
+struct ConnectResponder: HTTPResponder {
+    let components: [any Component]
+
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse {
+        let path = request.head.uri.prefix { $0 != "?" }.split(separator: "/")
+            .map { $0.removingPercentEncoding ?? String($0) }
+        if path == ["healthz"] { return await health() }
+        if path == ["metrics"] { return await metrics() }
+        for component in components {
+            if let response = try await component.respond(to: request, path: path) {
+                return response
+            }
+        }
+        return .text(404, "The connector's settings give nothing this path.")
+    }
+
+    private func health() async -> HTTPResponse {
+        var entries: [JSONValue] = []
+        var isHealthy = true
+        for component in components {
+            let problem = await component.status().problem
+            entries.append(["name": .string(component.name), "problem": .text(problem)])
+            isHealthy = isHealthy && problem == nil
+        }
+        let body: JSONValue = ["healthy": .bool(isHealthy), "components": .array(entries)]
+        return HTTPResponse(
+            status: isHealthy ? 200 : 503,
+            headers: ["Content-Type": "application/json"],
+            body: .bytes(ByteBuffer(string: body.rendered + "\n"))
+        )
+    }
+
+    private func metrics() async -> HTTPResponse {
+        var metrics: [Metric] = []
+        for component in components {
+            let status = await component.status()
+            let help = "1 if the component works, and 0 if /healthz names a problem."
+            let value: Double = status.problem == nil ? 1 : 0
+            metrics.append(Metric("healthy", help, ["component": component.name], value))
+            metrics += status.metrics
+        }
+        return HTTPResponse(
+            status: 200,
+            headers: ["Content-Type": "text/plain; version=0.0.4; charset=utf-8"],
+            body: .bytes(ByteBuffer(string: Metric.text(of: metrics)))
+        )
+    }
+}

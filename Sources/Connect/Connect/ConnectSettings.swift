@@ -1,0 +1,45 @@
+import ArgumentParser
+import ConnectSupport
+import LedgerClient
+import Logging
+
+/// The contents of the connector's settings file.
+struct ConnectSettings: Sendable {
+    /// The directory in which the connector keeps its cursors and its stores' databases.
+    var data: String
+    /// The address for health checks, metrics, feeds and Debezium's events.
+    var listen: NodeAddress
+    var logLevel: Logger.Level
+    var cluster: ClusterSettings
+
+    init(_ table: SettingsTable) throws(SettingsError) {
+        data = try table.required("data", table.path)
+        guard let listen = NodeAddress(try table.text("listen") ?? "127.0.0.1:7080") else {
+            throw table.error("listen", #"must be an address, such as "127.0.0.1:7080""#)
+        }
+        self.listen = listen
+        logLevel = try table.choice("logLevel") ?? .info
+        cluster = try ClusterSettings(table.required("cluster", table.section))
+
+        try table.rejectUnknownKeys()
+    }
+}
+
+/// The option that names the settings file.
+struct SettingsOption: ParsableArguments {
+    @Option(help: ArgumentHelp("The settings file.", valueName: "file"))
+    var config = "/etc/estoque/connect.toml"
+
+    func read() throws -> ConnectSettings {
+        do {
+            return try ConnectSettings(SettingsTable(file: config))
+        } catch {
+            throw InvalidSettings(description: "\(config): \(error)")
+        }
+    }
+}
+
+/// The error with which the program exits with code 2, so that systemd doesn't restart it.
+struct InvalidSettings: Error, CustomStringConvertible {
+    var description: String
+}

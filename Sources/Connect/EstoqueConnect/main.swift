@@ -1,0 +1,3 @@
+import Connect
+
+await ConnectCommand.start()
