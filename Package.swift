@@ -262,12 +262,31 @@ let connector: [Target] = [
         ]
     ),
     module(
+        "Webhooks",
+        in: "Sources/Connect",
+        imports: [
+            "CLIOutput", "ConnectSupport", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
+            "ProcessSupport", "SQLiteSupport", .crypto, .deque, .httpClient, .logging, .nioCore,
+            .nioHTTP1, .nioPosix, .serviceLifecycle,
+        ]
+    ),
+    module(
+        "Feeds",
+        in: "Sources/Connect",
+        imports: [
+            "CLIOutput", "ConnectSupport", "HTTPSupport", "JSON", "Ledger", "LedgerAPI",
+            "LedgerClient", .logging, .nioCore, .nioHTTP1, .serviceLifecycle,
+        ]
+    ),
+    module(
         "Connect",
         in: "Sources/Connect",
         imports: [
-            "CLIOutput", "ConnectSupport", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
-            "LedgerClient", "ProcessSupport", .argumentParser, .logging, .nioCore, .nioPosix,
-            .serviceLifecycle, .unixSignals,
+            "CLIArguments", "CLIOutput", "ConnectSupport", "Feeds", "HTTPCommon", "HTTPSupport",
+            "JSON", "Ledger",
+            "LedgerClient", "ProcessSupport", "Webhooks", .argumentParser, .logging, .nioCore,
+            .nioPosix,
+            .serviceLifecycle, .system, .unixSignals,
         ]
     ),
     executable("EstoqueConnect", in: "Sources/Connect", imports: ["Connect"]),

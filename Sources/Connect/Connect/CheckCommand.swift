@@ -22,6 +22,11 @@ struct CheckCommand: AsyncParsableCommand {
         let client = settings.cluster.client()
         var checks = CheckList()
         await checks.run("cluster") { _ = try await client.locations(PageRequest(size: 1)) }
+        if !settings.webhooks.isEmpty || settings.servesFeeds {
+            await checks.run("the right to read the journal and lists") {
+                _ = try await client.history(HistoryQuestion(.all, pageSize: 1))
+            }
+        }
 
         await client.close()
         guard checks.failures == 0 else {

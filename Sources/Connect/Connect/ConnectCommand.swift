@@ -14,6 +14,8 @@ package struct ConnectCommand: AsyncParsableCommand {
         version: "estoque-connect \(ProgramVersion.text)",
         subcommands: [
             RunCommand.self,
+            WebhookCommand.self,
+            FeedCommand.self,
             CheckCommand.self,
         ]
     )

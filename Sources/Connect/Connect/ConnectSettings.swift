@@ -2,6 +2,7 @@ import ArgumentParser
 import ConnectSupport
 import LedgerClient
 import Logging
+import Webhooks
 
 /// The contents of the connector's settings file.
 struct ConnectSettings: Sendable {
@@ -11,6 +12,9 @@ struct ConnectSettings: Sendable {
     var listen: NodeAddress
     var logLevel: Logger.Level
     var cluster: ClusterSettings
+    var webhooks: [WebhookSettings]
+    /// Whether the feeds are served over HTTP.
+    var servesFeeds: Bool
 
     init(_ table: SettingsTable) throws(SettingsError) {
         data = try table.required("data", table.path)
@@ -20,6 +24,8 @@ struct ConnectSettings: Sendable {
         self.listen = listen
         logLevel = try table.choice("logLevel") ?? .info
         cluster = try ClusterSettings(table.required("cluster", table.section))
+        webhooks = try WebhookSettings.all(in: table)
+        servesFeeds = try table.flag("feeds") ?? false
 
         try table.rejectUnknownKeys()
     }

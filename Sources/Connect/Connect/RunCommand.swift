@@ -1,5 +1,6 @@
 import ArgumentParser
 import ConnectSupport
+import Feeds
 import Foundation
 import HTTPCommon
 import HTTPSupport
@@ -10,6 +11,7 @@ import NIOPosix
 import ProcessSupport
 import ServiceLifecycle
 import UnixSignals
+import Webhooks
 
 struct RunCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -26,7 +28,19 @@ struct RunCommand: AsyncParsableCommand {
         }
         try lockDataDirectory(settings.data)
 
-        let components: [any Component] = []
+        var cluster = settings.cluster
+        // Webhooks take one message of a change stream at a time, so a node shouldn't send far ahead.
+        cluster.options.aheadBytesMax = 65_535
+        let client = cluster.client()
+        var components = try await settings.webhooks.components(
+            client: client,
+            nodes: cluster.nodes,
+            data: settings.data,
+            logger: logger
+        )
+        if settings.servesFeeds {
+            components.append(FeedServer(client: client, cluster: cluster, logger: logger))
+        }
 
         let server = HTTPListener.small(
             ConnectResponder(components: components),
@@ -46,6 +60,7 @@ struct RunCommand: AsyncParsableCommand {
         } catch {
             throw CommandFailure("the connector stopped: \(error)")
         }
+        await client.close()
     }
 
     /// Creates the directory, and locks it until the process ends.

@@ -1,3 +1,4 @@
+import CLIArguments
 package import Ledger
 import LedgerAPI
 package import LedgerClient
@@ -41,5 +42,12 @@ package struct ClusterSettings: Sendable {
     /// Creates a client, which the caller must close.
     package func client(actor: Ledger.Actor = Ledger.Actor(unchecked: "connect")) -> EstoqueClient {
         EstoqueClient(nodes: nodes, actor: actor, options: options)
+    }
+
+    /// Runs `body` with a client, and then closes the client.
+    package func withClient<Value>(
+        _ body: (EstoqueClient) async throws -> Value
+    ) async throws -> Value {
+        try await client().closing(after: body)
     }
 }

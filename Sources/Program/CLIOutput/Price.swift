@@ -66,7 +66,7 @@ package struct Price: Equatable, Sendable {
     }
 
     /// The price with its currency, such as `2.50 GBP`, or empty if there is no price.
-    var text: String {
+    package var text: String {
         guard !currency.isEmpty else { return "" }
         let decimals = Self.decimals(of: currency)
         guard decimals > 0 else { return "\(amount) \(currency)" }
@@ -77,7 +77,7 @@ package struct Price: Equatable, Sendable {
     }
 
     /// The price without its currency, such as `2.50`, or empty if there is no price.
-    var number: String { String(text.prefix { $0 != " " }) }
+    package var number: String { String(text.prefix { $0 != " " }) }
 
     /// The price as `{"amount":250,"currency":"GBP"}` in minor units, or null if there is no price.
     var json: JSONValue {

@@ -107,7 +107,7 @@ extension Payment {
 }
 
 extension Money {
-    var json: JSONValue { ["amount": .integer(amount), "currency": .string(currency)] }
+    package var json: JSONValue { ["amount": .integer(amount), "currency": .string(currency)] }
 }
 
 extension OpenConflict {

@@ -1,0 +1,80 @@
+import ConnectSupport
+import Ledger
+import LedgerClient
+
+/// One item at one location, as a sales channel may show it.
+struct StockListRow: Equatable, Sendable {
+    var sku: SKU
+    var location: LocationID
+    /// The units that may be sold, as in `/v1/availability` but without its cap.
+    var available: Quantity
+    /// The location's price, or else the item's, or nil if neither has one.
+    var price: Money?
+}
+
+/// Reads the stock of all active items, one location at a time, so that memory follows the catalogue and not the chain.
+struct StockList {
+    let client: EstoqueClient
+    /// The position that every page includes; later pages may also include later writes.
+    private let position: Position
+    let locations: [Location]
+    /// The price of each active item.
+    private let prices: [SKU: Money?]
+
+    init(client: EstoqueClient) async throws {
+        self.client = client
+        position = try await client.currentPosition()
+        var locations: [Location] = []
+        try await forEachPage(from: position) {
+            try await client.locations($0)
+        } body: {
+            locations += $0.filter { $0.state != .closed }
+        }
+        self.locations = locations
+        var prices: [SKU: Money?] = [:]
+        try await forEachPage(from: position) {
+            try await client.searchItems(includeArchived: false, page: $0)
+        } body: {
+            for item in $0 {
+                let price = Money(amount: item.price, currency: item.currency)
+                prices.updateValue(item.currency.isEmpty ? nil : price, forKey: item.sku)
+            }
+        }
+        self.prices = prices
+    }
+
+    /// Passes the rows of one location to `body`, a page at a time.
+    func read(_ location: LocationID, body: ([StockListRow]) async throws -> Void) async throws {
+        var ownPrices: [SKU: Money] = [:]
+        try await forEachPage(from: position) {
+            try await client.offers(at: location, $0)
+        } body: {
+            for offer in $0 { ownPrices[offer.sku] = offer.price }
+        }
+        // A lost agent's database may have sold the frozen units, so no channel may show them.
+        var frozen: [SKU: Quantity] = [:]
+        try await forEachPage(from: position) {
+            try await client.allotments(at: location, $0)
+        } body: {
+            for view in $0 where view.allotment.frozen > 0 {
+                frozen[view.sku] = view.allotment.frozen
+            }
+        }
+        try await forEachPage(from: position) {
+            try await client.levels(at: location, $0)
+        } body: { levels in
+            try await body(
+                levels.compactMap { view in
+                    guard let itemPrice = prices[view.sku] else { return nil }
+                    let allotted = view.level.allotted - frozen[view.sku, default: 0]
+                    return StockListRow(
+                        sku: view.sku,
+                        location: location,
+                        available: max(0, view.level.availableOnline + allotted),
+                        price: ownPrices[view.sku] ?? itemPrice
+                    )
+                }
+            )
+        }
+    }
+}

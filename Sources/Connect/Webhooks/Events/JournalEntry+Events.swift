@@ -1,0 +1,132 @@
+import CLIOutput
+import JSON
+import Ledger
+import LedgerClient
+
+/// Derives events from the journal, which serves as the outbox of every endpoint.
+extension JournalEntry {
+    /// The item that this row edited, whose price the journal doesn't record.
+    var editedItem: SKU? {
+        guard kind == "UPSERT_ITEM", case .done = result else { return nil }
+        return document.map { SKU(unchecked: $0.text) }
+    }
+
+    /// Returns the row's events; `items` has the current state of ``editedItem``.
+    func events(items: [SKU: Item]) -> [WebhookEvent] {
+        [orderEvent, priceEvent(items)].compactMap(\.self)
+            + movements.enumerated().compactMap { stockEvent($1, index: $0) }
+    }
+
+    private func stockEvent(_ movement: Movement, index: Int) -> WebhookEvent? {
+        let (change, balance) = (movement.change, movement.balance)
+        // Allotted units stay on sale, so moving them changes nothing for other systems.
+        let changes = [change.onHand, change.reserved, change.unavailable, change.incoming]
+        guard changes.contains(where: { $0 != 0 }) || kind == "SET_STOCK_POLICY" else { return nil }
+        return event(
+            .stockChanged,
+            suffix: "\(index)",
+            about: "\(movement.location) \(movement.sku)",
+            at: [movement.location],
+            [
+                "sku": .string(movement.sku.text),
+                "location": .string(movement.location.text),
+                "available": .integer(
+                    max(0, balance.onHand - balance.reserved - balance.unavailable)
+                ),
+                "onHand": .integer(balance.onHand),
+                "reserved": .integer(balance.reserved),
+                "unavailable": .integer(balance.unavailable),
+                "incoming": .integer(balance.incoming),
+                "onHandChange": .integer(change.onHand),
+                "cause": .string(kind),
+                "document": .text(document?.text),
+            ]
+        )
+    }
+
+    private var orderEvent: WebhookEvent? {
+        guard case .done(.reservation(let order)) = result, let type = orderEventType(order) else {
+            return nil
+        }
+        var anonymous = order
+        anonymous.recipient = nil
+        var event = event(
+            type,
+            suffix: "order",
+            about: order.id.text,
+            at: Set(order.lines.map(\.location)),
+            ["order": anonymous.json]
+        )
+        if order.recipient != nil {
+            event.bodyWithRecipient = WebhookEvent.body(
+                type,
+                logTime,
+                ["order": order.json] + stamp
+            )
+        }
+        return event
+    }
+
+    private func orderEventType(_ reservation: Reservation) -> EventType? {
+        switch kind {
+        case "CONFIRM": .orderConfirmed
+        case "MARK_PAID": .orderPaid
+        case "FULFILL": .orderFulfilled
+        case "RETURN": .orderReturned
+        // An emptied cart is released too, but it never was an order.
+        case "RELEASE" where reservation.wasConfirmed: .orderCancelled
+        default: nil
+        }
+    }
+
+    private func priceEvent(_ items: [SKU: Item]) -> WebhookEvent? {
+        let (sku, location, price): (SKU, LocationID?, Money?)
+        if case .done(.offer(let offer)) = result {
+            (sku, location, price) = (offer.sku, offer.location, offer.price)
+        } else if let item = editedItem.flatMap({ items[$0] }) {
+            let money = Money(amount: item.price, currency: item.currency)
+            (sku, location, price) = (item.sku, nil, item.currency.isEmpty ? nil : money)
+        } else {
+            return nil
+        }
+        return event(
+            .priceUpdated,
+            suffix: "price",
+            about: "\(location?.text ?? "") \(sku)",
+            at: location.map { [$0] } ?? [],
+            [
+                "sku": .string(sku.text), "location": .text(location?.text),
+                "price": price?.json ?? .null,
+            ]
+        )
+    }
+
+    private var stamp: JSONValue {
+        ["position": .number(position.rawValue), "sequence": .number(sequence)]
+    }
+
+    private func event(
+        _ type: EventType,
+        suffix: String,
+        about subject: String,
+        at locations: Set<LocationID>,
+        _ data: JSONValue
+    ) -> WebhookEvent {
+        // A restored ledger uses sequence numbers again, but not their log times.
+        WebhookEvent(
+            id: "\(logTime.microseconds)_\(sequence)_\(suffix)",
+            type,
+            about: subject,
+            at: locations,
+            origin: .journal(position),
+            time: logTime,
+            data: data + stamp
+        )
+    }
+}
+
+extension Reservation {
+    fileprivate var wasConfirmed: Bool {
+        state == .confirmed || orderReference != nil || payment != nil
+    }
+}

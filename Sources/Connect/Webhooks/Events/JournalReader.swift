@@ -1,0 +1,118 @@
+import Ledger
+import LedgerAPI
+import LedgerClient
+import ProcessSupport
+import Synchronization
+
+/// A place in the journal of one cluster.
+struct JournalCursor: Equatable, Sendable {
+    var cluster: String
+    var ledger: String
+    var position: Position
+}
+
+/// Reads the journal as events, one batch for each call, so that a slow endpoint's backlog stays in the cluster.
+struct JournalReader: Sendable {
+    struct Batch: Sendable {
+        var events: [WebhookEvent]
+        /// The cursor after the events.
+        var cursor: JournalCursor
+        /// Whether the node has later rows already.
+        var hasMore: Bool
+    }
+
+    private let client: EstoqueClient
+    private let nodes: [NodeAddress]
+    private let filter: EventFilter
+    private var failures = 0
+
+    /// A node whose state may be older than this is cut off, and another may have newer rows.
+    private static let stalenessMillisecondsMax: UInt64 = 5_000
+
+    init(client: EstoqueClient, nodes: [NodeAddress], filter: EventFilter) {
+        (self.client, self.nodes, self.filter) = (client, nodes, filter)
+    }
+
+    /// Returns the events after `cursor`, waiting up to a second for some; after an error, the next call uses another node.
+    ///
+    /// Without a cursor, it returns no events and the present position.
+    mutating func read(after cursor: JournalCursor?) async throws -> Batch {
+        do {
+            return try await read(after: cursor, at: nodes[failures % nodes.count])
+        } catch {
+            failures += 1
+            throw error
+        }
+    }
+
+    /// Returns the position that the cluster has reached.
+    mutating func present() async throws -> JournalCursor { try await read(after: nil).cursor }
+
+    private func read(after cursor: JournalCursor?, at node: NodeAddress) async throws -> Batch {
+        let status: ProtoGetStatusResponse =
+            try await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
+        guard status.hasStalenessMs, status.stalenessMs < Self.stalenessMillisecondsMax else {
+            throw CommandFailure("the node at \(node) has no contact with a leader", .unavailable)
+        }
+        let present = JournalCursor(
+            cluster: status.clusterID,
+            ledger: status.ledgerID,
+            position: Position(status.appliedPosition)
+        )
+        guard var cursor else { return Batch(events: [], cursor: present, hasMore: false) }
+        guard (cursor.cluster, cursor.ledger) == (present.cluster, present.ledger) else {
+            // A restore keeps the ledger's identity, and what was written since then can still be delivered.
+            var next = present
+            if cursor.ledger == present.ledger {
+                next.position = min(cursor.position, present.position)
+            }
+            return resync(.clusterReplaced, from: next)
+        }
+        do throws(EstoqueError) {
+            let (entries, position) = try await changes(after: cursor.position, at: node)
+            let items = try await editedItems(in: entries, at: position)
+            cursor.position = max(cursor.position, position)
+            return Batch(
+                events: entries.flatMap { $0.events(items: items) }.filter(filter.accepts),
+                cursor: cursor,
+                hasMore: !entries.isEmpty && position < present.position
+            )
+        } catch  where error.reason == .notKept {
+            return resync(.behindRetention, from: present)
+        }
+    }
+
+    private func resync(_ reason: WebhookEvent.ResyncReason, from cursor: JournalCursor) -> Batch {
+        Batch(events: [.resync(reason, through: cursor.position)], cursor: cursor, hasMore: false)
+    }
+
+    /// Returns the first message of a change stream.
+    private func changes(
+        after position: Position,
+        at node: NodeAddress
+    ) async throws(EstoqueError) -> ([JournalEntry], Position) {
+        let message = Mutex<([JournalEntry], Position)>(([], position))
+        try await client.follow(after: position, at: node, staysWhenStale: true) { entries, end in
+            message.withLock { $0 = (entries, end) }
+            return false
+        }
+        return message.withLock { $0 }
+    }
+
+    private func editedItems(
+        in entries: [JournalEntry],
+        at position: Position
+    ) async throws(EstoqueError) -> [SKU: Item] {
+        guard filter.types.contains(.priceUpdated) else { return [:] }
+        var skus = Array(Set(entries.compactMap(\.editedItem)))[...]
+        var items: [SKU: Item] = [:]
+        while !skus.isEmpty {
+            let chunk = Array(skus.prefix(100))
+            skus.removeFirst(chunk.count)
+            for item in try await client.items(chunk, .session(minPosition: position)).value {
+                items[item.sku] = item
+            }
+        }
+        return items
+    }
+}
