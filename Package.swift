@@ -290,6 +290,10 @@ let connector: [Target] = [
         ]
     ),
     executable("EstoqueConnect", in: "Sources/Connect", imports: ["Connect"]),
+    tests(
+        "WebhooksTests",
+        imports: ["ConnectSupport", "JSON", "Ledger", "TestSupport", "Webhooks"]
+    ),
 ]
 
 /// The simulator, load generators and the demo, which no product module imports.

@@ -32,7 +32,7 @@ package struct Estoque: AsyncParsableCommand {
             SearchCommand.self, WatchCommand.self,
             StockCommand.self, ReservationCommand.self, StoreCommand.self, ConflictCommand.self,
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
-            ResendCommand.self,
+            ResendCommand.self, CompareCommand.self,
             CertificateCommand.self, AccessCommand.self, RetentionCommand.self,
         ]
     )

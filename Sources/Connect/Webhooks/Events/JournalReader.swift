@@ -77,7 +77,8 @@ struct JournalReader: Sendable {
                 cursor: cursor,
                 hasMore: !entries.isEmpty && position < present.position
             )
-        } catch  where error.reason == .notKept {
+        } catch {
+            guard error.reason == .notKept else { throw error }
             return resync(.behindRetention, from: present)
         }
     }

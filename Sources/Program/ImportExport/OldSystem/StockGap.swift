@@ -1,0 +1,135 @@
+package import Ledger
+package import LedgerClient
+
+/// A level at which another system and the ledger disagree.
+package struct StockDifference: Equatable, Sendable {
+    package var sku: SKU
+    package var location: LocationID
+    package var shown: Quantity
+    /// The ledger's number.
+    package var actual: Quantity
+    /// Today's price at the location, if there is one.
+    package var price: Money?
+}
+
+/// The total of another system's mistakes at one location, or at all.
+package struct StockGap: Equatable, Sendable {
+    /// The mistakes in one direction.
+    package struct Side: Equatable, Sendable {
+        package var levels = 0
+        package var units: Int128 = 0
+        /// The units' value in minor units, by currency.
+        package var value: [String: Int128] = [:]
+        /// The levels at which one system had stock and the other none.
+        package var wrongAvailability = 0
+    }
+
+    /// The number of levels that either system has.
+    package var levels = 0
+    /// What the other system showed that wasn't there.
+    package var overstated = Side()
+    /// What was there that the other system didn't show.
+    package var hidden = Side()
+
+    package init() {}
+
+    mutating func add(_ level: StockDifference) {
+        levels += 1
+        if level.shown > level.actual { overstated.add(level) }
+        if level.shown < level.actual { hidden.add(level) }
+    }
+}
+
+extension StockGap.Side {
+    fileprivate mutating func add(_ level: StockDifference) {
+        let difference = Int128(abs(level.shown - level.actual))
+        levels += 1
+        units += difference
+        if min(level.shown, level.actual) == 0 { wrongAvailability += 1 }
+        guard let price = level.price else { return }
+        value[price.currency, default: 0] += difference * Int128(price.amount)
+    }
+}
+
+/// Compares another system's stock with the ledger's at a past moment, at the locations that the other system lists.
+package struct StockComparison: Sendable {
+    package private(set) var gaps: [LocationID: StockGap] = [:]
+    package private(set) var total = StockGap()
+    /// The file's SKUs that the ledger doesn't have, which are left out of all totals.
+    package private(set) var unknownSKUs: [SKU] = []
+
+    private let shown: ShownStock
+    /// Whether the file is compared with all units on the shelf, and not only with those that could be sold.
+    private let comparesOnHand: Bool
+
+    /// Runs the comparison, and passes each level that differs to `onDifference`.
+    package init(
+        _ shown: ShownStock,
+        with client: EstoqueClient,
+        from position: Position,
+        asOf time: LogTime,
+        onHand: Bool,
+        onDifference: (StockDifference) throws -> Void
+    ) async throws {
+        (self.shown, comparesOnHand) = (shown, onHand)
+        let ownPrices = try await Self.ownPrices(at: shown.locations, client, position)
+        var unknown = Set(shown.units.keys)
+        var request = PageRequest(size: 1_000, minPosition: position)
+        repeat {
+            let page = try await client.searchItems(includeArchived: true, page: request).value
+            let past = try await client.read(Set(page.rows.map(\.sku))) { client, sku in
+                try await client.stock(of: sku, asOf: .time(time)).value.levels
+            }
+            for item in page.rows {
+                unknown.remove(item.sku)
+                for level in levels(of: item, past[item.sku] ?? [], ownPrices[item.sku] ?? [:]) {
+                    gaps[level.location, default: StockGap()].add(level)
+                    total.add(level)
+                    if level.shown != level.actual { try onDifference(level) }
+                }
+            }
+            request.token = page.nextPageToken
+        } while request.token != nil
+        unknownSKUs = unknown.sorted()
+    }
+
+    private func levels(
+        of item: Item,
+        _ past: [LevelView],
+        _ ownPrices: [LocationID: Money]
+    ) -> [StockDifference] {
+        var actual: [LocationID: Quantity] = [:]
+        for view in past where shown.locations.contains(view.location) {
+            let notForSale = comparesOnHand ? 0 : view.level.reserved + view.level.unavailable
+            actual[view.location] = max(0, view.level.onHand - notForSale)
+        }
+        let listed = shown.units[item.sku] ?? [:]
+        let price = item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency)
+        return Set(actual.keys).union(listed.keys).sorted().map {
+            StockDifference(
+                sku: item.sku,
+                location: $0,
+                shown: listed[$0] ?? 0,
+                actual: actual[$0] ?? 0,
+                price: ownPrices[$0] ?? price
+            )
+        }
+    }
+
+    private static func ownPrices(
+        at locations: Set<LocationID>,
+        _ client: EstoqueClient,
+        _ position: Position
+    ) async throws -> [SKU: [LocationID: Money]] {
+        var prices: [SKU: [LocationID: Money]] = [:]
+        var request = PageRequest(size: 1_000, minPosition: position)
+        repeat {
+            let page = try await client.offers(request).value
+            for offer in page.rows where locations.contains(offer.location) {
+                prices[offer.sku, default: [:]][offer.location] = offer.price
+            }
+            request.token = page.nextPageToken
+        } while request.token != nil
+        return prices
+    }
+}
