@@ -12,7 +12,7 @@ from checks import (  # noqa: F401
     http_requests, http_forms, http_manners, http_description, feed, metrics, containers, manual, ports, addresses, tour, documentation,
     proxies, calls, sessions, upgrades, membership, backup, archive, restores, rewinding, rot, halts, processes, privacy, disks, volumes, rooms, costs, barcodes, counters,
     runbooks, logs, causes, mixed, security, certificates, production, access, parity, visitors, staff, tills, recalls, payments, last_unit,
-    lengths, stalled, hostile, http_hostile, faults, ending)
+    webhooks, feeds, lengths, stalled, hostile, http_hostile, faults, ending)
 
 
 def wire_conformance(echo, work):
