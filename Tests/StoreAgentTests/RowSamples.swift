@@ -83,7 +83,7 @@ struct RowSamples {
                     damage: next(2) == 0 ? nil : OpenCountLine.Damage(counted: 1, book: 3)
                 )
             )
-        case .answerOrder: .name("till-\(next(100))")
+        case .answerOrder, .source: .name("till-\(next(100))")
         case .edit:
             .edit(
                 PriceEdit(

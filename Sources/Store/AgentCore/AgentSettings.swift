@@ -67,6 +67,8 @@ package struct AgentSettings: Equatable, Sendable {
     package var factRetention = Milliseconds(604_800_000)
     /// How long facts with a payment are retained, because customers return goods with their receipts.
     package var receiptRetention = Milliseconds(100 * 86_400_000)
+    /// Whether the store's facts come from another system's database, and so are known only as far as that was read.
+    package var readsSource = false
 
     #if KNOWN_BUGS
     /// The bug that a test has switched on.

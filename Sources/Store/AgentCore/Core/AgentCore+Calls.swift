@@ -94,8 +94,8 @@ extension AgentCore {
         head.lastSeenTime = laterOfLastSeen(answer.logTime)
     }
 
-    /// Whether the outbox is empty and no submission is in flight.
-    var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 }
+    /// Whether the outbox is empty, no submission is in flight, and no source may have further facts.
+    var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 && !awaitsSource }
 
     /// Whether the agent can compare allotments with their watermarks at the moment.
     var mayReview: Bool {

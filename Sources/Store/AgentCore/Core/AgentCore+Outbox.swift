@@ -43,9 +43,7 @@ extension AgentCore {
             firstSequence: after + 1,
             previousHash: previous,
             facts: rows,
-            // This ledger time was received before now, and no further facts exist, so the chain is complete up to it.
-            completeThrough: through == head.sequence && head.lastSeenTime.microseconds > 0
-                ? head.lastSeenTime : nil
+            completeThrough: through == head.sequence ? takeCompleteThrough() : nil
         )
         link.lastSubmission = clock.steady
         link.sentThrough = through

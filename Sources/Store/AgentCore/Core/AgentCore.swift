@@ -52,6 +52,8 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var cutOffSince: LogTime?
     /// Set while the disk is full, during which the agent writes nothing and sends no calls.
     var fullDisk: FullDisk?
+    /// The ledger time up to which the store's source has been read, or nil once the ledger has been sent that time.
+    var sourceReadThrough: LogTime?
 
     /// Loads an agent from its rows.
     ///

@@ -50,7 +50,7 @@ extension AgentRecord {
             }
             self = .allotment(allotment)
         case .answer: self = .answer(try AnsweredTill(from: &reader))
-        case .answerOrder: self = .name(try reader.text())
+        case .answerOrder, .source: self = .name(try reader.text())
         case .edit:
             self = .edit(
                 PriceEdit(

@@ -51,6 +51,8 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case nextLevel = 20
         case nextReservation = 21
         case nextTransfer = 22
+        /// The state of the reader of another system's database, such as its cursor, as text.
+        case source = 64
 
         /// The kind that a row of a new mirror gets when the download is complete, or nil for other kinds.
         package var promoted: Kind? {

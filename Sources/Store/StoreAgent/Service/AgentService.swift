@@ -11,7 +11,7 @@ package final class AgentService<Codec: FactCodec>: TillService {
 
     package let location: LocationID
     package let settings: AgentSettings
-    private let loop: AgentLoop<Codec>
+    let loop: AgentLoop<Codec>
     let cluster: any ClusterConnection
     private let tills: PendingTillReplies
     private let effects: AsyncStream<AgentEffect>

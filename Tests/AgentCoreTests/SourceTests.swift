@@ -1,0 +1,82 @@
+import AgentCore
+import AgentTesting
+import Doubles
+import Ledger
+import Testing
+
+@Suite struct SourceTests {
+    private func batch(_ kind: SourceEntry.Kind, _ quantity: Quantity) -> SourceBatch {
+        var batch = SourceBatch()
+        batch.entries = [SourceEntry(kind, lines: [.init(sku: Shop.tea, quantity: quantity)])]
+        batch.records = ["cursor": "7"]
+        return batch
+    }
+
+    private func book(_ batch: SourceBatch, at shop: inout Shop) {
+        #expect(shop.core.book(batch) == nil)
+        shop.pass(0)
+    }
+
+    @Test func `a source's sales and deliveries are booked without any allotment`() {
+        var shop = Shop(settings: .forSource)
+        book(batch(.count, 40), at: &shop)
+        book(batch(.receipt, 5), at: &shop)
+        book(batch(.sale(order: nil), 46), at: &shop)
+        #expect((shop.level().onHand, shop.level().allotted) == (-1, 0))
+        #expect(shop.core.counts.grants == 0)
+        book(batch(.count, -4), at: &shop)
+        #expect(shop.level().onHand == -4)
+        shop.expectAgreement()
+    }
+
+    @Test func `a sale that names an order fulfils it once, and the other units are sold`() {
+        var shop = Shop(settings: .forSource)
+        let (id, number) = (ReservationID(unchecked: "cart"), Reference(unchecked: "W1"))
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
+        shop.cluster.apply(.reserve(Reserve(reservation: id, owner: owner, lines: [Shop.line(3)], ttl: Milliseconds(60_000))))
+        shop.cluster.apply(.confirm(Confirm(reservation: id, orderReference: number)))
+        shop.settle()
+        shop.cut()
+        book(batch(.sale(order: number), 2), at: &shop)
+        book(batch(.sale(order: number), 2), at: &shop)
+        shop.reconnect()
+        shop.pass(60_000)
+        #expect((shop.level().onHand, shop.level().reserved) == (96, 0))
+        #expect(shop.cluster.state.reservation(id)?.state == .fulfilled)
+        #expect(shop.cluster.conflicts.isEmpty)
+    }
+
+    @Test func `the store is known only as far as its source was read, and is silent meanwhile`() {
+        var shop = Shop(settings: .forSource)
+        var read = SourceBatch()
+        read.readThrough = shop.core.head.lastSeenTime
+        shop.pass(20_000)
+        book(read, at: &shop)
+        #expect(shop.cluster.agent(Shop.location)?.knownThrough == read.readThrough)
+        let calls = shop.madeCalls.count
+        shop.pass(20_000)
+        #expect(shop.madeCalls.count == calls)
+        book(batch(.receipt, 1), at: &shop)
+        #expect(shop.level().onHand == 101)
+        #expect(shop.cluster.agent(Shop.location)?.knownThrough == read.readThrough)
+    }
+
+    @Test(arguments: 0...2, [false, true])
+    func `a crash or a full disk keeps both the facts and the cursor, or neither`(
+        commits: Int,
+        isDiskFull: Bool
+    ) throws {
+        let shop = Shop(settings: .forSource)
+        var rows = CrashingRows(shop.core.rows)
+        if isDiskFull { rows.commitsUntilFull = commits } else { rows.lifetime = commits }
+        var core = try Device.Core(rows: rows, codec: EntryFactCodec(), settings: .forSource, seed: 1, clock: shop.clock)
+        var both = batch(.receipt, 1)
+        both.entries += batch(.sale(order: Reference(unchecked: "W1")), 1).entries
+        let answer = Result { try core.book(both) }
+        var restarted = Shop.core(core.rows.rows, .forSource, seed: 2, shop.clock)
+        let isKept = commits > 0
+        #expect(restarted.head.outboxDepth == (isKept ? 2 : 0))
+        #expect(restarted.sourceRecords(named: ["cursor"]) == (isKept ? ["cursor": "7"] : [:]))
+        if isDiskFull { #expect(try answer.get() == (isKept ? nil : .diskFull("the disk"))) }
+    }
+}
