@@ -261,6 +261,30 @@ let connector: [Target] = [
             .logging, .nioCore, .nioHTTP1, .serviceLifecycle, .toml,
         ]
     ),
+    .systemLibrary(
+        name: "CODBC",
+        path: "Sources/Connect/CODBC",
+        providers: [.apt(["unixodbc-dev"])]
+    ),
+    module("ODBC", in: "Sources/Connect", imports: ["CODBC", "Threads"]),
+    module("Debezium", in: "Sources/Connect"),
+    module(
+        "StoreSources",
+        in: "Sources/Connect",
+        imports: [
+            "AgentCore", "CLIOutput", "ConnectSupport", "Debezium", "HTTPSupport", "JSON", "Ledger",
+            "LedgerAPI", "LedgerClient", "ODBC", "ProcessSupport", "SQLiteSupport", "StoreAgent",
+            .logging, .nioCore, .nioHTTP1, .serviceLifecycle,
+        ]
+    ),
+    tests(
+        "StoreSourcesTests",
+        imports: [
+            "AgentCore", "ConnectSupport", "Debezium", "Ledger", "ODBC", "StoreSources",
+            "TestSupport",
+        ],
+        exclude: ["Recorded"]
+    ),
     module(
         "Webhooks",
         in: "Sources/Connect",
@@ -283,10 +307,9 @@ let connector: [Target] = [
         in: "Sources/Connect",
         imports: [
             "CLIArguments", "CLIOutput", "ConnectSupport", "Feeds", "HTTPCommon", "HTTPSupport",
-            "JSON", "Ledger",
-            "LedgerClient", "ProcessSupport", "Webhooks", .argumentParser, .logging, .nioCore,
-            .nioPosix,
-            .serviceLifecycle, .system, .unixSignals,
+            "JSON", "Ledger", "LedgerClient", "ProcessSupport", "StoreSources", "Webhooks",
+            .argumentParser, .logging, .nioCore, .nioPosix, .serviceLifecycle, .system,
+            .unixSignals,
         ]
     ),
     executable("EstoqueConnect", in: "Sources/Connect", imports: ["Connect"]),

@@ -33,8 +33,17 @@ import Testing
         var shop = Shop(settings: .forSource)
         let (id, number) = (ReservationID(unchecked: "cart"), Reference(unchecked: "W1"))
         let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
-        shop.cluster.apply(.reserve(Reserve(reservation: id, owner: owner, lines: [Shop.line(3)], ttl: Milliseconds(60_000))))
-        shop.cluster.apply(.confirm(Confirm(reservation: id, orderReference: number)))
+        shop.cluster.apply(
+            .reserve(
+                Reserve(
+                    reservation: id,
+                    owner: owner,
+                    lines: [Shop.line(3)],
+                    ttl: Milliseconds(60_000)
+                )
+            )
+        )
+        shop.cluster.apply(.confirm(Confirm(reservation: id, order: number)))
         shop.settle()
         shop.cut()
         book(batch(.sale(order: number), 2), at: &shop)
@@ -69,7 +78,13 @@ import Testing
         let shop = Shop(settings: .forSource)
         var rows = CrashingRows(shop.core.rows)
         if isDiskFull { rows.commitsUntilFull = commits } else { rows.lifetime = commits }
-        var core = try Device.Core(rows: rows, codec: EntryFactCodec(), settings: .forSource, seed: 1, clock: shop.clock)
+        var core = try Device.Core(
+            rows: rows,
+            codec: EntryFactCodec(),
+            settings: .forSource,
+            seed: 1,
+            clock: shop.clock
+        )
         var both = batch(.receipt, 1)
         both.entries += batch(.sale(order: Reference(unchecked: "W1")), 1).entries
         let answer = Result { try core.book(both) }

@@ -2,6 +2,7 @@ import ArgumentParser
 import ConnectSupport
 import LedgerClient
 import ProcessSupport
+import StoreSources
 
 struct CheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -26,6 +27,9 @@ struct CheckCommand: AsyncParsableCommand {
             await checks.run("the right to read the journal and lists") {
                 _ = try await client.history(HistoryQuestion(.all, pageSize: 1))
             }
+        }
+        for store in settings.stores {
+            await checks.run(store.name) { try await store.check() }
         }
 
         await client.close()

@@ -17,6 +17,9 @@ package struct ConnectCommand: AsyncParsableCommand {
             WebhookCommand.self,
             FeedCommand.self,
             CheckCommand.self,
+            InitCommand.self,
+            DryRunCommand.self,
+            RecountCommand.self,
         ]
     )
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import ConnectSupport
 import LedgerClient
 import Logging
+import StoreSources
 import Webhooks
 
 /// The contents of the connector's settings file.
@@ -12,6 +13,7 @@ struct ConnectSettings: Sendable {
     var listen: NodeAddress
     var logLevel: Logger.Level
     var cluster: ClusterSettings
+    var stores: [SourceSettings]
     var webhooks: [WebhookSettings]
     /// Whether the feeds are served over HTTP.
     var servesFeeds: Bool
@@ -24,6 +26,7 @@ struct ConnectSettings: Sendable {
         self.listen = listen
         logLevel = try table.choice("logLevel") ?? .info
         cluster = try ClusterSettings(table.required("cluster", table.section))
+        stores = try SourceSettings.all(in: table, cluster: cluster, data: data)
         webhooks = try WebhookSettings.all(in: table)
         servesFeeds = try table.flag("feeds") ?? false
 

@@ -10,6 +10,7 @@ import NIOCore
 import NIOPosix
 import ProcessSupport
 import ServiceLifecycle
+import StoreSources
 import UnixSignals
 import Webhooks
 
@@ -40,6 +41,9 @@ struct RunCommand: AsyncParsableCommand {
         )
         if settings.servesFeeds {
             components.append(FeedServer(client: client, cluster: cluster, logger: logger))
+        }
+        for store in settings.stores {
+            components.append(try StoreComponent(store, logger: logger))
         }
 
         let server = HTTPListener.small(

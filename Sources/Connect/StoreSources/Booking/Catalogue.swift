@@ -1,0 +1,206 @@
+import AgentCore
+import Ledger
+import LedgerAPI
+import LedgerClient
+import StoreAgent
+
+/// Brings a store's products, prices and default safety stock into the ledger.
+///
+/// These are commands and not facts, so they need the cluster. Each sets a value, so sending it again after a crash
+/// does no harm. The records that say what was sent go into the findings.
+struct Catalogue {
+    /// What the store last said about a product, so that only changes are sent and head office's edits otherwise stay.
+    private struct Summary: Equatable {
+        var price: Substring = "", attributes: Substring = "", barcode: Substring = ""
+
+        init(_ product: Product) {
+            price = product.price.map(\.record)?[...] ?? ""
+            let texts = product.attributes.flatMap { [$0.name, $0.value] }
+            attributes = texts.isEmpty ? "" : digest(texts)[...]
+            barcode = product.barcode.map { digest([$0])[...] } ?? ""
+        }
+
+        init(record: String?) {
+            let parts = record?.split(separator: " ", omittingEmptySubsequences: false) ?? []
+            if parts.count == 3 { (price, attributes, barcode) = (parts[0], parts[1], parts[2]) }
+        }
+
+        var record: String { "\(price) \(attributes) \(barcode)" }
+    }
+
+    let settings: SourceSettings
+    let client: EstoqueClient
+    let destination: AgentDestination
+
+    /// Creates the items that the catalogue lacks, and sends the changes to the others.
+    func publishProducts(_ findings: inout Findings) async throws {
+        let latest = Dictionary(findings.products.map { ($0.sku, $0) }) { $1 }
+        let records = try await destination.records(
+            named: latest.keys.map { Record.product + $0.text }
+        )
+        let changed = latest.values.filter {
+            records[Record.product + $0.sku.text] != Summary($0).record
+        }
+        for products in changed.sorted(by: { $0.sku < $1.sku }).batches {
+            let items = try await items(for: products, &findings)
+            var edits: [(SKU, Command)] = []
+            for product in products {
+                guard let item = items[product.sku] else { continue }
+                let name = Record.product + product.sku.text
+                let before = Summary(record: records[name])
+                edits += try await self.edits(
+                    item,
+                    to: product,
+                    since: before,
+                    isNew: records[name] == nil
+                )
+                findings.batch.records[name] = Summary(product).record
+                if let price = product.price, before.price != price.record {
+                    findings.batch.records[Record.price + product.sku.text] = price.record
+                }
+            }
+            _ = try await send(edits, &findings)
+        }
+    }
+
+    /// Returns the products' items, after creating those that are missing.
+    private func items(
+        for products: [Product],
+        _ findings: inout Findings
+    ) async throws -> [SKU: Item] {
+        let skus = products.map(\.sku)
+        var items = try await client.items(skus, .linearizable).value
+        let known = Set(items.map(\.sku))
+        let creations = products.filter { !known.contains($0.sku) }.map { product in
+            let edit = UpsertItem(
+                sku: product.sku,
+                title: product.title,
+                attributes: product.attributes,
+                price: product.price?.amount ?? 0,
+                currency: product.price?.currency ?? "",
+                expectedVersion: 0
+            )
+            return (product.sku, Command.upsertItem(edit))
+        }
+        if try await send(creations, &findings) {
+            items = try await client.items(skus, .linearizable).value
+        }
+        return Dictionary(items.map { ($0.sku, $0) }) { $1 }
+    }
+
+    /// Returns the commands that make the store's offer say how the product differs from the item.
+    private func edits(
+        _ item: Item,
+        to product: Product,
+        since before: Summary,
+        isNew: Bool
+    ) async throws -> [(SKU, Command)] {
+        let now = Summary(product)
+        let listPrice = Money(amount: item.price, currency: item.currency)
+        var offer = SetOffer(
+            sku: item.sku,
+            location: settings.location,
+            price: product.price == listPrice ? nil : product.price,
+            attributes: product.attributes.filter { !item.attributes.contains($0) }
+        )
+        if now.price != before.price { offer.fields.insert(.price) }
+        if now.attributes != before.attributes { offer.fields.insert(.attributes) }
+        // An offer that overrides nothing is worth sending only to replace another.
+        if isNew, offer.price == nil, offer.attributes.isEmpty,
+            try await destination.agent.offer(item.sku) == nil
+        {
+            offer.fields = []
+        }
+        var commands: [Command] = offer.fields.isEmpty ? [] : [.setOffer(offer)]
+        if let code = product.barcode, now.barcode != before.barcode, !item.has(ItemCode(code)) {
+            var edit = UpsertItem(sku: item.sku, title: "", fields: .barcodes)
+            edit.barcodes = [code]
+            edit.addsCodes = true
+            commands.append(.upsertItem(edit))
+        }
+        return commands.map { (item.sku, $0) }
+    }
+
+    /// Gives the default safety stock to the items that the store reports for the first time, unless they have one.
+    func setSafetyStock(_ findings: inout Findings) async throws {
+        guard settings.safetyStock > 0 else { return }
+        let skus = findings.skus
+        let done = try await destination.records(named: skus.map { Record.stocked + $0.text })
+        for skus in skus.filter({ done[Record.stocked + $0.text] == nil }).sorted().batches {
+            var policies: [(SKU, Command)] = []
+            for view in try await levels(of: skus) {
+                findings.batch.records[Record.stocked + view.sku.text] = ""
+                guard view.level.safetyStock == 0 else { continue }
+                let policy = SetStockPolicy(
+                    sku: view.sku,
+                    location: view.location,
+                    safetyStock: settings.safetyStock
+                )
+                policies.append((view.sku, .setStockPolicy(policy)))
+            }
+            _ = try await send(policies, &findings)
+        }
+    }
+
+    /// Returns the levels of those items that the catalogue has.
+    private func levels(of skus: [SKU]) async throws -> [LevelView] {
+        let found = try await client.items(skus, .linearizable)
+        return try await withThrowingTaskGroup(of: LevelView.self) { [client, settings] group in
+            for item in found.value {
+                group.addTask {
+                    try await client.stockLevel(
+                        item.sku,
+                        at: settings.location,
+                        .session(minPosition: found.position)
+                    ).value
+                }
+            }
+            return try await group.reduce(into: []) { $0.append($1) }
+        }
+    }
+
+    /// Sends commands, quarantines the items whose commands are refused, and returns whether there were any commands.
+    private func send(_ commands: [(SKU, Command)], _ findings: inout Findings) async throws -> Bool
+    {
+        for commands in commands.batches {
+            let requests = commands.map { Request(id: .mint(), actor: client.actor, command: $0.1) }
+            for ((sku, command), result) in zip(commands, try await client.batch(requests)) {
+                switch result {
+                case .success(let answer):
+                    guard case .setOffer = command else { continue }
+                    findings.batch.records[Record.lastOffer] = "\(answer.position)"
+                // Another store has just created the same item.
+                case .failure(let error) where error.reason == .versionMismatch: continue
+                case .failure(let error):
+                    guard
+                        error.refusal != nil
+                            || [.invalidArgument, .permissionDenied].contains(error.code)
+                    else {
+                        throw error
+                    }
+                    findings.quarantined.append(
+                        QuarantinedRow(
+                            section: ProductColumns.section,
+                            values: ["sku": sku.text],
+                            reason: "\(error)"
+                        )
+                    )
+                }
+            }
+        }
+        return !commands.isEmpty
+    }
+}
+
+extension Array {
+    /// The elements in parts that fit into one call to the cluster.
+    fileprivate var batches: [[Element]] {
+        let size = LedgerLimits.batchCommandsMax
+        return stride(from: 0, to: count, by: size).map { Array(self[$0...].prefix(size)) }
+    }
+}
+
+extension Money {
+    /// The price as it is kept in a record.
+    var record: String { "\(amount)\(currency)" }
+}

@@ -1,0 +1,119 @@
+import AgentCore
+import CLIOutput
+package import Foundation
+import JSON
+import Ledger
+import ODBC
+
+/// Reads a store as the connector would at its first start, and prints the findings instead of booking them.
+package struct DryRun {
+    private let settings: SourceSettings
+    private let destination: MemoryDestination
+    private let print: @Sendable (String) -> Void
+
+    package init(_ settings: SourceSettings, print: @escaping @Sendable (String) -> Void) {
+        self.settings = settings
+        self.print = print
+        destination = MemoryDestination { $0.lines.forEach(print) }
+    }
+
+    package func readDatabase() async throws {
+        var reader = SQLReader(
+            settings,
+            database: ODBCDatabase(settings.connection),
+            destination: destination
+        )
+        print("The first load:")
+        _ = try await reader.read()
+        guard let columns = settings.movements?.columns else { return }
+        print("The newest movements, which are not booked because they precede the first load:")
+        var findings = Findings()
+        for row in reader.newestMovements {
+            findings.add(movement: row, columns, currency: settings.currency)
+        }
+        findings.lines.forEach(print)
+    }
+
+    /// Reads Debezium's events, one on each line.
+    package func read(events: Data) async throws {
+        let inbox = DebeziumInbox(settings, destination: destination)
+        var reader = DebeziumReader(settings, destination: destination)
+        for (index, line) in events.split(separator: UInt8(ascii: "\n")).enumerated() {
+            guard try await inbox.receive(Data(line)) else {
+                throw SourceError("event \(index + 1) is not JSON")
+            }
+        }
+        while try await !reader.read() {}
+    }
+}
+
+/// Keeps a reader's records in memory, and passes its findings to a function.
+actor MemoryDestination: Destination {
+    private var records: [String: String] = [:]
+    private let onFindings: @Sendable (Findings) throws -> Void
+
+    init(onFindings: @escaping @Sendable (Findings) throws -> Void) { self.onFindings = onFindings }
+
+    func records(named names: [String]) -> [String: String] {
+        names.reduce(into: [:]) { $0[$1] = records[$1] }
+    }
+
+    func records(after name: String) -> [(name: String, text: String)] {
+        records.filter { $0.key > name }.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    }
+
+    func stockedItems() -> [SKU] { [] }
+
+    func ledgerTime() -> LogTime {
+        LogTime(microseconds: UInt64(Date().timeIntervalSince1970 * 1e6))
+    }
+
+    func take(_ findings: Findings) throws {
+        try onFindings(findings)
+        for (name, text) in findings.batch.records { records[name] = text }
+    }
+}
+
+extension Findings {
+    /// The findings for people, one on each line.
+    var lines: [String] {
+        let products = products.map { product in
+            let details =
+                [product.price?.text, product.barcode]
+                + product.attributes.map { "\($0.name)=\($0.value)" }
+            return (["product     \(product.sku)", product.title] + details.compactMap(\.self))
+                .joined(separator: "  ")
+        }
+        let entries = batch.entries.flatMap { entry in entry.lines.map(entry.text) }
+        return products + entries + quarantined.map { "quarantine  \($0.json.rendered)" }
+    }
+}
+
+extension SourceEntry {
+    fileprivate func text(of line: Line) -> String {
+        let (word, note): (String, String?) =
+            switch kind {
+            case .sale(let order): ("sale      ", order.map { "order \($0)" })
+            case .receipt: ("receipt   ", nil)
+            case .adjustment(let reason): ("adjustment", reason.text)
+            case .count: ("count     ", nil)
+            }
+        let parts = [
+            word, line.sku.text, "\(line.quantity)", line.price?.text, note,
+            document.map { "document \($0)" },
+        ]
+        return parts.compactMap(\.self).joined(separator: "  ")
+    }
+}
+
+extension Money {
+    /// The amount as a decimal number, such as `2.50`.
+    var number: String {
+        let decimals = Price.decimals(of: currency)
+        guard decimals > 0 else { return "\(amount)" }
+        let digits = padded(amount)
+        return "\(Int64(digits.dropLast(decimals)) ?? 0).\(digits.suffix(decimals))"
+    }
+
+    fileprivate var text: String { "\(number) \(currency)" }
+}

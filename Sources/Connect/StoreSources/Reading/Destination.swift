@@ -1,0 +1,91 @@
+import AgentCore
+import Ledger
+
+/// The names of the records that a store's reader keeps in the agent's database; those that end in `/` are prefixes.
+enum Record {
+    /// Present once the first load is booked.
+    static let loaded = "loaded"
+    /// The reason why the source isn't read until a recount.
+    static let halted = "halted"
+    /// The highest cursor that was read, and the fingerprint of its row.
+    static let cursor = "cursor"
+    /// By first cursor: the last cursor of a range that has had no rows, and the second since which it is watched.
+    static let gap = "gap/"
+    /// By SKU: the balance that was read last, and its version.
+    static let balance = "balance/"
+    /// By number: an event from Debezium that isn't booked yet.
+    static let inbox = "inbox/"
+    static let lastEvent = "last-event"
+    /// By section and key: the position, time and content of the last event for a row.
+    static let row = "row/"
+    /// By SKU: what the store last said about a product.
+    static let product = "product/"
+    /// The log position of the last price that came from the store.
+    static let lastOffer = "last-offer"
+    /// By SKU: present once the default safety stock has been considered.
+    static let stocked = "stocked/"
+    /// By hash: present for each row in the quarantine.
+    static let quarantined = "quarantined/"
+    /// The length of the quarantine file.
+    static let quarantineLength = "quarantine-length"
+    /// By reservation and SKU: the order line that was written back last.
+    static let order = "order/"
+    /// By SKU: the price that the store's database has received or reported last.
+    static let price = "price/"
+
+    /// The records that describe the source's state, and so are deleted for a recount.
+    static let ofSourceState = [gap, balance, inbox, row, order, price]
+}
+
+/// Where findings go and the reader's records come from: the store's agent, or the screen in a dry run.
+protocol Destination: Sendable {
+    func records(named names: [String]) async throws -> [String: String]
+    /// Returns a page of all records, in name order after `name`.
+    func records(after name: String) async throws -> [(name: String, text: String)]
+    /// Returns the items of which the ledger has stock at the store.
+    func stockedItems() async throws -> [SKU]
+    /// Returns the latest time of the ledger that is known to have passed.
+    func ledgerTime() async throws -> LogTime
+    /// Commits the findings' batch as a whole, or throws and commits none of it.
+    func take(_ findings: Findings) async throws
+}
+
+extension Destination {
+    func record(_ name: String) async throws -> String? { try await records(named: [name])[name] }
+
+    /// Returns the first page of the records with a prefix, with their whole names.
+    func firstRecords(_ prefix: String) async throws -> [(name: String, text: String)] {
+        Array(try await records(after: prefix).prefix { $0.name.utf8.starts(with: prefix.utf8) })
+    }
+
+    /// Returns all records with a prefix, by the rest of their names.
+    func records(prefixed prefix: String) async throws -> [String: String] {
+        var found: [String: String] = [:]
+        var last = prefix
+        while true {
+            let page = try await records(after: last)
+            for (name, text) in page {
+                guard name.utf8.starts(with: prefix.utf8) else { return found }
+                found[String(decoding: name.utf8.dropFirst(prefix.utf8.count), as: UTF8.self)] =
+                    text
+            }
+            guard let name = page.last?.name else { return found }
+            last = name
+        }
+    }
+
+    /// Commits records without any facts.
+    func store(_ records: [String: String?]) async throws {
+        var findings = Findings()
+        findings.batch.records = records
+        try await take(findings)
+    }
+}
+
+/// Reads one store's source.
+protocol SourceReader {
+    /// Books what is new, and returns true if the source has been read to its end.
+    ///
+    /// After a failure the reader must be replaced, because its state may be ahead of the records.
+    mutating func read() async throws -> Bool
+}

@@ -1,0 +1,83 @@
+import CLIOutput
+import Foundation
+import Ledger
+
+/// The reason why a row makes no sense.
+struct BadRow: Error, Equatable {
+    let reason: String
+
+    init(_ reason: String) { self.reason = reason }
+}
+
+/// The mapped columns of a source's row, without NULL values, empty values and the blanks that pad CHAR columns.
+struct SourceRow: Equatable, Sendable {
+    let values: [String: String]
+
+    /// The largest quantity, chosen so that the difference of two balances still fits into a fact.
+    static let quantityMax = LedgerLimits.quantityMax / 2
+
+    init(_ values: [String: String]) {
+        self.values = values.compactMapValues { text in
+            let isPadded = text.utf8.first == 0x20 || text.utf8.last == 0x20
+            let trimmed = isPadded ? text.trimmingCharacters(in: .whitespaces) : text
+            return trimmed.isEmpty ? nil : trimmed
+        }
+    }
+
+    subscript(column: String?) -> String? { column.flatMap { values[$0] } }
+
+    func text(_ column: String) throws(BadRow) -> String {
+        guard let text = values[column] else { throw BadRow("\(column) is empty") }
+        return text
+    }
+
+    func sku(_ column: String) throws(BadRow) -> SKU {
+        guard let sku = SKU(try text(column)) else { throw BadRow("\(column) \(SKU.rule.words)") }
+        return sku
+    }
+
+    func quantity(_ column: String) throws(BadRow) -> Quantity {
+        guard let number = ScaledNumber(try text(column), decimals: 0) else {
+            throw BadRow("\(column) is not a number")
+        }
+        guard number.isExact else { throw BadRow("\(column) is not a whole number of units") }
+        guard abs(number.value) <= Self.quantityMax else {
+            throw BadRow("\(column) is beyond \(Self.quantityMax) units")
+        }
+        return number.value
+    }
+
+    /// Returns a price that is rounded to the currency's smallest unit, or nil if the row has none.
+    func price(_ column: String?, in currency: String?) throws(BadRow) -> Money? {
+        guard let column, let currency, let text = values[column] else { return nil }
+        guard let number = ScaledNumber(text, decimals: Price.decimals(of: currency)),
+            (0...LedgerLimits.priceMax).contains(number.value)
+        else { throw BadRow("\(column) is not a price") }
+        return Money(amount: number.value, currency: currency)
+    }
+
+    /// Returns a document's number, with `_` in place of the characters that a reference can't have.
+    func reference(_ column: String?) -> Reference? {
+        self[column].map { text in
+            let bytes = text.utf8.prefix(64).map { (0x21...0x7E).contains($0) ? $0 : 0x5F }
+            return Reference(unchecked: String(decoding: bytes, as: UTF8.self))
+        }
+    }
+}
+
+/// Returns a short hash of texts that is the same in every run, with which a change is noticed (FNV-1a).
+func digest(_ texts: [String?]) -> String {
+    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
+    for text in texts {
+        for byte in (text ?? "").utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
+        // No UTF-8 text has this byte, so it separates the texts.
+        hash = (hash ^ 0xFF) &* 0x100_0000_01B3
+    }
+    return String(hash, radix: 36)
+}
+
+/// Returns a number with leading zeros, so that the names of records sort in its order.
+func padded(_ number: Int64) -> String {
+    let digits = String(number)
+    return String(repeating: "0", count: max(0, 19 - digits.utf8.count)) + digits
+}

@@ -1,0 +1,187 @@
+import AgentCore
+package import ConnectSupport
+import Foundation
+package import HTTPSupport
+import Ledger
+import LedgerClient
+package import Logging
+import NIOCore
+import NIOHTTP1
+import ProcessSupport
+import SQLiteSupport
+import ServiceLifecycle
+import StoreAgent
+import Synchronization
+
+/// One store in the connector: an agent without tills, and the loop that feeds it from the store's database.
+package final class StoreComponent: Component {
+    package let name: String
+    private let settings: SourceSettings
+    private let directory: LockedAgentDirectory
+    private let cluster: GRPCClusterConnection
+    private let client: EstoqueClient
+    private let destination: AgentDestination
+    private let inbox: DebeziumInbox
+    private let logger: Logger
+    private let problem = Mutex<String?>("the source has not been read yet")
+
+    /// The largest body from Debezium, which holds a full batch of wide rows with their schemas.
+    private static let bodyBytesMax = 16 << 20
+
+    package init(_ settings: SourceSettings, logger: Logger) throws {
+        name = settings.name
+        self.settings = settings
+        var logger = logger
+        logger[metadataKey: "location"] = "\(settings.location)"
+        self.logger = logger
+        let actor = Ledger.Actor(unchecked: settings.location.text)
+        var link = settings.cluster
+        link.options.spreadBy = settings.location.text
+        // With more, calls on a slow link would time out behind the change feed.
+        link.options.aheadBytesMax = 32 << 10
+        let binding = LedgerBinding(in: settings.directory)
+        cluster = GRPCClusterConnection(at: settings.location, binding: binding) { [link] in
+            link.client(actor: actor)
+        }
+        client = link.client(actor: actor)
+        do {
+            try FileManager.default.createDirectory(
+                atPath: settings.directory,
+                withIntermediateDirectories: true
+            )
+            directory = try AgentDirectory(settings.directory).take()
+            let rows = try directory.open(settings.location)
+            if try rows.head().cluster == nil { binding.reset() }
+            let agent = try AgentService(
+                rows: rows,
+                codec: ProtobufFactCodec(),
+                cluster: cluster,
+                settings: .forSource,
+                takesOver: settings.takesOver
+            )
+            destination = AgentDestination(settings, agent: agent, client: client, logger: logger)
+        } catch {
+            throw CommandFailure("\(settings.name) can't start: \(error)")
+        }
+        inbox = DebeziumInbox(settings, destination: destination)
+    }
+
+    package func run() async throws {
+        try await cancelWhenGracefulShutdown { [self] in
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addTask { try await self.destination.agent.serve() }
+                group.addTask {
+                    var loop = SourceLoop(self.settings, destination: self.destination)
+                    await loop.run(reporting: self.report)
+                }
+                try await group.next()
+                group.cancelAll()
+            }
+        }
+        await cluster.close()
+        await client.close()
+        directory.release()
+    }
+
+    private func report(_ problem: String?) {
+        let before = self.problem.withLock { current in
+            defer { current = problem }
+            return current
+        }
+        guard problem != before else { return }
+        if let problem {
+            logger.warning(
+                "the store has a problem",
+                metadata: ["problem": "\(Printable.text(problem))"]
+            )
+        } else {
+            logger.notice("the store's source is being read")
+        }
+    }
+
+    package func status() async -> ComponentStatus {
+        guard let agent = try? await destination.agent.status() else {
+            return ComponentStatus(problem: "the store's agent has stopped", metrics: [])
+        }
+        let counts = destination.counts.withLock { $0 }
+        func metric(_ name: String, _ help: String, _ value: some BinaryInteger) -> Metric {
+            Metric("store_\(name)", help, ["location": settings.location.text], Double(value))
+        }
+        return ComponentStatus(
+            problem: problem.withLock { $0 } ?? agent.linkProblem,
+            metrics: [
+                metric(
+                    "rows_total",
+                    "New movements and changed balances that were read.",
+                    counts.rows
+                ),
+                metric("quarantined_rows_total", "Rows that made no sense.", counts.quarantined),
+                metric(
+                    "waiting_facts",
+                    "Facts that the ledger has not acknowledged yet.",
+                    agent.head.outboxDepth
+                ),
+                metric(
+                    "connected",
+                    "1 if the store's agent reaches the cluster.",
+                    agent.isCutOff ? 0 : 1
+                ),
+            ]
+        )
+    }
+
+    /// Accepts Debezium's events at `/debezium/STORE/SECRET`.
+    package func respond(to request: HTTPRequest, path: [String]) async throws -> HTTPResponse? {
+        guard let secret = settings.debeziumSecret,
+            path.starts(with: ["debezium", settings.location.text])
+        else {
+            return nil
+        }
+        guard path.count == 3, Self.isSame(path[2], secret) else {
+            return .text(
+                403,
+                "The path must end in the secret from the store's debeziumSecretFile."
+            )
+        }
+        guard request.method == .POST else {
+            return .text(405, "Debezium's events are sent with POST.")
+        }
+        var body = Data()
+        while let chunk = try await request.nextBodyChunk() {
+            body.append(contentsOf: chunk.readableBytesView)
+            guard body.count <= Self.bodyBytesMax else {
+                return .text(
+                    413,
+                    "The body exceeds 16 MiB: lower debezium.sink.http.batch.max-size."
+                )
+            }
+        }
+        do {
+            guard try await inbox.receive(body) else {
+                return .text(400, "The body is not JSON: set debezium.format.value=json.")
+            }
+        } catch {
+            return .text(503, "The events can't be stored: \(error).")
+        }
+        return HTTPResponse(status: 204)
+    }
+
+    /// Compares in a time that doesn't depend on where the texts differ.
+    private static func isSame(_ given: String, _ secret: String) -> Bool {
+        given.utf8.count == secret.utf8.count
+            && zip(given.utf8, secret.utf8).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
+    }
+}
+
+extension AgentStatus {
+    /// The reason why facts don't reach the ledger, or nil if they do.
+    var linkProblem: String? {
+        guard isCutOff else { return nil }
+        switch registrationRefusal {
+        case .storeTaken?: return "another agent runs this store: stop it, and set takeOver = true"
+        case .locationNotFound?:
+            return "the ledger has no location \(head.location): create it first"
+        default: return "the cluster can't be reached: \(callFailure ?? "no node has answered yet")"
+        }
+    }
+}

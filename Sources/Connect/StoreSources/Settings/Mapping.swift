@@ -1,0 +1,86 @@
+import ConnectSupport
+import Debezium
+import Foundation
+import ODBC
+
+/// The names of the columns that mean something in one kind of table.
+protocol Columns: Sendable {
+    /// The name of the kind's section in the settings.
+    static var section: String { get }
+    /// The number of `?` that a query of this kind has.
+    static var parameterCount: Int { get }
+
+    init(_ table: SettingsTable, isPushed: Bool) throws(SettingsError)
+    /// All columns that are read.
+    var names: [String] { get }
+}
+
+/// Where one kind of row comes from, and what its columns mean.
+struct Mapping<Kind: Columns>: Sendable {
+    /// The SQL query, or the name of the table whose changes Debezium sends.
+    let origin: String
+    let columns: Kind
+    private var scales: [String: Int] = [:]
+
+    init?(_ table: SettingsTable?, isPushed: Bool) throws(SettingsError) {
+        guard let table else { return nil }
+        origin = try table.required(isPushed ? "table" : "query", table.text)
+        columns = try Kind(table, isPushed: isPushed)
+        guard isPushed || origin.count(where: { $0 == "?" }) >= Kind.parameterCount else {
+            throw table.error("query", "must have two parameters, as in: WHERE id BETWEEN ? AND ?")
+        }
+        guard isPushed, let section = try table.section("scales") else { return }
+        for column in section.keys { scales[column] = try section.integer(column, in: 0...38) }
+    }
+
+    var wanted: WantedTable { WantedTable(columns: columns.names, scales: scales) }
+
+    /// Runs the query, and returns the mapped columns of its rows.
+    func rows(
+        in database: some SQLDatabase,
+        _ parameters: [Parameter] = []
+    ) async throws -> [SourceRow] {
+        let table: Table
+        do {
+            table = try await database.query(origin, parameters)
+        } catch let error as ODBCError {
+            throw SourceError("the \(Kind.section) can't be read: \(error)")
+        }
+        // Databases differ in the case to which they fold names.
+        let folded = table.columns.map { $0.lowercased() }
+        let places = try columns.names.map { name in
+            guard let index = folded.firstIndex(of: name.lowercased()) else {
+                let found = table.columns.joined(separator: ", ")
+                throw SourceError(
+                    "the query for \(Kind.section) has no column \(name), only: \(found)"
+                )
+            }
+            return (name: name, index: index)
+        }
+        return table.rows.map { values in
+            var row: [String: String] = [:]
+            for place in places { row[place.name] = values[place.index] }
+            return SourceRow(row)
+        }
+    }
+}
+
+/// A statement of the user's, and the value that each of its `?` gets.
+struct WriteStatement<Field: RawRepresentable<String> & CaseIterable & Sendable>: Sendable {
+    let sql: String
+    private var fields: [Field] = []
+
+    init?(_ table: SettingsTable?) throws(SettingsError) {
+        guard let table else { return nil }
+        sql = try table.required("statement", table.text)
+        for name in try table.required("parameters", table.texts) {
+            guard let field = Field(rawValue: name) else {
+                let known = Field.allCases.map(\.rawValue).joined(separator: ", ")
+                throw table.error("parameters", "may list only: \(known)")
+            }
+            fields.append(field)
+        }
+    }
+
+    func parameters(_ value: (Field) -> Parameter) -> [Parameter] { fields.map(value) }
+}
