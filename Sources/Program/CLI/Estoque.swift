@@ -33,7 +33,7 @@ package struct Estoque: AsyncParsableCommand {
             StockCommand.self, ReservationCommand.self, OrderCommand.self, CustomerCommand.self,
             StoreCommand.self, ConflictCommand.self,
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
-            ResendCommand.self,
+            ResendCommand.self, CompareCommand.self,
             CertificateCommand.self, AccessCommand.self, RetentionCommand.self,
         ]
     )

@@ -67,6 +67,8 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case followsErasures = 27
         /// The numbers in unsent returns that the ledger must look up first, keyed by the fact's sequence.
         case unresolvedReturn = 28
+        /// The state of the reader of another system's database, such as its cursor, as text.
+        case source = 64
 
         /// The kind that a row of a new mirror gets when the download is complete, or nil for other kinds.
         package var promoted: Kind? {
