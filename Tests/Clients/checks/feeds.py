@@ -61,5 +61,5 @@ def compare_reports_what_an_old_system_overstated_and_hid_at_that_time(cluster):
 
         messy = ledger.file("messy.csv", export + "tea;west;1\ntea;north;many\n")
         refused = ledger.try_to_run("compare", messy, "--as-of", then)
-        assert refused.returncode == 1 and "line 6: the ledger has no location west" in refused.stderr and "line 7" in refused.stderr, refused
+        assert refused.returncode == 1 and "line 6: the ledger has no location west\nline 7" in refused.stderr, refused
         assert ledger.run("compare", messy, "--as-of", then, "--accept-refused")["total"] == report["total"]

@@ -123,9 +123,11 @@ def webhooks_report_stock_orders_and_prices_to_the_endpoints_that_select_them(cl
         assert "Testbuyer" not in json.dumps(events)
         assert orders.events(5)[0]["data"]["order"]["recipient"]["name"] == "Quillon Testbuyer"
         assert north.events(2) == events[10:]
+        ledger.run("stock", "policy", "lamp@north", "--safety-stock", 8)
+        assert north.events(3)[2]["data"]["available"] == 490
         assert "accepted" in connector.run("webhook", "test", "north") and north.accepted[-1]["type"] == "webhook.test"
         assert connector.get("/healthz")[0] == 200 and "FAILED" not in connector.run("check")
-        assert 'estoque_connect_webhook_delivered_total{webhook="north"} 2' in connector.get("/metrics")[1]
+        assert 'estoque_connect_webhook_delivered_total{webhook="north"} 3' in connector.get("/metrics")[1]
         connector.stop()
 
 

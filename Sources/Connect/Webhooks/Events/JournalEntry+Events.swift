@@ -22,6 +22,8 @@ extension JournalEntry {
         // Allotted units stay on sale, so moving them changes nothing for other systems.
         let changes = [change.onHand, change.reserved, change.unavailable, change.incoming]
         guard changes.contains(where: { $0 != 0 }) || kind == "SET_STOCK_POLICY" else { return nil }
+        let available =
+            balance.onHand - balance.reserved - balance.unavailable - movement.safetyStock
         return event(
             .stockChanged,
             suffix: "\(index)",
@@ -30,9 +32,7 @@ extension JournalEntry {
             [
                 "sku": .string(movement.sku.text),
                 "location": .string(movement.location.text),
-                "available": .integer(
-                    max(0, balance.onHand - balance.reserved - balance.unavailable)
-                ),
+                "available": .integer(max(0, available)),
                 "onHand": .integer(balance.onHand),
                 "reserved": .integer(balance.reserved),
                 "unavailable": .integer(balance.unavailable),
@@ -57,7 +57,7 @@ extension JournalEntry {
             at: Set(order.lines.map(\.location)),
             ["order": anonymous.json]
         )
-        if order.recipient != nil {
+        if order.recipient?.isRedacted == false {
             event.bodyWithRecipient = WebhookEvent.body(
                 type,
                 logTime,
@@ -69,7 +69,7 @@ extension JournalEntry {
 
     private func orderEventType(_ reservation: Reservation) -> EventType? {
         switch kind {
-        case "CONFIRM": .orderConfirmed
+        case "CONFIRM", "BOOK_PAID_ORDER": .orderConfirmed
         case "MARK_PAID": .orderPaid
         case "FULFILL": .orderFulfilled
         case "RETURN": .orderReturned
@@ -127,6 +127,6 @@ extension JournalEntry {
 
 extension Reservation {
     fileprivate var wasConfirmed: Bool {
-        state == .confirmed || orderReference != nil || payment != nil
+        state == .confirmed || orderReference != nil || terms != nil
     }
 }
