@@ -32,6 +32,8 @@ package struct PageFiles: Sendable {
         self.files = files
     }
 
+    /// The file of all the back office's pages.
+    package static let office = "office.html"
     private static let store = Array("store.html".utf8)
     private static let operations = Array("ops.html".utf8)
 
@@ -41,6 +43,9 @@ package struct PageFiles: Sendable {
     package static func page(at path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         if path.elementsEqual("/".utf8) || path.elementsEqual("/cart".utf8) { return store[...] }
         if path.elementsEqual("/ops".utf8) { return operations[...] }
+        if path.elementsEqual("/office".utf8) || path.starts(with: "/office/".utf8) {
+            return ArraySlice(office.utf8)
+        }
         guard let start = ["/item/", "/order/"].first(where: { path.starts(with: $0.utf8) }) else {
             return nil
         }

@@ -21,7 +21,7 @@ package struct PageResponder {
         var headers = Self.securityHeaders
         let isStorefront = name == "store.html"
         let policy =
-            isStorefront
+            isStorefront || name == PageFiles.office
             ? Self.policy(imageHosts: storefront.imageHosts) : Self.contentSecurityPolicy
         headers.add(name: "content-security-policy", value: policy)
         // Only the storefront may ask for the reader's position, to sort stores by distance.

@@ -26,7 +26,7 @@ extension Problem {
     package static func roleForbids(_ grant: AccessGrant) -> Problem {
         Problem(
             reason: .role,
-            message: "\(grant.name) has the role \(grant.role), which may not do this"
+            message: "\(grant.name) has the role \(grant.namedRole), which may not do this"
         )
     }
 

@@ -14,7 +14,7 @@ extension ProtoSetAccessRequest: CommandMessage {
         }
         return SetAccess(
             name: reader.identifier(name, "name"),
-            role: AccessRole(role),
+            as: NamedRole(role),
             locations: locationIds.enumerated().map { index, id in
                 reader.identifier(id, "location_ids[\(index)]")
             },
@@ -25,13 +25,13 @@ extension ProtoSetAccessRequest: CommandMessage {
     init(_ command: SetAccess) {
         self.init()
         name = command.name.text
-        role = command.role.map(ProtoAccessRole.init(matching:)) ?? .unspecified
+        role = command.namedRole.map(ProtoAccessRole.init(matching:)) ?? .unspecified
         locationIds = command.locations.map(\.text)
         if let token = command.token { tokenDigest.append(contentsOf: token.bytes) }
     }
 }
 
-extension AccessRole {
+extension NamedRole {
     /// Returns nil if the role is unspecified or unknown to this release.
     package init?(_ proto: ProtoAccessRole) {
         self.init(rawValue: UInt8(clamping: proto.rawValue))
@@ -45,7 +45,7 @@ extension ProtoAccessGrant {
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
-        role = .init(matching: grant.role)
+        role = .init(matching: grant.namedRole)
         locationIds = grant.locations.map(\.text)
         tokens = UInt32(clamping: grant.tokens.count)
     }
@@ -53,6 +53,8 @@ extension ProtoAccessGrant {
 
 extension ProtoStoreAccessGrant {
     /// Converts a grant for a store's agent, which needs the token digests to authenticate callers.
+    ///
+    /// A manager is sent as the role `store`, which is all that it may be at a till, and which released agents know.
     package init(_ grant: AccessGrant) {
         self.init()
         name = grant.name.text
@@ -66,7 +68,7 @@ extension AccessGrant {
     ///
     /// Returns nil for an unknown role.
     package init?(_ proto: ProtoStoreAccessGrant, at location: LocationID) {
-        guard let name = Ledger.Actor(proto.name), let role = AccessRole(proto.role) else {
+        guard let name = Ledger.Actor(proto.name), let role = NamedRole(proto.role)?.base else {
             return nil
         }
         self.init(

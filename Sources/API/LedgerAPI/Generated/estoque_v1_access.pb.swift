@@ -45,6 +45,9 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
 
   /// May read what customers can see.
   case reader // = 5
+
+  /// May run the catalogue, stock and orders at every location, but not the cluster or access.
+  case manager // = 6
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -59,6 +62,7 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
     case 3: self = .store
     case 4: self = .channel
     case 5: self = .reader
+    case 6: self = .manager
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -71,6 +75,7 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
     case .store: return 3
     case .channel: return 4
     case .reader: return 5
+    case .manager: return 6
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -83,6 +88,7 @@ package nonisolated enum ProtoAccessRole: SwiftProtobuf.Enum, Swift.CaseIterable
     .store,
     .channel,
     .reader,
+    .manager,
   ]
 
 }
@@ -209,7 +215,7 @@ package nonisolated struct ProtoStoreAccessGrant: Sendable {
 fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoAccessRole: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ACCESS_ROLE_UNSPECIFIED\0\u{1}ACCESS_ROLE_ADMIN\0\u{1}ACCESS_ROLE_OPERATOR\0\u{1}ACCESS_ROLE_STORE\0\u{1}ACCESS_ROLE_CHANNEL\0\u{1}ACCESS_ROLE_READER\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ACCESS_ROLE_UNSPECIFIED\0\u{1}ACCESS_ROLE_ADMIN\0\u{1}ACCESS_ROLE_OPERATOR\0\u{1}ACCESS_ROLE_STORE\0\u{1}ACCESS_ROLE_CHANNEL\0\u{1}ACCESS_ROLE_READER\0\u{1}ACCESS_ROLE_MANAGER\0")
 }
 
 nonisolated extension ProtoSetAccessRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

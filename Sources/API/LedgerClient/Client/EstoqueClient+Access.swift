@@ -40,6 +40,8 @@ public struct AccessEntry: Equatable, Sendable {
     public var name: String
     /// The holder's role, or nil if this client doesn't know the role.
     public var role: AccessRole?
+    /// Whether a holder with the role `store` is a manager, who has no list of locations.
+    public var isManager: Bool
     /// The locations to which a store role is limited.
     public var locations: [String]
     /// The number of tokens that identify the holder.
@@ -47,7 +49,8 @@ public struct AccessEntry: Equatable, Sendable {
 
     init(_ proto: ProtoAccessGrant) {
         name = proto.name
-        role = AccessRole(proto.role)
+        role = NamedRole(proto.role)?.base
+        isManager = NamedRole(proto.role) == .manager
         locations = proto.locationIds
         tokens = Int(proto.tokens)
     }

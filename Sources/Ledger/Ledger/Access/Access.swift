@@ -12,6 +12,36 @@ public enum AccessRole: UInt8, CaseIterable, Sendable {
     case reader = 5
 }
 
+/// A role as people name it: an ``AccessRole``, or `manager`.
+///
+/// A manager is the role `store` at every location, and also runs the catalogue. It isn't a case of ``AccessRole``
+/// because clients may switch over that enum exhaustively. The raw values are stored, and are those of the API.
+package enum NamedRole: UInt8, CaseIterable, Sendable {
+    case admin = 1
+    case manager = 6
+    case `operator` = 2
+    case store = 3
+    case channel = 4
+    case reader = 5
+
+    package init(_ role: AccessRole, isManager: Bool) {
+        switch role {
+        case .admin: self = .admin
+        case .operator: self = .operator
+        case .store: self = isManager ? .manager : .store
+        case .channel: self = .channel
+        case .reader: self = .reader
+        }
+    }
+
+    package init?(name: String) {
+        guard let role = Self.allCases.first(where: { "\($0)" == name }) else { return nil }
+        self = role
+    }
+
+    package var base: AccessRole { AccessRole(rawValue: rawValue) ?? .store }
+}
+
 /// The SHA-256 hash of an access token, which the ledger stores instead of the token itself.
 public typealias TokenDigest = FactHash
 
@@ -20,6 +50,8 @@ public struct AccessGrant: Equatable, Sendable {
     /// The caller's name, which is either the name in its certificate or the name that its tokens were issued to.
     public var name: Actor
     public var role: AccessRole
+    /// Whether a caller with the `store` role is a manager, who acts at every location and runs the catalogue.
+    public var isManager = false
     /// The locations at which a caller with the `store` role may act.
     public var locations: [LocationID]
     /// The hashes of the caller's valid tokens, newest first.
@@ -31,12 +63,18 @@ public struct AccessGrant: Equatable, Sendable {
         self.tokens = tokens
     }
 
-    /// Whether the grant covers the location.
-    ///
-    /// Only the `store` role is limited to certain locations.
-    public func reaches(_ location: LocationID) -> Bool {
-        role != .store || locations.contains(location)
+    package init(name: Actor, as role: NamedRole, locations: [LocationID], tokens: [TokenDigest]) {
+        self.init(name: name, role: role.base, locations: locations, tokens: tokens)
+        isManager = role == .manager
     }
+
+    package var namedRole: NamedRole { NamedRole(role, isManager: isManager) }
+
+    /// The locations to which a store is limited, or nil for every other role.
+    package var scope: [LocationID]? { namedRole == .store ? locations : nil }
+
+    /// Whether the grant covers the location.
+    public func reaches(_ location: LocationID) -> Bool { scope?.contains(location) ?? true }
 }
 
 extension Actor {

@@ -43,6 +43,6 @@ extension AccessGrant {
     ///
     /// Both the gRPC and the HTTP API authorize calls with this check.
     package func allows(_ need: AccessNeed) -> Bool {
-        role.allows(need) && (need != .named || name != .anonymous)
+        role.allows(need) && (need != .named || name != .anonymous) && (need != .shop || !isManager)
     }
 }

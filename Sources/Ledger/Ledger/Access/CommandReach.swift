@@ -21,6 +21,19 @@ extension Command {
         default: false
         }
     }
+
+    /// Whether a manager may send the command, which excludes access, settings and the work of stores' agents.
+    fileprivate var isAllowedForManagers: Bool {
+        switch self {
+        case .upsertItem, .upsertLocation, .setOffer, .receive, .adjust, .sell, .markUnavailable,
+            .writeOff, .setStockPolicy, .returnGoods, .count, .reserve, .extend, .confirm, .fulfill,
+            .release, .markPaid, .bookPaidOrder, .eraseRecipients, .createTransfer, .shipTransfer,
+            .receiveTransfer, .cancelTransfer, .resolveConflict, .recallAllotment:
+            true
+        case .batch(let batch): batch.commands.allSatisfy(\.isAllowedForManagers)
+        default: false
+        }
+    }
 }
 
 extension AccessGrant {
@@ -28,8 +41,9 @@ extension AccessGrant {
     ///
     /// The caller must verify that each returned resource is at one of the grant's ``locations``.
     public func reachToCheck(of command: Command) -> Set<CommandReach>? {
-        switch role {
+        switch namedRole {
         case .admin: return []
+        case .manager: return command.isAllowedForManagers ? [] : nil
         case .channel: return command.isAllowedForCarts ? [] : nil
         case .operator, .reader: return nil
         case .store:

@@ -5,7 +5,7 @@ extension [UInt8] {
         append(count: grants.count)
         for grant in grants {
             append(identifier: grant.name)
-            append(grant.role.rawValue)
+            append(grant.namedRole.rawValue)
             append(count: grant.locations.count)
             for location in grant.locations { append(identifier: location) }
             append(count: grant.tokens.count)
@@ -21,7 +21,7 @@ extension ByteCursor {
         for _ in 0..<count {
             var grant = AccessGrant(
                 name: try identifier(bytes),
-                role: try enumeration(bytes),
+                as: try enumeration(bytes),
                 locations: try identifiers(bytes),
                 tokens: []
             )

@@ -20,12 +20,12 @@ extension LedgerRules {
         if case .access(let stored)? = try state.storeRecord(key) { grants = stored }
         let old = grants.first { $0.name == command.name }
         grants.removeAll { $0.name == command.name }
-        if let role = command.role {
+        if let role = command.namedRole {
             let tokens = [command.token].compactMap { $0 } + (old?.tokens ?? [])
             grants.append(
                 AccessGrant(
                     name: command.name,
-                    role: role,
+                    as: role,
                     locations: command.locations.sorted(),
                     tokens: Array(tokens.prefix(tokensRetained))
                 )

@@ -56,7 +56,7 @@ package struct SessionResponder {
     ) -> Reply {
         var body = ByteBuffer(staticString: "{")
         body.writeText("\"name\":", grant?.name.text)
-        body.writeText(",\"role\":", grant.map { "\($0.role)" })
+        body.writeText(",\"role\":", grant.map { "\($0.namedRole)" })
         body.writeStaticString("}\n")
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         let isSecure = isSecure || Self.cameOverTLS(request)

@@ -30,6 +30,16 @@ package struct Freshness: Equatable, Sendable {
         return staleness + max(now - since, .zero)
     }
 
+    /// Returns the headers that ``writeHeaders(into:at:)`` writes, for responses that aren't encoded by hand.
+    func headers(at now: NIODeadline) -> [(name: String, value: String)] {
+        var head = ByteBuffer()
+        writeHeaders(into: &head, at: now)
+        return String(buffer: head).split(separator: "\r\n").map { line in
+            let name = line.prefix { $0 != ":" }
+            return (String(name), String(line.dropFirst(name.count + 2)))
+        }
+    }
+
     /// Writes a read's headers: its position, node, role and staleness.
     package func writeHeaders(into head: inout ByteBuffer, at now: NIODeadline) {
         head.writeStaticString("estoque-position: ")

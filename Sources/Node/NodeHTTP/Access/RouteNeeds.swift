@@ -10,13 +10,9 @@ extension Route {
             .goods
         case .reservation: .holds
         case .holds, .hold: .carts
-        // The specific command is authorized later, once the body has been parsed.
-        case .command: .commands
-        case .movements, .transfer, .sale, .stores, .store, .conflicts, .order, .findSale,
-            .orderPolicy:
-            .books
-        case .eraseCustomer: .administration
-        case .cluster, .clusterHistory, .metrics, .exportCustomer: .operations
+        case .staff(let index): StaffRoute.all[index].need
+        case .movements, .transfer, .sale, .stores, .store, .conflicts: .books
+        case .cluster, .clusterHistory, .metrics: .operations
         // Pages are static and fetch their data separately, and health probes have no credentials.
         case .page, .pageFile, .openAPI, .docs, .docsStyle, .live, .ready, .caughtUp,
             .readyForWrites,

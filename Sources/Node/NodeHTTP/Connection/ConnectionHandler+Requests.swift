@@ -35,7 +35,7 @@ extension ConnectionHandler {
     private func begin(_ received: HTTPRequestHead) {
         var head = received
         let now = NIODeadline.now()
-        let target = RequestTarget(head.uri)
+        let target = RequestTarget(head.uri, method: head.method)
         let origin = RequestOrigin(head, from: peer, trusting: service.configuration.trustedProxies)
         let objection = objection(to: &head, target.route, needing: target.need, from: origin)
         let current = RequestContext(
@@ -72,7 +72,7 @@ extension ConnectionHandler {
         // Fast path for the most common case: a read on a node without access control.
         guard authorizer != nil || route.isWrite else { return nil }
         head.headers.remove(name: HTTPCaller.nameField)
-        if route.isWrite { origin.stamp(&head) }
+        if route.isWrite || route.declaration != nil { origin.stamp(&head) }
         guard let authorizer, let channel = context?.channel else { return nil }
         return HTTPCaller.objection(
             to: &head,
@@ -108,7 +108,7 @@ extension ConnectionHandler {
             )
         }
         let length = head.headers.first(name: "content-length").flatMap { Int($0) }
-        if let length, length > limits.bodyBytesMax { return .bodyTooLarge(limits.bodyBytesMax) }
+        if let length, length > limits.bodyBytesMax, !isUpload(head, route) { return .bodyTooLarge(limits.bodyBytesMax) }
         let isChunked = head.headers.contains(name: "transfer-encoding")
         if isChunked, let problem = Self.problem(withCodingOf: head) { return problem }
         let hasBody = (length ?? 0) > 0 || isChunked
@@ -119,6 +119,11 @@ extension ConnectionHandler {
             return route.supportsGet ? HTTPProblem(.bodyNotAllowed) : .methodNotAllowed(route)
         default: return nil
         }
+    }
+
+    /// Whether the body is a file from a caller who was authorized before it is read.
+    private func isUpload(_ head: HTTPRequestHead, _ route: Route) -> Bool {
+        route.takesFile && head.method == .POST && service.configuration.authorizer != nil
     }
 
     /// Rejects every transfer coding but a single `chunked` in HTTP/1.1, to prevent request smuggling.
@@ -161,6 +166,9 @@ extension ConnectionHandler {
         var delegated = delegated
         switch part {
         case .head: preconditionFailure("a part of a request out of order")
+        // The responder takes a file chunk by chunk, so the file needs no memory, and only a pause can time out.
+        case .body where isUpload(current.head, current.route) && delegated.status == 0:
+            setDeadline(.now() + limits.clientTimeout)
         case .body(let bytes):
             bodyBytes += bytes.readableBytes
             guard bodyBytes <= limits.bodyBytesMax else {

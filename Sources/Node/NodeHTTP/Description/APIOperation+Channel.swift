@@ -2,7 +2,7 @@ import LedgerAPI
 
 extension APIOperation {
     /// Every operation of the API: exactly one for each `Route` except `other`.
-    static let all: [APIOperation] = channel + feed + carts + shops + orders + staff + operations
+    static let all: [APIOperation] = channel + feed + carts + declared + staff + operations
 
     static let channel: [APIOperation] = [
         APIOperation(

@@ -10,6 +10,7 @@ struct APIOperation: Sendable {
         case shops = "Shops"
         case orders = "Orders"
         case staff = "Staff"
+        case office = "Back office"
         case operations = "Operations"
         case pages = "Pages"
 
@@ -29,6 +30,11 @@ struct APIOperation: Sendable {
                 Every answer includes all earlier writes.
                 """
             case .staff: "Exact stock, documents and history."
+            case .office:
+                """
+                Lists, reports, access and files. Any node answers authenticated callers, or at its staff address. A \
+                store sees only its own locations.
+                """
             case .operations: "The node's health, its cluster's status and this reference."
             case .pages: "The web pages, which get all their data from this API."
             }
@@ -41,6 +47,8 @@ struct APIOperation: Sendable {
         case json(String)
         /// Text or JSON, depending on the `Accept` header.
         case textOrJSON(String)
+        /// JSON that follows the named schema, or a CSV file with `format=csv`.
+        case jsonOrCSV(String)
         case other(String)
     }
 

@@ -72,7 +72,7 @@ struct DocsPage {
     }
 
     private mutating func article(_ operation: APIOperation) {
-        let writes = operation.route.isWrite && operation.route != .exportCustomer
+        let writes = operation.route.isWrite && operation.id != "exportCustomer"
         html += """
             <article class="panel" id="\(operation.id)" data-example="\(Self.text(operation.example))" \
             data-body="\(operation.body ?? "")"\(writes ? " data-writes" : "")>
@@ -93,7 +93,7 @@ struct DocsPage {
                 "<p>\(Self.words("Request body:")) <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
         }
         switch operation.content {
-        case .json(let schema), .textOrJSON(let schema):
+        case .json(let schema), .textOrJSON(let schema), .jsonOrCSV(let schema):
             html +=
                 "<p>\(Self.words("Response:")) <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
         case .other(let type): html += "<p>\(Self.words("Response:")) <code>\(type)</code>.</p>\n"

@@ -9,14 +9,15 @@ extension OpenAPI {
         of operation: APIOperation
     ) -> JSONValue {
         let route = operation.route
+        let own = route.declaration?.parameters.first { $0.name == name }
         var result: JSONValue = [
-            "name": .text(name), "in": .text(place), "description": .text(meaning(of: name, route)),
+            "name": .text(name), "in": .text(place), "description": .text(own?.meaning ?? meaning(of: name, route)),
         ]
-        if place != "query" || name == "number" || name == "sku" && route == .availability {
+        if place != "query" || own?.isRequired == true || name == "number" || name == "sku" && route == .availability {
             result += ["required": true]
         }
-        var schema = schema(of: name)
-        if isRepeated(name, route) {
+        var schema = own?.schema ?? schema(of: name)
+        if own?.schema == nil, isRepeated(name, route) {
             let atMost: JSONValue =
                 name == "attribute"
                 ? .integer(Int64(ItemSearch.attributesMax)) : route.isFeed ? 1_000 : 100
@@ -71,7 +72,7 @@ extension OpenAPI {
         case "request": "The id of a request."
         case "sale": "The id of a sale."
         case "transfer": "The id of a transfer."
-        case "number" where route == .order: "An order's number, or its reservation's id."
+        case "number" where route.declaration?.id == "getOrder": "An order's number, or its reservation's id."
         case "number":
             "A receipt's number, an order's number, or the id of a sale or a reservation."
         case "hold": "The reservation's id (a UUID), followed by a colon and the action."
@@ -80,6 +81,9 @@ extension OpenAPI {
             A unique id for the request, such as a UUID. A retry with the same key is applied only once, and gets the \
             same answer.
             """
+        case "import": "The id of an import."
+        case "kind": "The kind of file: `items`, `locations`, `offers`, `stock` or `reservations`."
+        case "conflict": "The id of a conflict."
         case "file": "The name of a file."
         default: preconditionFailure("the parameter \(name) is not described")
         }

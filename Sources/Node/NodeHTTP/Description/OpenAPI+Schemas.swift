@@ -4,7 +4,8 @@ import LedgerAPI
 extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
     static let schemas =
-        basics + catalogue + documents + movements + stores + carts + shops + orders
+        basics + catalogue + documents + movements + stores + carts + shops + orders + office
+    private static let office = caller + imports + lists + reports
 
     private static let basics: JSONValue = [
         "Identifier": [

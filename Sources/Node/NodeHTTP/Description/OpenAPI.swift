@@ -21,9 +21,7 @@ enum OpenAPI {
                 ["name": .text($0.rawValue), "description": .text($0.description)]
             }
         ),
-        "paths": .object(
-            APIOperation.all.map { .init(name: $0.path, value: [$0.method: describe($0)]) }
-        ),
+        "paths": paths,
         "components": ["schemas": schemas, "headers": headers],
     ]
 
@@ -34,6 +32,19 @@ enum OpenAPI {
         503 with `Retry-After`, and never falls back to a weaker one. Errors are `application/problem+json` with a \
         stable `type`. Every GET route also supports HEAD and OPTIONS.
         """
+
+    private static var paths: JSONValue {
+        var seen = Set<String>()
+        return .object(
+            APIOperation.all.map(\.path).filter { seen.insert($0).inserted }.map { path in
+                let operations = APIOperation.all.filter { $0.path == path }
+                return .init(
+                    name: path,
+                    value: .object(operations.map { .init(name: $0.method, value: describe($0)) })
+                )
+            }
+        )
+    }
 
     private static func describe(_ operation: APIOperation) -> JSONValue {
         var result: JSONValue = [
@@ -47,13 +58,17 @@ enum OpenAPI {
         let parameters =
             operation.pathParameters.map { parameter($0, in: "path", of: operation) }
             + operation.route.parameters.map { parameter($0, in: "query", of: operation) }
-            + (operation.route.isShopWrite
+            + (operation.route.declaration?.takesKey == true
                 ? [parameter("Idempotency-Key", in: "header", of: operation)] : [])
         if !parameters.isEmpty { result += ["parameters": .array(parameters)] }
         if let body = operation.body {
             result += [
                 "requestBody": ["required": true, "content": ["application/json": media(body)]]
             ]
+        }
+        if operation.route.takesFile {
+            let file: JSONValue = ["application/octet-stream": ["schema": ["type": "string"]]]
+            result += ["requestBody": ["required": true, "content": file]]
         }
         return result + ["responses": responses(of: operation)]
     }
@@ -101,6 +116,8 @@ enum OpenAPI {
             case .json(let schema): ["application/json": media(schema)]
             case .textOrJSON(let schema):
                 ["text/plain": ["schema": ["type": "string"]], "application/json": media(schema)]
+            case .jsonOrCSV(let schema):
+                ["application/json": media(schema), "text/csv": ["schema": ["type": "string"]]]
             case .other(let type): [type: ["schema": ["type": "string"]]]
             }
         var result: JSONValue = ["description": .text(operation.summary + ".")]

@@ -20,8 +20,7 @@ struct OperationsResponder: HTTPResponder {
     /// Returns the metrics of the process's other components.
     private let samples: @Sendable () -> [NodeMetrics.Sample]
     private let holds: HoldResponder
-    private let writes: WriteResponder
-    private let orders: OrderResponder
+    private let staff: StaffResponder
     private let session: SessionResponder
     private let pages: PageResponder
 
@@ -34,7 +33,7 @@ struct OperationsResponder: HTTPResponder {
         session: SessionResponder,
         pages: PageResponder,
         holds: HoldResponder,
-        requestLog: RequestLog?,
+        staff: StaffResponder,
         samples: @escaping @Sendable () -> [NodeMetrics.Sample]
     ) {
         self.node = node
@@ -51,13 +50,11 @@ struct OperationsResponder: HTTPResponder {
             timeout: limits.storesTimeout
         )
         self.holds = holds
-        let access = session.authorizer.map(WriteAccess.admitted) ?? .nobody
-        writes = WriteResponder(node: node, access: access, limits: limits)
-        orders = OrderResponder(node: node, access: access, limits: limits, log: requestLog)
+        self.staff = staff
     }
 
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {
-        let target = RequestTarget(request.head.uri)
+        let target = RequestTarget(request.head.uri, method: request.method)
         let route = target.route
         switch (route, request.method) {
         case (.other, _): return HTTPProblem.notFound.reply.response(isShared: true)
@@ -66,12 +63,10 @@ struct OperationsResponder: HTTPResponder {
         case (.holds, _), (.hold, _):
             let reply = await holds.respond(to: request, target)
             return reply.response(isShared: false)
-        case (_, _) where route.isShopWrite:
-            let reply = await writes.respond(to: request, target)
-            return reply.response(isShared: false)
-        case (_, _) where route.isAboutOrders:
-            let reply = await orders.respond(to: request, target)
-            return reply.response(isShared: false)
+        case (.staff(let index), _):
+            return await staff.respond(to: request, target, StaffRoute.all[index])
+        case (.page, _) where target.isOffice && session.authorizer == nil:
+            return HTTPProblem.staffOnly.reply.response(isShared: false)
         case (.session, _):
             let reply = await session.respond(to: request)
             return reply.response(isShared: false)

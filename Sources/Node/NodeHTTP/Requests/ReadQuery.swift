@@ -26,6 +26,7 @@ struct ReadQuery {
                 throw .invalidQuery("a parameter's name is not percent-encoded UTF-8")
             }
             guard names.contains(name) else {
+                if target.route.declaration?.ignoresUnknownParameters == true { continue }
                 throw .invalid(name, "is not a parameter of this resource")
             }
             guard let value = pair.value else {

@@ -1,7 +1,8 @@
+import NIOHTTP1
 import WebAssets
 
 /// A request target split into its route, path parameters and query, which are still percent-encoded.
-struct RequestTarget {
+struct RequestTarget: Sendable {
     let route: Route
     /// The variable segments of the path, percent-encoded as they came.
     let segments: [ArraySlice<UInt8>]
@@ -9,7 +10,9 @@ struct RequestTarget {
     let query: ArraySlice<UInt8>
 
     /// Parses the target of a request line: a path, or an absolute `http` URL (RFC 9112, 3.2.2).
-    init(_ text: String) {
+    ///
+    /// The method decides between routes that have the same path.
+    init(_ text: String, method: HTTPMethod = .GET) {
         let bytes = Array(text.utf8)
         var rest = Self.withoutOrigin(bytes[...])
         if let mark = rest.firstIndex(of: UInt8(ascii: "?")) {
@@ -18,8 +21,11 @@ struct RequestTarget {
         } else {
             query = []
         }
-        (route, segments) = Self.match(rest)
+        (route, segments) = Self.match(rest, method)
     }
+
+    /// Whether the target is a page of the back office.
+    var isOffice: Bool { route == .page && segments.first?.elementsEqual(PageFiles.office.utf8) == true }
 
     private static func withoutOrigin(_ target: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         guard target.first != UInt8(ascii: "/") else { return target }
@@ -31,7 +37,7 @@ struct RequestTarget {
         return target
     }
 
-    private static func match(_ path: ArraySlice<UInt8>) -> (Route, [ArraySlice<UInt8>]) {
+    private static func match(_ path: ArraySlice<UInt8>, _ method: HTTPMethod) -> (Route, [ArraySlice<UInt8>]) {
         guard path.starts(with: "/v1/".utf8) else { return others(path) }
         let rest = path.dropFirst(4)
         if rest.elementsEqual("availability".utf8) { return (.availability, []) }
@@ -47,13 +53,9 @@ struct RequestTarget {
         if rest.elementsEqual("conflicts".utf8) { return (.conflicts, []) }
         if rest.elementsEqual("changes".utf8) { return (.changes, []) }
         if rest.elementsEqual("changes:poll".utf8) { return (.changesPoll, []) }
-        if rest.elementsEqual("sales:find".utf8) { return (.findSale, []) }
-        if rest.elementsEqual("order-policy".utf8) { return (.orderPolicy, []) }
-        if rest.elementsEqual("customers:erase".utf8) { return (.eraseCustomer, []) }
-        if rest.elementsEqual("customers:export".utf8) { return (.exportCustomer, []) }
         let parts = rest.split(
             separator: UInt8(ascii: "/"),
-            maxSplits: 3,
+            maxSplits: 7,
             omittingEmptySubsequences: false
         )
         guard !parts.contains(where: \.isEmpty), let collection = parts.first else {
@@ -69,11 +71,10 @@ struct RequestTarget {
             case ("reservations", 2): .reservation
             case ("transfers", 2): .transfer
             case ("sales", 2): .sale
-            case ("orders", 2): .order
             case ("stores", 2): .store
             case ("offers", 3): .offer
             case ("holds", 2): .hold
-            default: CommandRoute.route(for: parts)
+            default: StaffRoute.route(for: parts, method)
             }
         guard let route else { return (.other, []) }
         return (route, segments)

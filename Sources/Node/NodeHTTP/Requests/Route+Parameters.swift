@@ -12,7 +12,7 @@ extension Route {
         case .items: Self.searchParameters
         case .stock: Self.stockParameters
         case .movements: Self.movementsParameters
-        case .findSale: ["number"]
+        case .staff(let index): StaffRoute.all[index].parameters.map(\.name)
         case .changes: Self.feedParameters
         case .changesPoll: Self.feedParameters + ["wait"]
         default: []

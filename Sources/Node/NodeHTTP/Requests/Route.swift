@@ -1,3 +1,5 @@
+import NIOHTTP1
+
 /// The node's HTTP routes, which also form the bounded set of `route` labels in the metrics.
 enum Route: Hashable, CaseIterable, Sendable {
     case availability
@@ -20,13 +22,8 @@ enum Route: Hashable, CaseIterable, Sendable {
     case changesPoll
     case holds
     case hold
-    /// The route at this index of ``CommandRoute/all``.
-    case command(Int)
-    case order
-    case findSale
-    case orderPolicy
-    case eraseCustomer
-    case exportCustomer
+    /// The route at this index of ``StaffRoute/all``.
+    case staff(Int)
     case cluster
     case clusterHistory
     case session
@@ -48,8 +45,7 @@ enum Route: Hashable, CaseIterable, Sendable {
             .availability, .availabilityBatch, .item, .itemLocations, .items, .location, .locations,
             .stock, .offer, .movements, .reservation, .transfer, .sale, .stores, .store, .conflicts,
             .changes, .changesPoll, .holds, .hold,
-        ] + CommandRoute.all.indices.map(Route.command) + [
-            .order, .findSale, .orderPolicy, .eraseCustomer, .exportCustomer,
+        ] + StaffRoute.all.indices.map(Route.staff) + [
             .cluster, .clusterHistory, .session, .page, .pageFile, .openAPI, .docs, .docsStyle,
             .live, .ready, .caughtUp, .readyForWrites, .metrics, .other,
         ]
@@ -85,12 +81,7 @@ enum Route: Hashable, CaseIterable, Sendable {
         case .changesPoll: "changes_poll"
         case .holds: "holds"
         case .hold: "hold"
-        case .command(let index): CommandRoute.all[index].label
-        case .order: "order"
-        case .findSale: "find_sale"
-        case .orderPolicy: "order_policy"
-        case .eraseCustomer: "erase_customer"
-        case .exportCustomer: "export_customer"
+        case .staff(let index): StaffRoute.labels[index]
         case .cluster: "cluster"
         case .clusterHistory: "cluster_history"
         case .session: "session"
@@ -138,21 +129,19 @@ enum Route: Hashable, CaseIterable, Sendable {
     /// Whether the route changes something or takes personal data, in which case cross-origin requests are rejected.
     var isWrite: Bool {
         switch self {
-        case .holds, .hold, .session, .command, .eraseCustomer, .exportCustomer: true
+        case .holds, .hold, .session: true
+        case .staff(let index): !StaffRoute.all[index].supports(.GET)
         default: false
         }
     }
 
-    /// Whether the ``OrderResponder`` serves the route.
-    var isAboutOrders: Bool {
-        switch self {
-        case .order, .findSale, .orderPolicy, .eraseCustomer, .exportCustomer: true
-        default: false
-        }
+    /// The route's declaration, if it is a route for staff.
+    var declaration: StaffRoute? {
+        if case .staff(let index) = self { StaffRoute.all[index] } else { nil }
     }
 
-    /// Whether the route is one of the ``CommandRoute``s.
-    var isShopWrite: Bool { if case .command = self { true } else { false } }
+    /// Whether the request's body is a file, to which the limit on bodies doesn't apply.
+    var takesFile: Bool { declaration?.takesFile ?? false }
 
     /// Whether the change feed serves the route.
     var isFeed: Bool { self == .changes || self == .changesPoll }
@@ -161,6 +150,6 @@ enum Route: Hashable, CaseIterable, Sendable {
 
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
-        supportsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS"
+        declaration?.allow ?? (supportsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS")
     }
 }

@@ -28,6 +28,7 @@ package struct NodeHTTPConfiguration: Sendable {
     /// The access log.
     package var requestLog: RequestLog?
     package var storefront = Storefront()
+    package var staff = StaffServices()
 
     package init(host: String = "127.0.0.1", port: Int = 8080) {
         self.host = host

@@ -62,7 +62,13 @@ package struct NodeHTTPServer: Service {
             ),
             pages: PageResponder(configuration.storefront),
             holds: HoldResponder(carts: carts, limits: limits),
-            requestLog: configuration.requestLog,
+            staff: StaffResponder(
+                node: node,
+                access: configuration.authorizer.map(StaffAccess.admitted) ?? .nobody,
+                services: configuration.staff,
+                limits: limits,
+                log: configuration.requestLog
+            ),
             samples: samples
         )
         let serveHTTP1: ChannelPreparation = { channel in

@@ -2,16 +2,19 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import LedgerAPI
+import NIOHTTP1
 
-/// The declaration of a route that takes a ledger command by POST.
+/// The declaration of a ``StaffRoute`` that takes a ledger command by POST.
 ///
-/// Routing, metrics and the OpenAPI operation are derived from it. The command itself says who may send it.
+/// The command itself says who may send it.
 struct CommandRoute: Sendable {
     typealias Reader = @Sendable (BodyValue, RequestTarget) throws(HTTPProblem) -> Command
 
     let kind: JournalRow.Kind
-    /// The route's path, with at most three segments after `/v1/`, of which the second may be a `{parameter}`.
+    /// The route's path, in which the second segment after `/v1/` may be a `{parameter}`.
     let path: String
+    /// The permission that the caller needs before its command is checked.
+    var need = AccessNeed.commands
     /// The route's label in the metrics.
     let label: String
     /// The OpenAPI `operationId`, from which generated clients derive method names.
@@ -34,23 +37,6 @@ struct CommandRoute: Sendable {
             return try ShopBody(write, body).command(write)
         }
     }
-
-    static func command(of target: RequestTarget, _ body: BodyValue) throws(HTTPProblem) -> Command
-    {
-        guard case .command(let index) = target.route else { throw .notFound }
-        return try all[index].read(body, target)
-    }
-
-    private static let patterns = all.map {
-        Array($0.path.utf8).dropFirst("/v1/".count).split(separator: UInt8(ascii: "/"))
-    }
-
-    /// Returns the route whose path has these segments after `/v1/`.
-    static func route(for segments: [ArraySlice<UInt8>]) -> Route? {
-        patterns.firstIndex { pattern in
-            pattern.elementsEqual(segments) { $0.first == UInt8(ascii: "{") || $0 == $1 }
-        }.map(Route.command)
-    }
 }
 
 extension RequestTarget {
@@ -62,22 +48,25 @@ extension RequestTarget {
     }
 }
 
-extension APIOperation {
-    static let shops = CommandRoute.all.enumerated().map { index, route in
-        APIOperation(
-            route: .command(index),
+extension StaffRoute {
+    init(_ route: CommandRoute) {
+        self.init(
             path: route.path,
-            method: "post",
+            method: .POST,
+            need: route.need,
             group: .shops,
             id: route.id,
+            label: route.label,
             summary: route.summary,
             description: route.description,
-            example: route.example ?? route.path,
-            content: .json("WriteAnswer"),
+            example: route.example,
             body: route.body,
-            problems: problems(of: route.kind) + [.storeScope, .staffOnly]
-                + (route.example == nil ? [] : [.notFound])
+            takesKey: true,
+            content: .json("WriteAnswer"),
+            problems: APIOperation.problems(of: route.kind) + [.storeScope, .staffOnly]
                 + (route.kind == .returnGoods ? [.volumeMissing] : [])
-        )
+        ) { call throws(HTTPProblem) in
+            try await call.submit { body throws(HTTPProblem) in try route.read(body, call.target) }
+        }
     }
 }

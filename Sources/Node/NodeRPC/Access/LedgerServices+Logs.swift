@@ -73,7 +73,7 @@ extension LedgerServices {
                 facts["outcome"] = "unknown"
             default: return
             }
-            facts["access.role"] = change.role.map { "\($0)" }
+            facts["access.role"] = change.namedRole.map { "\($0)" }
             if !change.locations.isEmpty {
                 facts["access.locations"] = change.locations.map(\.text).joined(separator: ",")
             }

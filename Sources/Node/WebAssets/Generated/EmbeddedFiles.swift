@@ -1835,6 +1835,18 @@ export const portuguese = {
   "The IANA name of the time zone, such as Europe/Lisbon.": "O nome IANA do fuso horário, como Europe/Lisbon.",
   "The weekly opening hours in local time, such as Mo-Fr 09:00-19:00; Sa 10:00-14:00.":
     "O horário de funcionamento semanal, na hora local, como Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
+
+  // Lists.
+
+  "Back office": "Retaguarda",
+  "Lists, reports, access and files. Any node answers authenticated callers, or at its staff address. A store sees only its own locations.":
+    "Listas, relatórios, acessos e arquivos. Qualquer nó responde a quem se autentica, ou no endereço da equipe. Uma loja vê só os seus locais.",
+
+  // Reports.
+
+  "With `csv`, the response is a file with all pages.": "Com `csv`, a resposta é um arquivo com todas as páginas.",
+
+  // Writes, access and files.
 };
 
 """##

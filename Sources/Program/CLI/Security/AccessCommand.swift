@@ -28,6 +28,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
         abstract: "Grant a role to a name, replacing any role that it had.",
         discussion: """
             admin     can do everything
+            manager   can run the catalogue, stock and orders at all locations, but not the cluster or access
             operator  can read everything, and change nothing
             store     can sell, count, receive and ship at its own locations (--location)
             channel   can read what customers may see, and create holds for carts
@@ -47,14 +48,14 @@ struct AccessGrantCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp("The role to grant.", valueName: "role"),
         transform: { text in
-            guard let role = AccessRole.allCases.first(where: { "\($0)" == text }) else {
-                let known = AccessRole.allCases.map { "\($0)" }.joined(separator: ", ")
+            guard let role = NamedRole(name: text) else {
+                let known = NamedRole.allCases.map { "\($0)" }.joined(separator: ", ")
                 throw ValidationError("'\(Printable.text(text))' must be one of \(known)")
             }
             return role
         }
     )
-    var role: AccessRole
+    var role: NamedRole
 
     @Option(
         name: .customLong("location"),
@@ -74,7 +75,7 @@ struct AccessGrantCommand: AsyncParsableCommand {
         let token = makesToken && !write.validateOnly ? BearerToken() : nil
         try await write.run(
             .setAccess(
-                SetAccess(name: name, role: role, locations: locations, token: token?.digest)
+                SetAccess(name: name, as: role, locations: locations, token: token?.digest)
             ),
             alsoPrinting: token.map { ("token", $0.text) }
         )
@@ -140,7 +141,7 @@ struct AccessList: AsyncParsableCommand {
         let table = Table(
             of: grants,
             .left("NAME") { Table.Cell($0.name) },
-            .left("ROLE") { Table.Cell($0.role.map { "\($0)" } ?? "unknown here") },
+            .left("ROLE") { Table.Cell($0.roleName ?? "unknown here") },
             .right("TOKENS") { "\($0.tokens)" },
             .left("LOCATIONS") { Table.Cell($0.locations.joined(separator: " ")) }
         )
@@ -150,10 +151,12 @@ struct AccessList: AsyncParsableCommand {
 }
 
 extension AccessEntry {
+    fileprivate var roleName: String? { role.map { "\(NamedRole($0, isManager: isManager))" } }
+
     fileprivate var json: JSONValue {
         [
             "name": .string(name),
-            "role": .text(role.map { "\($0)" }),
+            "role": .text(roleName),
             "locations": .array(locations.map { .string($0) }),
             "tokens": .number(UInt64(tokens)),
         ]

@@ -100,6 +100,10 @@ package struct NodeProcess {
             enforcesRoles: configuration.hasRoles,
             logger: logger
         )
+        let imports =
+            configuration.hasRoles || configuration.staff != nil ? ImportJobService(of: configuration) : nil
+        await imports?.open()
+        http.staff.imports = imports
         http.carts = carts
         http.requestLog = requestLog
         let services = LedgerServices(
@@ -166,20 +170,21 @@ package struct NodeProcess {
         }
         warn(of: configuration.ports(), logger)
         configuration.volumes?.noteStart(logger)
+        if let imports { running.append(ImportLifecycle(imports: imports)) }
         if let staff = configuration.staff {
             running.append(
-                StaffService(
-                    at: staff,
-                    limits: budget.staffOrTills,
-                    security: configuration.wire,
-                    directory: configuration.node.dataDirectory,
+                StaffServer(
+                    services: http.staff,
                     node: node,
-                    ledger: configuration.rpc,
                     authorizer: authorizer,
                     trustedProxies: configuration.trustedProxies,
                     requestLog: requestLog,
-                    on: httpLoops,
-                    logger: logger
+                    storefront: configuration.storefront,
+                    host: staff.host,
+                    port: staff.port,
+                    limits: budget.staffOrTills,
+                    prepareChannel: configuration.wire?.preparation(for: .http),
+                    eventLoopGroup: httpLoops
                 )
             )
         }

@@ -6,6 +6,8 @@ public struct SetAccess: Equatable, Sendable {
     public var name: Actor
     /// The new role, or nil to revoke all access.
     public var role: AccessRole?
+    /// Whether the role `store` is granted as a manager, without locations; see ``AccessGrant/isManager``.
+    public var isManager = false
     /// The locations at which a caller with the `store` role may act.
     public var locations: [LocationID]
     /// The hash of a token to add, or nil to leave the caller's tokens unchanged.
@@ -21,13 +23,20 @@ public struct SetAccess: Equatable, Sendable {
         self.locations = locations
         self.token = token
     }
+
+    package init(name: Actor, as role: NamedRole?, locations: [LocationID] = [], token: TokenDigest? = nil) {
+        self.init(name: name, role: role?.base, locations: locations, token: token)
+        isManager = role == .manager
+    }
+
+    package var namedRole: NamedRole? { role.map { NamedRole($0, isManager: isManager) } }
 }
 
 extension SetAccess: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setAccess }
     static var scope: CommandScope { .alone }
     package var command: Command { .setAccess(self) }
-    var featureVersion: FeatureVersion { .access }
+    var featureVersion: FeatureVersion { isManager ? .storeLinks : .access }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }
     var journalNote: JournalNote { JournalNote(document: Reference(to: name)) }
@@ -41,7 +50,12 @@ extension SetAccess: LedgerCommand {
             "must not be repeated"
         )
         validation.require(
-            locations.isEmpty == (role != .store),
+            !isManager || role == .store,
+            "role",
+            "must be store for a manager"
+        )
+        validation.require(
+            locations.isEmpty == (namedRole != .store),
             "location_ids",
             "are required for the role store, and not allowed for other roles"
         )
@@ -59,7 +73,7 @@ extension SetAccess: LedgerCommand {
 
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: name)
-        bytes.append(role?.rawValue ?? 0)
+        bytes.append(namedRole?.rawValue ?? 0)
         bytes.append(count: locations.count)
         for location in locations { bytes.append(identifier: location) }
         bytes.append(bool: token != nil)
@@ -69,7 +83,9 @@ extension SetAccess: LedgerCommand {
     init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
         name = try cursor.identifier(bytes)
         let number = try cursor.byte(bytes)
-        role = AccessRole(rawValue: number)
+        let named = NamedRole(rawValue: number)
+        role = named?.base
+        isManager = named == .manager
         guard number == 0 || role != nil else { throw .unknownKind(number) }
         locations = try cursor.identifiers(bytes)
         token = try cursor.bool(bytes) ? try cursor.hash(bytes) : nil
@@ -82,8 +98,9 @@ extension SetAccess {
     /// These codes are stored, so they must never change.
     var reason: Reference {
         let word =
-            switch role {
+            switch namedRole {
             case .admin: "GRANT_ADMIN"
+            case .manager: "GRANT_MANAGER"
             case .operator: "GRANT_OPERATOR"
             case .store: "GRANT_STORE"
             case .channel: "GRANT_CHANNEL"

@@ -4,20 +4,22 @@ package import HTTPSupport
 package import NIOCore
 package import NodeInterface
 import ServiceLifecycle
+package import WebAssets
 
-/// The HTTP server at the staff address, which serves the import page and the routes for staff.
-package struct ImportServer: Service {
+/// The HTTP server at the staff address, which serves the back office, the import page and the routes for staff.
+package struct StaffServer: Service {
     private let server: HTTPListener
 
     /// Creates the server, which starts listening in `run`.
     ///
     /// With an `authorizer`, callers must authenticate.
     package init(
-        service: any ImportService,
+        services: StaffServices,
         node: any LedgerNode,
         authorizer: Authorizer? = nil,
         trustedProxies: TrustedProxies = TrustedProxies(),
         requestLog: RequestLog? = nil,
+        storefront: Storefront = Storefront(),
         host: String,
         port: Int,
         limits: ListenerLimits = ListenerLimits(),
@@ -25,17 +27,17 @@ package struct ImportServer: Service {
         eventLoopGroup: any EventLoopGroup,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
     ) {
-        let access = authorizer.map(WriteAccess.tokens) ?? .everybody
         server = .small(
-            ImportResponder(
-                service: service,
-                writes: WriteResponder(node: node, access: access, limits: HTTPLimits()),
-                orders: OrderResponder(
+            StaffAddressResponder(
+                staff: StaffResponder(
                     node: node,
-                    access: access,
+                    access: authorizer.map(StaffAccess.tokens) ?? .everybody,
+                    services: services,
                     limits: HTTPLimits(),
                     log: requestLog
                 ),
+                reads: ReadService(node: node, configuration: NodeHTTPConfiguration()),
+                pages: PageResponder(storefront),
                 session: SessionResponder(
                     authorizer: authorizer,
                     cookie: .node,

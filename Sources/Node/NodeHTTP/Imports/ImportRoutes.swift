@@ -1,0 +1,174 @@
+import HTTPCommon
+import HTTPSupport
+import JSON
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+
+/// The routes with which staff upload, check and import files.
+extension StaffRoute {
+    private static let importProblems: [Reason] = [
+        .malformed, .staffOnly, .crossOrigin, .overloaded, .storeFailed,
+    ]
+
+    static let imports: [StaffRoute] = [
+        StaffRoute(
+            path: "/v1/imports",
+            id: "listImports",
+            summary: "The caller's imports, newest first",
+            description: "An admin sees everybody's imports. Each node has its own.",
+            ignoresUnknownParameters: true,
+            content: .json("ImportList")
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in .json(await service.list(for: caller)) }
+        },
+        StaffRoute(
+            path: "/v1/imports",
+            method: .POST,
+            id: "uploadImport",
+            summary: "Uploads a CSV file or a workbook, and starts to check it",
+            description: "Nothing changes until the import is run.",
+            example: "/v1/imports?name=stock.csv&kind=stock",
+            parameters: [
+                .init("name", "The name of a file.", ["type": "string"], isRequired: true),
+                .init("kind", "What the file contains.", ["type": "string"], isRequired: true),
+            ],
+            ignoresUnknownParameters: true,
+            takesFile: true,
+            status: 201,
+            content: .json("Import"),
+            problems: importProblems + [.bodyTooLarge],
+            respond: { call throws(HTTPProblem) in try await call.upload() }
+        ),
+        StaffRoute(
+            path: "/v1/imports/{import}",
+            id: "getImport",
+            summary: "An import's phase, progress and report",
+            example: "/v1/imports/1",
+            ignoresUnknownParameters: true,
+            content: .json("Import")
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.state(of: call.pathText("import"), for: caller))
+            }
+        },
+        StaffRoute(
+            path: "/v1/imports/{import}/check",
+            method: .POST,
+            id: "checkImport",
+            summary: "Checks a file again, with other options",
+            example: "/v1/imports/1/check",
+            parameters: importOptions,
+            content: .json("Import"),
+            problems: importProblems
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.check(call.pathText("import"), call.query.others, by: caller))
+            }
+        },
+        StaffRoute(
+            path: "/v1/imports/{import}/run",
+            method: .POST,
+            id: "runImport",
+            summary: "Starts or resumes the import of a checked file",
+            description: "Each line is applied only once, however often the import is resumed.",
+            example: "/v1/imports/1/run",
+            ignoresUnknownParameters: true,
+            content: .json("Import"),
+            problems: importProblems
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.run(call.pathText("import"), by: caller))
+            }
+        },
+        StaffRoute(
+            path: "/v1/imports/{import}/refused.csv",
+            id: "getRefusedRows",
+            summary: "The refused rows of a file, to be corrected and uploaded again",
+            example: "/v1/imports/1/refused.csv",
+            ignoresUnknownParameters: true,
+            content: .other("text/csv")
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .csv(
+                    try await service.refusedRows(of: call.pathText("import"), for: caller),
+                    named: "refused.csv"
+                )
+            }
+        },
+    ]
+
+    private static let importOptions: [StaffParameter] =
+        [
+            ("columns", "One line of the form `name in the file=column` for each column to match."),
+            ("decimal", "The decimal separator, if the file doesn't show it."),
+            ("currency", "The currency of prices that have none."),
+            ("sheet", "The sheet of a workbook."),
+            ("delivery", "A name that makes this a new import, even if the same file was imported before."),
+        ].map { StaffParameter($0, $1, ["type": "string"]) }
+        + [
+            ("continue", "Continues an earlier import of the same file."),
+            ("clearEmpty", "An empty cell clears its value."),
+            ("newCodes", "Accepts SKUs that look like existing ones that a spreadsheet has changed."),
+            ("acceptShortHistory", "Imports even if the history is too short to rule out an earlier import."),
+        ].map { StaffParameter($0, $1, OpenAPI.oneOf(["true"])) }
+}
+
+extension StaffCall {
+    /// Runs `body` for a caller who may import, and converts its errors.
+    fileprivate func importing(
+        _ body: (any ImportService, ImportCaller?) async throws -> HTTPResponse
+    ) async throws(HTTPProblem) -> HTTPResponse {
+        let caller = try importCaller()
+        guard let service = services.imports else { throw HTTPProblem(.notReady) }
+        do {
+            return try await body(service, caller)
+        } catch {
+            if let refusal = error as? ImportRefusal { throw HTTPProblem(refusal) }
+            throw error as? HTTPProblem ?? HTTPProblem(.malformedRequest, detail: "the body is incomplete")
+        }
+    }
+
+    fileprivate func upload() async throws(HTTPProblem) -> HTTPResponse {
+        try await importing { service, caller in
+            guard let name = query.others["name"], let kind = query.others["kind"] else {
+                throw HTTPProblem.invalidQuery("the query parameters name and kind are required")
+            }
+            let upload = try await service.take(name, kind: kind, by: caller)
+            do {
+                while let chunk = try await request.nextBodyChunk() { try await upload.write(chunk) }
+                return .json(try await upload.finish(), status: 201)
+            } catch {
+                await upload.abandon()
+                throw error
+            }
+        }
+    }
+}
+
+extension HTTPResponse {
+    /// Returns a response with JSON that is already rendered.
+    fileprivate static func json(_ text: String, status: Int = 200) -> HTTPResponse {
+        Reply(status: status, contentType: "application/json", body: ByteBuffer(string: text))
+            .response(isShared: false)
+    }
+}
+
+extension OpenAPI {
+    static let imports: JSONValue = [
+        "Import": closed(
+            [
+                "id": ref("Identifier"), "name": ["type": "string"], "kind": ["type": "string"],
+                "phase": oneOf(["checking", "checked", "asks", "importing", "imported", "stopped"]),
+                "takenAt": count("The time of the upload, in seconds since 1970."),
+                "wishes": typed("object", "The options of the last check."),
+                "owner": ["type": "string"], "bytes": ["type": "integer"],
+                "bytesTotal": ["type": "integer"], "lines": ["type": "integer"],
+                "message": typed("string", "Why the check or the import stopped."),
+                "report": typed("object", "What `estoque import --output json` prints."),
+            ],
+            optional: ["owner", "bytes", "bytesTotal", "lines", "message", "report"]
+        ),
+        "ImportList": closed(["imports": list(of: "Import")]),
+    ]
+}

@@ -1,0 +1,9 @@
+import JSON
+
+extension StaffRoute {
+    static let reports: [StaffRoute] = []
+}
+
+extension OpenAPI {
+    static let reports: JSONValue = [:]
+}

@@ -1,0 +1,69 @@
+import Access
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+
+/// Decides who may use the routes for staff, such as `POST /v1/sales` and `GET /v1/orders/W42`, on an HTTP port.
+enum StaffAccess: Sendable {
+    /// Nobody may, because the port has no access control and may be public.
+    case nobody
+    /// Anyone who can connect may, because only staff can reach this address.
+    case everybody
+    /// Callers that the `ConnectionHandler` has already authorized may.
+    case admitted(Authorizer)
+    /// Callers with a valid token may.
+    case tokens(Authorizer)
+
+    var authorizer: Authorizer? {
+        switch self {
+        case .nobody, .everybody: nil
+        case .admitted(let authorizer), .tokens(let authorizer): authorizer
+        }
+    }
+
+    /// Returns the grant of a caller who has the permission, or nil if access control is off.
+    ///
+    /// A denial is logged under the name `operation`.
+    func grant(
+        for request: HTTPRequest,
+        needing need: AccessNeed,
+        _ operation: String
+    ) throws(HTTPProblem) -> AccessGrant? {
+        let token = HTTPCaller.token(in: request, or: .node)
+        switch self {
+        case .nobody: throw .staffOnly
+        case .everybody: return nil
+        case .admitted(let authorizer):
+            let name = request[header: HTTPCaller.nameField].flatMap { Ledger.Actor($0) }
+            // Looks the grant up again, so that a revocation takes effect at once. The token comes first, because the
+            // token in the node's own data directory has no grant under a name.
+            let grant =
+                if let token { authorizer.grants.grant(token: token) } else {
+                    authorizer.grants.grant(named: name ?? .anonymous)
+                }
+            guard let grant else { throw HTTPProblem(.unauthenticated(showsToken: false)) }
+            return grant
+        case .tokens(let authorizer):
+            let origin = RequestOrigin(request)
+            do throws(Authorizer.AuthorizationError) {
+                // A sales channel may send some commands, but it isn't staff.
+                if need == .commands {
+                    _ = try authorizer.authorize(token: token, to: .books, operation, from: origin)
+                }
+                return try authorizer.authorize(token: token, to: need, operation, from: origin)
+            } catch {
+                throw HTTPProblem(error)
+            }
+        }
+    }
+}
+
+extension HTTPProblem {
+    /// The request is for staff, and has arrived at an address that may be public.
+    static let staffOnly = HTTPProblem(
+        .staffOnly,
+        detail:
+            "send the request to the node's --staff-address, or start the node with --access roles"
+    )
+}

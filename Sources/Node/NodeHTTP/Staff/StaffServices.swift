@@ -1,0 +1,7 @@
+/// The services of a node's process that the routes for staff use, at both addresses.
+package struct StaffServices: Sendable {
+    /// Runs the imports of uploaded files; nil if the node has neither roles nor a staff address.
+    package var imports: (any ImportService)?
+
+    package init() {}
+}

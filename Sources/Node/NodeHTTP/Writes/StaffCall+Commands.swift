@@ -1,0 +1,56 @@
+import Access
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import NodeInterface
+
+extension StaffCall {
+    /// Parses the body into a command, authorizes it by the same rules as gRPC, submits it and returns its answer.
+    func submit(
+        _ read: (BodyValue) throws(HTTPProblem) -> Command
+    ) async throws(HTTPProblem) -> HTTPResponse {
+        try request.checkSendsJSON()
+        let id = try request.idempotencyKey()
+        let command = try read(try await body())
+        let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
+        try ledgerRequest.check()
+        let deadline = NIODeadline.now() + limits.writeTimeout
+        if let grant, let authorizer {
+            try await authorizer.check(command, of: grant, from: origin, on: node, deadline)
+        }
+        let answer = try await node.submit(ledgerRequest, deadline).acceptedAnswer()
+        var body = ByteBuffer()
+        body.writeAnswer(answer, to: command)
+        var reply = Reply(status: 200, contentType: "application/json", body: body)
+        reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
+        return reply.response(isShared: false)
+    }
+}
+
+extension Authorizer {
+    /// Throws unless the caller may run the command at every location that it affects.
+    fileprivate func check(
+        _ command: Command,
+        of grant: AccessGrant,
+        from origin: RequestOrigin,
+        on node: any LedgerNode,
+        _ deadline: NIODeadline
+    ) async throws(HTTPProblem) {
+        let name = command.kind.word
+        let remaining: Set<CommandReach>
+        do throws(CommandAuthorizationError) {
+            remaining = try reach(of: command, by: grant, name, from: origin)
+        } catch {
+            throw HTTPProblem(error)
+        }
+        let objection = await withCheckedContinuation { continuation in
+            check(remaining, of: grant, name, from: origin, on: node, deadline: deadline) {
+                continuation.resume(returning: $0)
+            }
+        }
+        if let objection { throw HTTPProblem(objection) }
+    }
+}
