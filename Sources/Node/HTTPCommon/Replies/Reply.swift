@@ -73,7 +73,9 @@ extension Reply {
         headers.add(name: "cache-control", value: "\(cacheControl)")
         headers.add(name: "x-content-type-options", value: "nosniff")
         if isShared { headers.add(name: "access-control-allow-origin", value: "*") }
-        for (name, value) in freshness?.headers(at: .now()) ?? [] { headers.add(name: name, value: value) }
+        for (name, value) in freshness?.headers(at: .now()) ?? [] {
+            headers.add(name: name, value: value)
+        }
         for field in fields { headers.replaceOrAdd(name: field.name, value: field.value) }
         return HTTPResponse(status: status, headers: headers, body: .bytes(body))
     }

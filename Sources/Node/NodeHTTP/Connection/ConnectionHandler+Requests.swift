@@ -108,7 +108,9 @@ extension ConnectionHandler {
             )
         }
         let length = head.headers.first(name: "content-length").flatMap { Int($0) }
-        if let length, length > limits.bodyBytesMax, !isUpload(head, route) { return .bodyTooLarge(limits.bodyBytesMax) }
+        if let length, length > limits.bodyBytesMax, !isUpload(head, route) {
+            return .bodyTooLarge(limits.bodyBytesMax)
+        }
         let isChunked = head.headers.contains(name: "transfer-encoding")
         if isChunked, let problem = Self.problem(withCodingOf: head) { return problem }
         let hasBody = (length ?? 0) > 0 || isChunked

@@ -11,9 +11,12 @@ extension OpenAPI {
         let route = operation.route
         let own = route.declaration?.parameters.first { $0.name == name }
         var result: JSONValue = [
-            "name": .text(name), "in": .text(place), "description": .text(own?.meaning ?? meaning(of: name, route)),
+            "name": .text(name), "in": .text(place),
+            "description": .text(own?.meaning ?? meaning(of: name, route)),
         ]
-        if place != "query" || own?.isRequired == true || name == "number" || name == "sku" && route == .availability {
+        if place != "query" || own?.isRequired == true || name == "number"
+            || name == "sku" && route == .availability
+        {
             result += ["required": true]
         }
         var schema = own?.schema ?? schema(of: name)
@@ -72,7 +75,8 @@ extension OpenAPI {
         case "request": "The id of a request."
         case "sale": "The id of a sale."
         case "transfer": "The id of a transfer."
-        case "number" where route.declaration?.id == "getOrder": "An order's number, or its reservation's id."
+        case "number" where route.declaration?.id == "getOrder":
+            "An order's number, or its reservation's id."
         case "number":
             "A receipt's number, an order's number, or the id of a sale or a reservation."
         case "hold": "The reservation's id (a UUID), followed by a colon and the action."

@@ -63,7 +63,9 @@ extension StaffRoute {
             problems: importProblems
         ) { call throws(HTTPProblem) in
             try await call.importing { service, caller in
-                .json(try await service.check(call.pathText("import"), call.query.others, by: caller))
+                .json(
+                    try await service.check(call.pathText("import"), call.query.others, by: caller)
+                )
             }
         },
         StaffRoute(
@@ -104,13 +106,22 @@ extension StaffRoute {
             ("decimal", "The decimal separator, if the file doesn't show it."),
             ("currency", "The currency of prices that have none."),
             ("sheet", "The sheet of a workbook."),
-            ("delivery", "A name that makes this a new import, even if the same file was imported before."),
+            (
+                "delivery",
+                "A name that makes this a new import, even if the same file was imported before."
+            ),
         ].map { StaffParameter($0, $1, ["type": "string"]) }
         + [
             ("continue", "Continues an earlier import of the same file."),
             ("clearEmpty", "An empty cell clears its value."),
-            ("newCodes", "Accepts SKUs that look like existing ones that a spreadsheet has changed."),
-            ("acceptShortHistory", "Imports even if the history is too short to rule out an earlier import."),
+            (
+                "newCodes",
+                "Accepts SKUs that look like existing ones that a spreadsheet has changed."
+            ),
+            (
+                "acceptShortHistory",
+                "Imports even if the history is too short to rule out an earlier import."
+            ),
         ].map { StaffParameter($0, $1, OpenAPI.oneOf(["true"])) }
 }
 
@@ -125,7 +136,8 @@ extension StaffCall {
             return try await body(service, caller)
         } catch {
             if let refusal = error as? ImportRefusal { throw HTTPProblem(refusal) }
-            throw error as? HTTPProblem ?? HTTPProblem(.malformedRequest, detail: "the body is incomplete")
+            throw error as? HTTPProblem
+                ?? HTTPProblem(.malformedRequest, detail: "the body is incomplete")
         }
     }
 
@@ -136,7 +148,9 @@ extension StaffCall {
             }
             let upload = try await service.take(name, kind: kind, by: caller)
             do {
-                while let chunk = try await request.nextBodyChunk() { try await upload.write(chunk) }
+                while let chunk = try await request.nextBodyChunk() {
+                    try await upload.write(chunk)
+                }
                 return .json(try await upload.finish(), status: 201)
             } catch {
                 await upload.abandon()

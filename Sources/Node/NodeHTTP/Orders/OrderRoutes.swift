@@ -14,14 +14,16 @@ extension StaffRoute {
             path: "/v1/orders/{number}",
             group: .orders,
             id: "getOrder",
-label: "order",
+            label: "order",
             summary: "An order with its prices, payment and recipient",
             description:
                 "A store sees the recipient only if the order has a line at one of its locations.",
             example: "/v1/orders/W1042",
             content: .json("Reservation"),
             problems: [.reservationNotFound]
-        ) { call throws(HTTPProblem) in .json(try await call.order(numbered: try call.path("number"))) },
+        ) { call throws(HTTPProblem) in
+            .json(try await call.order(numbered: try call.path("number")))
+        },
         StaffRoute(
             path: "/v1/sales:find",
             group: .orders,
@@ -29,40 +31,42 @@ label: "order",
             summary: "The sale or the order that has a number, with what was paid and refunded",
             example: "/v1/sales:find?number=receipt-881",
             parameters: ["number"],
-content: .json("FoundSale"),
+            content: .json("FoundSale"),
             problems: [.saleNotFound]
-        ) { call throws(HTTPProblem) in .json(try await call.saleOrOrder(numbered: call.query.others["number"])) },
+        ) { call throws(HTTPProblem) in
+            .json(try await call.saleOrOrder(numbered: call.query.others["number"]))
+        },
         StaffRoute(
             path: "/v1/order-policy",
             group: .orders,
             id: "getOrderPolicy",
-label: "order_policy",
+            label: "order_policy",
             summary: "When unpaid orders expire, and when recipients are erased",
             content: .json("OrderPolicy")
         ) { call throws(HTTPProblem) in .json(try await call.orderPolicy()) },
         StaffRoute(
             path: "/v1/customers:erase",
             method: .POST,
-need: .administration,
+            need: .administration,
             group: .orders,
             id: "eraseCustomer",
             summary: "Erases a customer's name, contact and address from their orders",
             description:
                 "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.",
             body: "CustomerRequest",
-content: .json("Erasure"),
+            content: .json("Erasure"),
             problems: customerProblems + APIOperation.problems(of: .eraseRecipients)
         ) { call throws(HTTPProblem) in .json(try await call.eraseCustomer()) },
         StaffRoute(
             path: "/v1/customers:export",
             method: .POST,
-need: .operations,
+            need: .operations,
             group: .orders,
             id: "exportCustomer",
             summary: "A customer's orders, with their personal data",
             description: "For admins and operators.",
             body: "CustomerRequest",
-content: .json("CustomerExport"),
+            content: .json("CustomerExport"),
             problems: customerProblems
         ) { call throws(HTTPProblem) in .json(try await call.exportCustomer()) },
     ]

@@ -25,7 +25,9 @@ struct RequestTarget: Sendable {
     }
 
     /// Whether the target is a page of the back office.
-    var isOffice: Bool { route == .page && segments.first?.elementsEqual(PageFiles.office.utf8) == true }
+    var isOffice: Bool {
+        route == .page && segments.first?.elementsEqual(PageFiles.office.utf8) == true
+    }
 
     private static func withoutOrigin(_ target: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         guard target.first != UInt8(ascii: "/") else { return target }
@@ -37,7 +39,10 @@ struct RequestTarget: Sendable {
         return target
     }
 
-    private static func match(_ path: ArraySlice<UInt8>, _ method: HTTPMethod) -> (Route, [ArraySlice<UInt8>]) {
+    private static func match(
+        _ path: ArraySlice<UInt8>,
+        _ method: HTTPMethod
+    ) -> (Route, [ArraySlice<UInt8>]) {
         guard path.starts(with: "/v1/".utf8) else { return others(path) }
         let rest = path.dropFirst(4)
         if rest.elementsEqual("availability".utf8) { return (.availability, []) }

@@ -23,7 +23,9 @@ struct StaffAddressResponder: HTTPResponder {
             if target.route == .session {
                 return await session.respond(to: request).response(isShared: false)
             }
-            if target.route.isRead { return try await read(request, target).response(isShared: false) }
+            if target.route.isRead {
+                return try await read(request, target).response(isShared: false)
+            }
             guard let file = Self.file(at: target, request.head.uri) else { throw .notFound }
             guard request.method == .GET || request.method == .HEAD else {
                 throw .methodNotAllowed(allow: "GET, HEAD")
@@ -40,8 +42,12 @@ struct StaffAddressResponder: HTTPResponder {
         return target.segments.first.flatMap(PercentEncoding.decode)
     }
 
-    private func read(_ request: HTTPRequest, _ target: RequestTarget) async throws(HTTPProblem) -> Reply {
-        guard target.route.supportsGet == (request.method != .POST), [.GET, .HEAD, .POST].contains(request.method)
+    private func read(
+        _ request: HTTPRequest,
+        _ target: RequestTarget
+    ) async throws(HTTPProblem) -> Reply {
+        guard target.route.supportsGet == (request.method != .POST),
+            [.GET, .HEAD, .POST].contains(request.method)
         else { throw .methodNotAllowed(target.route) }
         _ = try staff.access.grant(for: request, needing: target.need, target.route.label)
         let limits = reads.configuration.limits

@@ -117,7 +117,8 @@ struct StaffCall: Sendable {
 
 extension HTTPResponse {
     /// Returns a JSON response, whose headers give the stamp's position and staleness bound.
-    static func json(_ body: ByteBuffer, stamp: ReadStamp? = nil, status: Int = 200) -> HTTPResponse {
+    static func json(_ body: ByteBuffer, stamp: ReadStamp? = nil, status: Int = 200) -> HTTPResponse
+    {
         var reply = Reply(status: status, contentType: "application/json", body: body)
         if body.readableBytesView.last != UInt8(ascii: "\n") { reply.body.writeStaticString("\n") }
         reply.freshness = stamp.map { Freshness(stamp: $0, since: .now()) }

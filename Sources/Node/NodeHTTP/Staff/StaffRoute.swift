@@ -39,7 +39,8 @@ struct StaffRoute: Sendable {
     var problems: [Reason] = []
     let respond: @Sendable (StaffCall) async throws(HTTPProblem) -> HTTPResponse
 
-    static let all = CommandRoute.all.map(StaffRoute.init) + orders + caller + imports + lists + reports
+    static let all =
+        CommandRoute.all.map(StaffRoute.init) + orders + caller + imports + lists + reports
 
     /// The errors that any query of the ledger can have.
     static let queryProblems: [Reason] = [

@@ -101,7 +101,8 @@ package struct NodeProcess {
             logger: logger
         )
         let imports =
-            configuration.hasRoles || configuration.staff != nil ? ImportJobService(of: configuration) : nil
+            configuration.hasRoles || configuration.staff != nil
+            ? ImportJobService(of: configuration) : nil
         await imports?.open()
         http.staff.imports = imports
         http.carts = carts

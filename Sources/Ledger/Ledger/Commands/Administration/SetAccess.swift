@@ -24,7 +24,12 @@ public struct SetAccess: Equatable, Sendable {
         self.token = token
     }
 
-    package init(name: Actor, as role: NamedRole?, locations: [LocationID] = [], token: TokenDigest? = nil) {
+    package init(
+        name: Actor,
+        as role: NamedRole?,
+        locations: [LocationID] = [],
+        token: TokenDigest? = nil
+    ) {
         self.init(name: name, role: role?.base, locations: locations, token: token)
         isManager = role == .manager
     }
