@@ -3267,6 +3267,1607 @@ export function table(caption, columns, rows, right = []) {
 """##
         ),
         EmbeddedFile(
+name: "office-chart.js",
+text: ##"""
+// Charts of the back office. The pointer and the arrow keys read single values.
+import { h, s, say } from "./dom.js";
+import { number, t } from "./text.js";
+
+/**
+ * @typedef {object} Point
+ * @property {string} label
+ * @property {number} value
+ * @property {number} [time] For steps: the milliseconds since 1970 from which the value holds.
+ * @property {boolean} [isIncomplete] For bars: the value may still change.
+ */
+
+const WIDTH = 1000;
+const HEIGHT = 200;
+
+/**
+ * Returns the next round number at or above a magnitude; half of it is a whole number too.
+ * @param {number} value
+ */
+function ceiling(value) {
+  if (value <= 0) return 0;
+  const power = 10 ** Math.floor(Math.log10(value));
+  return [1, 2, 3, 4, 6, 8, 10].map((step) => step * power).find((step) => step >= value && step % 2 === 0);
+}
+
+/**
+ * Returns a chart of bars, or of a value that changes in steps over time.
+ * @param {{ label: string, points: Point[], kind?: "bars" | "steps", format?: (value: number) => string }} content
+ */
+export function chart({ label, points, kind = "bars", format = number }) {
+  const values = points.map(({ value }) => value);
+  const bottom = -ceiling(-Math.min(0, ...values)) || 0;
+  const top = ceiling(Math.max(bottom ? 0 : 1, ...values));
+  /** @param {number} value */
+  const y = (value) => 1 + ((top - value) / (top - bottom)) * (HEIGHT - 2);
+  const slot = WIDTH / points.length;
+  const xs = points.map(({ time }, index) => (kind === "bars" ? slot * (index + 0.5)
+    : (WIDTH * (time - points[0].time)) / (points.at(-1).time - points[0].time || 1)));
+  const steps = points.map(({ value }, index) => (index ? `H${xs[index]}V${y(value)}` : `M0 ${y(value)}`)).join("");
+  const width = Math.min(slot * 0.72, 70);
+  const marks = kind === "bars"
+    ? points.map(({ value, isIncomplete }, index) => s("rect", {
+      class: isIncomplete ? "plot-bar incomplete" : "plot-bar", x: xs[index] - width / 2, width, y: Math.min(y(value), y(0)), height: Math.abs(y(value) - y(0)) }))
+    : points.length > 0 && [s("path", { class: "plot-area", d: `${steps}H${WIDTH}V${y(0)}H0Z` }), s("path", { class: "plot-line", d: `${steps}H${WIDTH}` })];
+  const cursor = s("path", { class: "plot-cursor" });
+  const readout = h("p", { class: "plot-readout number small", role: "status" });
+  let chosen = -1;
+  /** @param {number} index */
+  const pick = (index) => {
+    chosen = index;
+    const point = points[index];
+    cursor.setAttribute("d", point ? `M${xs[index]} 0V${HEIGHT}` : "");
+    say(readout, point ? `${point.label}: ${format(point.value)}${point.isIncomplete ? ` (${t("officeIncomplete")})` : ""}` : "");
+  };
+  /** @param {PointerEvent} event */
+  const follow = (event) => {
+    const box = picture.getBoundingClientRect();
+    const x = ((event.clientX - box.left) / box.width) * WIDTH;
+    pick(kind === "bars" ? Math.floor(x / slot) : xs.filter((start) => start <= x).length - 1);
+  };
+  /** @param {KeyboardEvent} event */
+  const step = (event) => {
+    const from = chosen < 0 ? points.length : chosen;
+    const to = new Map([["ArrowLeft", from - 1], ["ArrowRight", from + 1], ["Home", 0], ["End", points.length]]).get(event.key);
+    if (to === undefined) return;
+    event.preventDefault();
+    pick(Math.max(0, Math.min(points.length - 1, to)));
+  };
+  const picture = s("svg", {
+    viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", tabindex: 0,
+    "aria-label": t("officeChart", { label, most: format(Math.max(bottom, ...values)) }),
+    onpointermove: follow, onpointerdown: follow, onkeydown: step, onblur: () => pick(-1),
+  }, s("path", { class: "plot-grid", d: [top, (top + bottom) / 2, bottom, 0].map((value) => `M0 ${y(value)}H${WIDTH}`).join("") }), marks, cursor);
+  const ends = points.length > 1 ? [points[0], points.at(-1)] : points;
+  return h("figure", { class: "plot" }, readout,
+    h("div", { class: "plot-values muted number", "aria-hidden": "true" }, [top, (top + bottom) / 2, bottom].map((value) => h("span", {}, format(value)))),
+    picture,
+    h("div", { class: "plot-labels muted", "aria-hidden": "true" }, ends.map((point) => h("span", {}, point.label))));
+}
+
+/**
+ * Returns a horizontal bar for a table's cell, which shows a value's share of the largest one.
+ * @param {number} value
+ * @param {number} most
+ */
+export const shareBar = (value, most) => s("svg", { class: "share", viewBox: "0 0 100 1", preserveAspectRatio: "none", "aria-hidden": "true" },
+  s("rect", { height: 1, width: most > 0 ? Math.max(0, (100 * value) / most) : 0 }));
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-conflicts.js",
+text: ##"""
+// The back office's screen "Conflicts".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_conflicts"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-counts.js",
+text: ##"""
+// The back office's screen "Counts".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_counts"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-data.js",
+text: ##"""
+// What every screen of the back office reads: the caller, the locations, and the signal that the ledger has changed.
+import { get, including, list } from "./api.js";
+
+/**
+ * @typedef {{ name: string | null, role: string | null, locations: string[] | null, may: string[] }} Caller
+ * @typedef {{ id: string, name: string, kind: string, state: string, timeZone?: string, version: number }} Place
+ * @typedef {Record<string, string | number | boolean | null | undefined>} Parameters
+ */
+
+const POLL_INTERVAL = 1000;
+/** Some answers change with time alone, such as whether a transfer is overdue. */
+const RELOAD_INTERVAL = 15_000;
+const READ_TIMEOUT = 15_000;
+
+/** @type {{ caller: Caller, locations: Map<string, Place> }} */
+export const session = { caller: { name: null, role: null, locations: [], may: [] }, locations: new Map() };
+
+export async function loadLocations() {
+  const { rows } = await list("/v1/locations", "locations");
+  /** @type {Place[]} */
+  const places = rows.map((place) => ({ ...place, name: place.name || place.id }));
+  places.sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
+  session.locations = new Map(places.map((place) => [place.id, place]));
+}
+
+export async function loadSession() {
+  session.caller = (await get("/v1/caller")).data;
+  await loadLocations();
+}
+
+/** @param {string} permission An entry of `may` in `/v1/caller`. */
+export const may = (permission) => session.caller.may.includes(permission);
+
+/** @param {string} id */
+export const isMine = (id) => session.caller.locations?.includes(id) ?? true;
+
+/** Returns all locations of the chain, by name. */
+export const allLocations = () => [...session.locations.values()];
+
+/** Returns the locations that the caller may see and change, by name. */
+export const myLocations = () => allLocations().filter(({ id }) => isMine(id));
+
+/** @param {string} id */
+export const locationName = (id) => session.locations.get(id)?.name ?? id;
+
+/**
+ * Returns a path with a query, leaving out the parameters that are empty.
+ * @param {string} path
+ * @param {Parameters} [parameters]
+ */
+export function url(path, parameters = {}) {
+  const query = Object.entries(parameters)
+    .filter(([, value]) => value !== null && value !== undefined && value !== "" && value !== false)
+    .map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&");
+  return query ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path;
+}
+
+/**
+ * Returns the JSON of a GET, or throws a `Failure`.
+ * @param {string} path
+ * @param {Parameters} [parameters]
+ * @returns {Promise<any>}
+ */
+export const read = async (path, parameters) => (await get(url(path, parameters), READ_TIMEOUT)).data;
+
+/** @type {Set<() => unknown>} The callbacks that reload the data on the screen. */
+export const reloaders = new Set();
+
+/**
+ * Waits until the node's database includes a position, and then reloads the screen's data.
+ * The database lags behind the log, so an immediate reload could miss the change.
+ * @param {number} [position]
+ */
+export async function reloadAt(position) {
+  // If the wait fails, the next poll reloads again.
+  if (position) await get(including(position, "/v1/locations?page_size=1")).catch(() => {});
+  for (const reload of reloaders) reload();
+}
+
+/**
+ * Polls the node's position while the page is visible, and reloads the screen's data when it has moved.
+ * @param {(problem: string | null) => void} report Receives the key of the text for the connection's state.
+ */
+export async function watchLedger(report) {
+  let seen = { position: -1, time: 0 };
+  for (;;) {
+    await new Promise((resume) => setTimeout(resume, POLL_INTERVAL));
+    if (document.hidden) continue;
+    try {
+      const { position, hasLeader } = (await get("/v1/position")).data;
+      report(hasLeader ? null : "officeNoLeader");
+      if (position === seen.position && performance.now() - seen.time < RELOAD_INTERVAL) continue;
+      seen = { position, time: performance.now() };
+      await reloadAt(position);
+    } catch (failure) {
+      report(failure.status === 401 ? "officeSignedOut" : "officeOffline");
+      seen.position = -1;
+    }
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-files.js",
+text: ##"""
+// The back office's screen "Files".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_files"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-forms.js",
+text: ##"""
+// Fields, filters, forms and dialogs of the back office.
+import { Failure, segment } from "./api.js";
+import { h } from "./dom.js";
+import { myLocations, read } from "./office-data.js";
+import { button, failureText, notice, toast } from "./office-parts.js";
+import { UnknownOutcome } from "./office-write.js";
+import { t } from "./text.js";
+
+/**
+ * @typedef {import("./office-view.js").View} View
+ * @typedef {object} Form
+ * @property {unknown} body
+ * @property {string} submit The label of the main button.
+ * @property {(values: Record<string, string>, form: HTMLFormElement) => Promise<string | void>} action
+ *   Receives the trimmed values of the named fields, and returns the text that confirms success.
+ * @property {boolean} [isDangerous]
+ * @property {unknown} [actions] Further buttons.
+ */
+
+const TYPING_PAUSE = 200;
+let lastID = 0;
+
+/** An action throws this to reject what the user entered; `control` gets the focus. */
+export class Invalid extends Error {
+  /**
+   * @param {string} message
+   * @param {HTMLElement} [control]
+   */
+  constructor(message, control) {
+    super(message);
+    this.control = control;
+  }
+}
+
+/**
+ * @param {string} label
+ * @param {HTMLElement} control
+ * @param {string} [hint]
+ */
+export function field(label, control, hint) {
+  control.id ||= `field-${++lastID}`;
+  if (hint) control.setAttribute("aria-describedby", `${control.id}-hint`);
+  return h("div", { class: "field" }, h("label", { for: control.id }, label), control,
+    hint ? h("p", { class: "muted small", id: `${control.id}-hint` }, hint) : null);
+}
+
+/**
+ * @param {string} name
+ * @param {Record<string, unknown>} [attributes]
+ * @returns {HTMLInputElement}
+ */
+export const input = (name, attributes) => h("input", { name, type: "text", autocomplete: "off", ...attributes });
+
+/**
+ * Returns a field for a whole number of units, which is required and at least 1 unless `attributes` say otherwise.
+ * @param {string} name
+ * @param {Record<string, unknown>} [attributes]
+ */
+export const quantityInput = (name, attributes) => input(name, { type: "number", inputmode: "numeric", min: 1, max: 1_000_000_000, step: 1, required: true, ...attributes });
+
+/**
+ * @param {string} name
+ * @param {string[][]} options Values and labels.
+ * @param {Record<string, unknown>} [attributes] `value` selects an option.
+ * @returns {HTMLSelectElement}
+ */
+export const select = (name, options, { value, ...attributes } = {}) => h("select", { name, ...attributes },
+  options.map(([option, label]) => h("option", { value: option, selected: option === value }, label)));
+
+/**
+ * @param {string} label
+ * @param {Record<string, unknown>} attributes
+ */
+export const checkbox = (label, attributes) => h("label", { class: "check" }, h("input", { type: "checkbox", ...attributes }), label);
+
+/** Returns the options of a `select` of locations. */
+export const locationOptions = (places = myLocations()) => places.map(({ id, name }) => [id, name]);
+
+/** @param {unknown[]} children */
+export const toolbar = (...children) => h("div", { class: "toolbar" }, children);
+
+/**
+ * Returns a drop-down that is bound to a parameter of the URL's query.
+ * @param {View} view
+ * @param {string} name
+ * @param {string} label
+ * @param {string[][]} options The value "" stands for an absent parameter.
+ */
+export function filter(view, name, label, options) {
+  const control = select(name, options, { value: view.query[name] ?? "", onchange: () => view.setQuery({ [name]: control.value }) });
+  return field(label, control);
+}
+
+/** @param {View} view */
+export const locationFilter = (view) => myLocations().length > 1
+  && filter(view, "location", t("officeLocation"), [["", t("officeAllLocations")], ...locationOptions()]);
+
+/**
+ * Returns a search field that is bound to the parameter `q` of the URL's query.
+ * @param {View} view
+ * @param {string} label
+ */
+export function searchFilter(view, label) {
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  const control = input("q", { type: "search", value: view.query.q, maxlength: 200, oninput: () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => view.setQuery({ q: control.value.trim() }), TYPING_PAUSE);
+  } });
+  const node = field(label, control);
+  node.classList.add("grow");
+  return node;
+}
+
+/**
+ * Returns a field that finds products by title, SKU or barcode. Enter picks the best match, so a scanner works too.
+ * @param {(item: any) => void} onPick Receives an item of `/v1/items`.
+ * @param {string} [label]
+ */
+export function productPicker(onPick, label = t("officeFindProduct")) {
+  const results = h("div", { class: "matches", "aria-live": "polite" });
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  /** @param {string} text */
+  const find = async (text) => {
+    const [exact, { items }] = await Promise.all([
+      read(`/v1/items/${segment(text)}`).catch(() => null), read("/v1/items", { q: text, match: "forgiving", page_size: 6 })]);
+    return exact?.sku ? [exact, ...items.filter((/** @type {any} */ item) => item.sku !== exact.sku)] : items;
+  };
+  /** @param {any} item */
+  const pick = (item) => {
+    control.value = "";
+    results.replaceChildren();
+    control.focus();
+    onPick(item);
+  };
+  /** @param {boolean} picksFirst */
+  const search = async (picksFirst) => {
+    clearTimeout(timer);
+    const text = control.value.trim();
+    if (!text) return results.replaceChildren();
+    // A scanner may type the next code before this one is found.
+    if (picksFirst) control.value = "";
+    try {
+      const items = await find(text);
+      if (picksFirst && items.length) {
+        results.replaceChildren();
+        onPick(items[0]);
+      } else if (picksFirst || text === control.value.trim()) {
+        results.replaceChildren(...items.map((/** @type {any} */ item) => h("button", { type: "button", onclick: () => pick(item) },
+          item.title || item.sku, " ", h("span", { class: "muted small" }, item.sku))));
+        if (!items.length) results.append(h("p", { class: "muted" }, t("officeNoMatch", { text })));
+      }
+    } catch (failure) {
+      results.replaceChildren(h("p", { class: "muted" }, failureText(failure)));
+    }
+  };
+  const control = input("", {
+    type: "search", maxlength: 200, placeholder: t("officeFindProductHint"),
+    oninput: () => {
+      clearTimeout(timer);
+      timer = setTimeout(search, TYPING_PAUSE, false);
+    },
+    onkeydown: (/** @type {KeyboardEvent} */ event) => {
+      if (event.key !== "Enter") return;
+      event.preventDefault();
+      search(true);
+    },
+  });
+  return h("div", { class: "picker" }, field(label, control), results);
+}
+
+/**
+ * Returns a form that runs its action once at a time, and explains a failure in place.
+ * After an unknown outcome the fields stay locked, so that the button repeats the same request.
+ * @param {Form} content
+ * @param {() => void} [onDone]
+ * @returns {HTMLFormElement}
+ */
+export function form({ body, submit, action, isDangerous, actions }, onDone) {
+  const fields = h("fieldset", { class: "fields" }, body);
+  const complaint = h("div", { class: "complaint", role: "alert" });
+  const main = h("button", { type: "submit", class: `button ${isDangerous ? "danger" : "primary"}` }, submit);
+  /** @type {Record<string, string>} */
+  let values = {};
+  let isLocked = false;
+  /** @param {SubmitEvent} event */
+  const onsubmit = async (event) => {
+    event.preventDefault();
+    if (node.ariaBusy) return;
+    if (!isLocked) {
+      values = {};
+      new FormData(node).forEach((value, name) => { values[name] = String(value).trim(); });
+    }
+    node.ariaBusy = "true";
+    main.ariaDisabled = "true";
+    complaint.replaceChildren();
+    try {
+      const confirmation = await action(values, node);
+      isLocked = false;
+      onDone?.();
+      if (confirmation) toast(confirmation);
+    } catch (failure) {
+      isLocked = failure instanceof UnknownOutcome;
+      complaint.replaceChildren(notice(isLocked ? "warn" : "bad", failure instanceof Invalid ? failure.message : failureText(failure)));
+      complaint.scrollIntoView({ block: "nearest" });
+      if (isLocked) main.focus();
+      if (!(failure instanceof Invalid || failure instanceof Failure)) console.error(failure);
+      failure.control?.focus();
+    }
+    fields.disabled = isLocked;
+    main.textContent = isLocked ? t("tryAgain") : submit;
+    node.ariaBusy = null;
+    main.ariaDisabled = null;
+  };
+  const node = h("form", { class: "form", onsubmit }, fields, complaint, h("div", { class: "actions" }, main, actions));
+  return node;
+}
+
+/**
+ * Opens a modal dialog. With an `action` it is a form that closes on success; without one it only shows its body.
+ * @param {Partial<Form> & { title: string, lead?: string, isWide?: boolean }} content
+ * @returns {HTMLDialogElement}
+ */
+export function dialog({ title, lead, isWide, body, submit, action, isDangerous, actions }) {
+  const id = `dialog-${++lastID}`;
+  const opener = document.activeElement;
+  const region = opener?.closest(".region");
+  const close = () => node.close();
+  const onclose = () => {
+    node.remove();
+    // A live region may have replaced the button that opened the dialog.
+    if (!opener?.isConnected && region instanceof HTMLElement) region.focus({ preventScroll: true });
+  };
+  const node = h("dialog", { class: `dialog ${isWide ? "wide" : ""}`, "aria-labelledby": id, onclose },
+    h("h2", { id }, title), lead ? h("p", { class: "muted" }, lead) : null,
+    action
+      ? form({ body, submit, action, isDangerous, actions: [actions, button(t("officeCancel"), close, { kind: "quiet" })] }, close)
+      : [body, h("div", { class: "actions" }, actions, button(t("officeClose"), close))]);
+  document.body.append(node);
+  node.showModal();
+  return node;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-orders.js",
+text: ##"""
+// The back office's screen "Orders".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_orders"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-parts.css",
+text: ##"""
+/* The parts of the back office's screens: buttons, cards, tables, fields, dialogs and charts. */
+.small { font-size: .83rem; }
+.actions { display: flex; flex-wrap: wrap; align-items: center; gap: .5rem; }
+.actions:empty { display: none; }
+.office .button { min-height: 38px; padding: .3rem .9rem; border-radius: 8px; font-size: .9rem; line-height: 1.25; }
+.office .button.danger { background: var(--bad); border-color: var(--bad); color: var(--paper); }
+.columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr)); gap: 1rem; align-items: start; }
+.card { display: grid; grid-template-columns: minmax(0, 1fr); gap: .9rem; align-content: start; padding: clamp(.8rem, 2vw, 1.25rem); background: var(--surface); border: 1px solid var(--line); border-radius: 12px; }
+.card-head { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: .5rem 1rem; overflow-wrap: anywhere; }
+.card h2, .card h3, .dialog h3 { font: 650 1.02rem/1.4 var(--sans); letter-spacing: 0; }
+.badge { display: inline-block; padding: .1rem .55rem; border-radius: .75rem; font-size: .8rem; font-weight: 600; background: var(--raised); color: var(--muted); }
+.badge[data-tone="good"] { background: color-mix(in srgb, var(--good) 12%, var(--surface)); color: var(--good); }
+.badge[data-tone="warn"] { background: var(--warn-soft); color: var(--warn); }
+.badge[data-tone="bad"] { background: var(--bad-soft); color: var(--bad); }
+.badge[data-tone="info"] { background: var(--accent-soft); color: var(--accent); }
+.notice { display: flex; flex-wrap: wrap; align-items: center; gap: .5rem 1rem; padding: .7rem 1rem; border-radius: 10px; background: var(--raised); }
+.notice-text { flex: 1 1 16rem; min-width: 0; overflow-wrap: anywhere; }
+.notice[data-tone="good"] { background: color-mix(in srgb, var(--good) 12%, var(--surface)); }
+.notice[data-tone="warn"] { background: var(--warn-soft); }
+.notice[data-tone="bad"] { background: var(--bad-soft); }
+.notice[data-tone="info"] { background: var(--accent-soft); }
+.nothing { display: grid; justify-items: center; gap: .4rem; padding: 2rem 1rem; text-align: center; overflow-wrap: anywhere; }
+.nothing-title { font-weight: 650; font-size: 1.02rem; }
+.nothing .actions { margin-top: .5rem; justify-content: center; }
+.loading { padding: 2rem 0; text-align: center; }
+.facts, .figures { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 13rem), 1fr)); gap: .75rem 1.5rem; margin: 0; }
+.figures { grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr)); }
+:is(.facts, .figures) dt { color: var(--muted); font-size: .83rem; }
+:is(.facts, .figures) dd { margin: 0; overflow-wrap: anywhere; }
+.figures dd { font-size: clamp(1.15rem, 3vw, 1.5rem); font-weight: 650; line-height: 1.25; }
+.tabs { display: flex; flex-wrap: wrap; gap: .25rem; }
+.tabs a { display: inline-flex; align-items: center; min-height: 38px; padding: 0 .85rem; border-radius: 8px; color: var(--muted); font-weight: 600; text-decoration: none; }
+.tabs a:hover { background: var(--raised); }
+.tabs a[aria-current] { background: var(--accent-soft); color: var(--accent); }
+.office summary { min-height: 28px; color: var(--accent); cursor: pointer; }
+.office details[open] > summary { margin-bottom: .5rem; }
+
+.table { min-width: 0; }
+.table table { width: 100%; border-collapse: collapse; }
+.table :is(th, td) { padding: .5rem .6rem; text-align: left; font-weight: 400; border-bottom: 1px solid var(--line); }
+.table :is(th, td):first-child { padding-left: 0; }
+.table :is(th, td):last-child { padding-right: 0; }
+.table thead th { position: relative; color: var(--muted); font-size: .8rem; font-weight: 600; line-height: 1.25; vertical-align: bottom; }
+.table tbody th { min-width: 8rem; overflow-wrap: anywhere; }
+.table td:not([data-kind]) { min-width: 6.5rem; overflow-wrap: anywhere; }
+.table tbody tr:last-child > * { border-bottom: 0; }
+.table a:not(.button) { display: inline-block; min-height: 24px; min-width: 24px; text-decoration: none; }
+.table a:not(.button):hover { text-decoration: underline; }
+.table tbody th a { font-weight: 600; }
+.table [data-kind="number"] { text-align: right; font-variant-numeric: tabular-nums; }
+.table td[data-kind="number"] { white-space: nowrap; }
+.table [data-kind="actions"] { text-align: right; }
+.table [data-kind="actions"] .actions { justify-content: flex-end; }
+.table [data-kind="check"] { width: 2rem; }
+.table .button { min-height: 32px; white-space: nowrap; }
+.named { display: grid; justify-items: start; line-height: 1.35; }
+.pager { display: flex; flex-wrap: wrap; justify-content: space-between; gap: .5rem; }
+.pager:empty { display: none; }
+.pager .actions { margin-left: auto; }
+/* A table that lacks the width for its columns becomes a list of blocks. `table` in office-parts.js sets the class. */
+.table.stacked :is(table, tbody) { display: block; }
+.table.stacked thead { display: none; }
+.table.stacked tbody tr { position: relative; display: grid; grid-template-columns: repeat(auto-fill, minmax(6rem, 1fr)); gap: .35rem .75rem; padding: .7rem 0; border-top: 1px solid var(--line); }
+.table.stacked tbody tr > * { display: block; min-width: 0; padding: 0; border: 0; text-align: left; white-space: normal; overflow-wrap: anywhere; }
+.table.stacked tbody tr > :is(th, [data-kind="actions"]) { grid-column: 1 / -1; }
+.table.stacked tbody tr > th { font-weight: 600; }
+.table.stacked tbody tr > td[data-long] { grid-column: 1 / -1; }
+.table.stacked tbody tr > td:empty { display: none; }
+.table.stacked td[data-name]::before { content: attr(data-name); display: block; color: var(--muted); font-size: .78rem; }
+.table.stacked [data-kind="actions"] .actions { justify-content: flex-start; }
+.table.stacked td[data-kind="check"] { position: absolute; top: .8rem; right: 0; width: auto; }
+.table.stacked td[data-kind="check"] + th { padding-right: 2.25rem; }
+
+.toolbar { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .6rem .75rem; }
+.toolbar:empty { display: none; }
+.toolbar > .field { flex: 0 1 13rem; }
+.toolbar > :is(.grow, .picker) { flex: 1 1 14rem; }
+.field { display: grid; grid-template-columns: minmax(0, 1fr); gap: .2rem; align-content: start; min-width: 0; }
+.field > label, .fields legend { font-size: .85rem; font-weight: 600; }
+:is(.screen, .dialog) :is(input:not([type="checkbox"], [type="radio"], [type="file"]), select, textarea) { width: 100%; min-width: 0; min-height: 38px; padding: .3rem .6rem; border: 1px solid var(--field); border-radius: 8px; background: var(--surface); color: inherit; font: inherit; }
+:is(.screen, .dialog) :is(input, select, textarea):disabled { color: var(--muted); background: var(--raised); }
+.office ::placeholder { color: var(--muted); }
+.office input:is([type="checkbox"], [type="radio"]) { flex: none; width: 24px; height: 24px; margin: 0; vertical-align: middle; accent-color: var(--accent); }
+.office .table input[type="number"] { width: 6rem; text-align: right; }
+.check { display: flex; align-items: center; gap: .6rem; min-height: 38px; cursor: pointer; }
+.form, .fields { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; min-width: 0; margin: 0; padding: 0; border: 0; }
+.fields:empty, .complaint:empty { position: absolute; }
+.row { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 10rem), 1fr)); gap: .75rem; }
+.matches { display: grid; }
+.matches > * { min-height: 40px; padding: .5rem .6rem; border: 0; border-bottom: 1px solid var(--line); background: none; text-align: left; overflow-wrap: anywhere; }
+.matches button:hover { background: var(--accent-soft); cursor: pointer; }
+.dialog { width: min(30rem, 100vw - 1.5rem); max-width: none; padding: clamp(1rem, 3vw, 1.5rem); border: 1px solid var(--line); border-radius: 14px; background: var(--surface); color: var(--ink); box-shadow: var(--shadow); }
+.dialog[open] { display: grid; grid-template-columns: minmax(0, 1fr); gap: .9rem; }
+.dialog.wide { width: min(48rem, 100vw - 1.5rem); }
+.dialog > :is(h2, p) { overflow-wrap: anywhere; }
+.dialog > h2 { font-size: 1.3rem; }
+.dialog::backdrop { background: rgb(0 0 0 / .45); }
+
+.plot { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: .3rem .6rem; margin: 0; }
+.plot-readout { grid-column: 1 / -1; min-height: 1.4rem; text-align: right; font-weight: 600; }
+.plot-values, .plot-labels { display: flex; justify-content: space-between; font-size: .75rem; }
+.plot-values { flex-direction: column; margin-block: -.55em; text-align: right; }
+.plot-labels { grid-column: 2; gap: 1rem; overflow-wrap: anywhere; }
+.plot-labels > :nth-child(2) { text-align: right; }
+.plot svg { width: 100%; height: 12rem; overflow: visible; touch-action: pan-y; }
+.plot svg * { vector-effect: non-scaling-stroke; }
+.plot-grid { stroke: var(--line); }
+.plot-cursor { stroke: var(--ink); stroke-dasharray: 3 3; }
+.plot-bar, .share rect { fill: var(--accent); }
+.plot-bar.incomplete { fill: var(--warn-soft); stroke: var(--warn); stroke-dasharray: 3 2; }
+.plot-line { fill: none; stroke: var(--accent); stroke-width: 2; }
+.plot-area { fill: var(--accent-soft); opacity: .7; }
+.share { width: 100%; min-width: 3rem; height: .5rem; border-radius: 4px; background: var(--raised); }
+@media (max-width: 560px) {
+  .toolbar > .field { flex: 1 1 9rem; }
+  .toolbar > .field.grow { flex-basis: 100%; }
+}
+@media (pointer: coarse) {
+  .office .button, .office .table .button, .tabs a { min-height: 44px; }
+  /* A phone zooms in on a field whose text is smaller than this. */
+  :is(.screen, .dialog) :is(input:not([type="checkbox"], [type="radio"], [type="file"]), select, textarea) { min-height: 44px; font-size: 1rem; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-parts.js",
+text: ##"""
+// The parts from which the back office's screens are built: tables, badges, notices and the like.
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { isMine, locationName, url } from "./office-data.js";
+import { presentable, reasonLabel } from "./reasons.js";
+import { currentLanguage, dateFormat, hasText, number, t } from "./text.js";
+
+/**
+ * @typedef {"good" | "warn" | "bad" | "info" | "plain"} Tone
+ * @typedef {object} Column
+ * @property {string} label
+ * @property {(row: any) => unknown} cell A number is formatted for the reader's language.
+ * @property {"number" | "actions" | "check"} [kind] The labels of actions and check boxes are only read aloud.
+ * @property {unknown} [head] Replaces the label in the table's head.
+ */
+
+/** In a stacked table, a cell with more characters than this gets a line of its own. */
+const LONG_TEXT = 26;
+
+/**
+ * @param {string} label
+ * @param {(event: MouseEvent) => unknown} onclick
+ * @param {Record<string, unknown>} [attributes] `kind` is "primary", "quiet" or "danger".
+ */
+export const button = (label, onclick, { kind = "", ...attributes } = {}) => h("button", { type: "button", class: `button ${kind}`, onclick, ...attributes }, label);
+
+/**
+ * @param {string} href
+ * @param {unknown} label
+ * @param {string} [className]
+ */
+export const link = (href, label, className) => h("a", { href, class: className }, label);
+
+/** @param {string} address A list's route, with its filters. */
+export const exportLink = (address) => h("a", { class: "button quiet export", href: url(address, { format: "csv" }), download: true }, t("officeExport"));
+
+/**
+ * @param {Tone} tone
+ * @param {string} text
+ */
+export const badge = (tone, text) => h("span", { class: "badge", "data-tone": tone }, text);
+
+/**
+ * @param {Tone} tone
+ * @param {unknown} text
+ * @param {unknown[]} actions
+ */
+export const notice = (tone, text, ...actions) => h("div", { class: "notice", "data-tone": tone },
+  h("div", { class: "notice-text" }, text), actions.some(Boolean) && h("div", { class: "actions" }, actions));
+
+/**
+ * @param {string} title
+ * @param {string} [hint]
+ * @param {unknown[]} actions
+ */
+export const emptyState = (title, hint, ...actions) => h("div", { class: "nothing" },
+  h("p", { class: "nothing-title" }, title), hint ? h("p", { class: "muted" }, hint) : null, actions.some(Boolean) && h("div", { class: "actions" }, actions));
+
+/**
+ * Returns a panel, with a heading if `title` isn't null.
+ * @param {string | null | { title: string, lead?: string, actions?: unknown }} head
+ * @param {unknown[]} children
+ */
+export function card(head, ...children) {
+  const { title, lead, actions } = typeof head === "object" && head ? head : { title: head, lead: null, actions: null };
+  return h("section", { class: "card" },
+    title && h("div", { class: "card-head" },
+      h("div", {}, h("h2", {}, title), lead ? h("p", { class: "muted small" }, lead) : null), h("div", { class: "actions" }, actions)),
+    children);
+}
+
+/** @param {unknown} value */
+const formatted = (value) => (typeof value === "number" ? number(value) : value);
+
+/** @param {([string, unknown] | false | null)[]} pairs Labels and values. */
+export const facts = (pairs) => h("dl", { class: "facts" }, pairs.map((pair) => pair && h("div", {}, h("dt", {}, pair[0]), h("dd", {}, formatted(pair[1])))));
+
+/** @param {[string, unknown][]} pairs Labels and values, shown as large figures. */
+export const figures = (pairs) => h("dl", { class: "figures" }, pairs.map(([label, value]) => h("div", {}, h("dt", {}, label), h("dd", { class: "number" }, formatted(value)))));
+
+/**
+ * Returns links that switch between the parts of a screen.
+ * @param {string} label
+ * @param {{ href: string, label: string, isCurrent: boolean }[]} parts
+ */
+export const tabs = (label, parts) => h("nav", { class: "tabs", "aria-label": label },
+  parts.map((part) => h("a", { href: part.href, "aria-current": part.isCurrent && "page" }, part.label)));
+
+/**
+ * Returns a table whose first column names the row. Where it is narrow, each row becomes a block of labelled values.
+ * @param {{ label: string, columns: (Column | false | null)[], rows: any[], key?: (row: any) => string }} content
+ */
+export function table({ label, columns: all, rows, key }) {
+  const columns = all.flatMap((column) => (column ? [column] : []));
+  const first = columns.find(({ kind }) => kind !== "check");
+  /** @param {Column} column */
+  const isQuiet = ({ kind }) => kind === "actions" || kind === "check";
+  /**
+   * @param {any} row
+   * @param {Column} column
+   */
+  const cell = (row, column) => {
+    if (column === first) return h("th", { scope: "row" }, formatted(column.cell(row)));
+    const node = h("td", { "data-kind": column.kind, "data-name": !isQuiet(column) && column.label }, formatted(column.cell(row)));
+    node.toggleAttribute("data-long", node.textContent.length > LONG_TEXT || node.querySelector("select") !== null);
+    return node;
+  };
+  return h("div", { class: "table" },
+    h("table", { "aria-label": label },
+      h("thead", {}, h("tr", {}, columns.map((column) => h("th", { scope: "col", "data-kind": column.kind },
+        column.head ?? h("span", { class: isQuiet(column) && "hidden" }, column.label))))),
+      h("tbody", {}, rows.map((row) => h("tr", { "data-key": key?.(row) }, columns.map((column) => cell(row, column)))))));
+}
+
+/** Stacks each table that is wider than its place. CSS can't do this, because the width depends on the content. */
+function fitTables() {
+  for (const node of document.querySelectorAll(".table")) {
+    if (fittedWidths.get(node) === node.clientWidth) continue;
+    node.classList.remove("stacked");
+    node.classList.toggle("stacked", node.firstElementChild.clientWidth > node.clientWidth + 1);
+    fittedWidths.set(node, node.clientWidth);
+  }
+}
+
+/** @type {WeakMap<Element, number>} */
+const fittedWidths = new WeakMap();
+new MutationObserver(fitTables).observe(document.body, { childList: true, subtree: true, attributeFilter: ["open", "hidden"] });
+addEventListener("resize", fitTables);
+
+/**
+ * Returns a product's title as a link to its stock, with its SKU below.
+ * @param {{ sku: string, title?: string | null }} product
+ * @param {string} [href]
+ */
+export const productCell = ({ sku, title }, href = `/office/stock/product/${segment(sku)}`) => h("div", { class: "named" },
+  link(href, title || sku), title ? h("span", { class: "muted small" }, sku) : null);
+
+/**
+ * Returns a location's name, as a link to its stock if the caller may see that.
+ * @param {string} id
+ */
+export const locationCell = (id) => (isMine(id) ? link(url("/office/stock", { location: id }), locationName(id)) : locationName(id));
+
+/** @param {string | number | Date | null | undefined} time */
+export const when = (time) => (time ? dateFormat({ dateStyle: "medium", timeStyle: "short" }).format(new Date(time)) : "–");
+
+/**
+ * Returns a text such as "5 minutes ago".
+ * @param {string | number | Date} time
+ */
+export function ago(time) {
+  const minutes = Math.floor((Date.now() - new Date(time).getTime()) / 60_000);
+  if (minutes < 1) return t("officeJustNow");
+  const format = new Intl.RelativeTimeFormat(currentLanguage());
+  if (minutes < 120) return format.format(-minutes, "minute");
+  return minutes < 2880 ? format.format(-Math.floor(minutes / 60), "hour") : format.format(-Math.floor(minutes / 1440), "day");
+}
+
+/**
+ * Returns a badge that says how current a location's numbers are.
+ * @param {{ connected?: boolean, knownThrough?: string | null }} store
+ */
+export function freshness({ connected, knownThrough }) {
+  if (connected !== false) return badge("good", t("officeLive"));
+  return badge("warn", knownThrough ? t("officeKnownThrough", { time: when(knownThrough) }) : t("officeNeverReported"));
+}
+
+/**
+ * Explains in the reader's language why a request failed.
+ * @param {any} failure
+ * @returns {string}
+ */
+export function failureText(failure) {
+  const { status, reason, problem } = failure;
+  if (status === undefined) return t("officeFailed");
+  if (hasText(`officeFailure_${reason}`)) return t(`officeFailure_${reason}`);
+  if (status === 401) return t("officeSignedOut");
+  if (status === 403) return t("officeForbidden");
+  if (status === 429 || status >= 500) return t("officeBusy");
+  if (problem.violations?.[0]?.field === "command") return t("officeUpgrading");
+  if (reason === "INSUFFICIENT_STOCK" && problem.lines?.length) {
+    return problem.lines.map((/** @type {any} */ line) => t("officeShort", { ...line, location: locationName(line.location) })).join(" ");
+  }
+  const isInvalid = reason === "INVALID_ARGUMENT" || reason === "MALFORMED";
+  if (status === 404 && !hasText(`reason_${reason}`)) return t("officeNotFound");
+  return [`${reasonLabel(reason)}.`, isInvalid && presentable(problem.detail)].filter(Boolean).join(" ");
+}
+
+/** @type {ReturnType<typeof setTimeout>} */
+let toastTimer;
+
+/**
+ * Confirms a finished action for a few seconds.
+ * @param {string} text
+ */
+export function toast(text) {
+  const place = document.getElementById("toast");
+  clearTimeout(toastTimer);
+  place.replaceChildren(h("p", { class: "toast" }, text));
+  toastTimer = setTimeout(() => place.replaceChildren(), 6000);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-people.js",
+text: ##"""
+// The back office's screen "People".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_people"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products.js",
+text: ##"""
+// The back office's screen "Products".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_products"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-reports.js",
+text: ##"""
+// The back office's screen "Reports".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_reports"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-stock.js",
+text: ##"""
+// The back office's screen "Stock".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_stock"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-stores.js",
+text: ##"""
+// The back office's screen "Stores".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_stores"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-today.js",
+text: ##"""
+// The back office's screen "Today".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_today"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-transfers.js",
+text: ##"""
+// The back office's screen "Transfers".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_transfers"));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-view.js",
+text: ##"""
+// One visit to a screen: its heading, its URL's query, and the regions that follow the ledger.
+import { Failure } from "./api.js";
+import { h } from "./dom.js";
+import { read, reloaders, url } from "./office-data.js";
+import { button, exportLink, failureText, link, notice, table } from "./office-parts.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-data.js").Parameters} Parameters */
+
+const PAGE_SIZE = 50;
+/** A screen stays invisible until its data has arrived, so that nothing jumps, but no longer than this. */
+const REVEAL_TIMEOUT = 1500;
+const FOCUSABLE = "a[href], button, input, select, textarea, summary, [tabindex]";
+
+/** Resolves when no mouse button or finger is down. A redraw in between would swallow the click. */
+let pointerReleased = Promise.resolve();
+addEventListener("pointerdown", () => {
+  pointerReleased = new Promise((resolve) => {
+    const listening = new AbortController();
+    const release = () => {
+      listening.abort();
+      setTimeout(resolve);
+    };
+    // A native menu takes the `pointerup`, so the next movement without a button counts too.
+    addEventListener("pointermove", (event) => event.buttons || release(), { signal: listening.signal });
+    for (const name of ["pointerup", "pointercancel", "keydown"]) addEventListener(name, release, { signal: listening.signal });
+  });
+});
+
+/**
+ * Replaces a region's content, and moves the focus to the control that corresponds to the focused one.
+ * @param {HTMLElement} region
+ * @param {unknown} content
+ */
+function redraw(region, content) {
+  /** @param {Element} node */
+  const identity = (node) => [node.closest("[data-key]")?.getAttribute("data-key"), node.tagName, node.getAttribute("href") ?? node.textContent].join();
+  const focused = region.contains(document.activeElement) ? identity(document.activeElement) : null;
+  const opened = [...region.querySelectorAll("details[open] > summary")].map(identity);
+  region.replaceChildren(...h("div", {}, content).childNodes);
+  for (const summary of region.querySelectorAll("summary")) {
+    if (opened.includes(identity(summary))) summary.parentElement.setAttribute("open", "");
+  }
+  if (focused === null) return;
+  const successor = [...region.querySelectorAll(FOCUSABLE)].find((node) => identity(node) === focused);
+  (successor instanceof HTMLElement || successor instanceof SVGElement ? successor : region).focus({ preventScroll: true });
+}
+
+/**
+ * Shows another screen, as a click on a link would.
+ * @param {string} path
+ */
+export function go(path) {
+  history.pushState(null, "", path);
+  dispatchEvent(new PopStateEvent("popstate"));
+}
+
+export class View {
+  /** @type {Set<() => Promise<void>>} */
+  #regions = new Set();
+  /** @type {Promise<unknown>[]} */
+  #firstLoads = [];
+  /** @type {(() => void)[]} */
+  #cleanups = [];
+  #header = h("div", { class: "heading" });
+
+  /**
+   * @param {string} name
+   * @param {string[]} path The decoded segments after the screen's name.
+   */
+  constructor(name, path) {
+    this.path = path;
+    /** @type {Record<string, string>} */
+    this.query = Object.fromEntries(new URLSearchParams(location.search));
+    this.isClosed = false;
+    /** A screen with a form replaces this, so that leaving asks first. */
+    this.hasUnsavedChanges = () => false;
+    this.heading = h("h1", { tabindex: -1 });
+    this.node = h("div", { class: "screen", "data-screen": name, "aria-busy": "true" }, this.#header);
+  }
+
+  /** @param {() => Promise<void>} build */
+  async open(build) {
+    const reveal = () => this.node.classList.add("revealed");
+    const timer = setTimeout(reveal, REVEAL_TIMEOUT);
+    try {
+      await build();
+      // A region's first drawing may add further regions.
+      while (this.#firstLoads.length) await this.#firstLoads.shift();
+    } catch (failure) {
+      this.add(notice("bad", failureText(failure), button(t("tryAgain"), () => location.reload())));
+      if (!(failure instanceof Failure)) console.error(failure);
+    }
+    clearTimeout(timer);
+    reveal();
+    this.node.removeAttribute("aria-busy");
+  }
+
+  close() {
+    this.isClosed = true;
+    for (const cleanup of this.#cleanups) cleanup();
+    for (const dialog of document.querySelectorAll("dialog")) {
+      if (dialog.matches(".dialog")) dialog.close();
+    }
+  }
+
+  /** @param {() => void} cleanup Runs when the user leaves the screen. */
+  onClose(cleanup) {
+    if (this.isClosed) cleanup();
+    else this.#cleanups.push(cleanup);
+  }
+
+  mayLeave() { return !this.hasUnsavedChanges() || confirm(t("officeLeave")); }
+
+  /**
+   * Sets the heading, with a line below it, a link to the parent screen, and buttons beside it.
+   * @param {string} text
+   * @param {{ lead?: unknown, back?: [string, string], actions?: unknown }} [more] `back` is a path and a label.
+   */
+  title(text, { lead, back, actions } = {}) {
+    if (this.isClosed) return;
+    document.title = `${text} · Estoque`;
+    this.heading.textContent = text;
+    this.#header.replaceChildren(
+      h("div", { class: "heading-text" }, back && link(back[0], back[1], "back"), this.heading, lead ? h("p", { class: "muted" }, lead) : null),
+      h("div", { class: "actions" }, actions));
+  }
+
+  /** @param {unknown[]} nodes */
+  add(...nodes) { this.node.append(...h("div", {}, nodes).childNodes); }
+
+  /**
+   * Changes the URL's query, and reloads the regions without rebuilding the screen. An empty value removes a parameter.
+   * @param {Record<string, string>} changes
+   */
+  setQuery(changes) {
+    if (this.isClosed) return;
+    this.query = Object.fromEntries(Object.entries({ ...this.query, ...changes }).filter(([, value]) => value));
+    history.replaceState(null, "", url(location.pathname, this.query));
+    this.reload();
+  }
+
+  reload() { return Promise.all([...this.#regions].map((load) => load())); }
+
+  /**
+   * Returns a region that shows `draw(await load())`, and is drawn again whenever the loaded data differs.
+   * @template T
+   * @param {() => Promise<T>} load
+   * @param {(data: T) => unknown} draw
+   * @param {{ isLive?: boolean }} [options] A region that isn't live reloads only on `setQuery` and `reload`.
+   * @returns {HTMLElement}
+   */
+  live(load, draw, { isLive = true } = {}) {
+    const region = h("div", { class: "region", tabindex: -1 }, h("p", { class: "muted loading" }, t("officeLoading")));
+    let shown = "";
+    let turn = 0;
+    let isLoading = false;
+    let isOutdated = false;
+    /** @param {boolean} isRefresh A failed refresh leaves the last data on the screen, unless access was lost. */
+    const update = async (isRefresh) => {
+      const mine = ++turn;
+      isLoading = true;
+      isOutdated = false;
+      try {
+        const data = await load();
+        await pointerReleased;
+        const text = JSON.stringify([data, this.query]);
+        if (mine === turn && !this.isClosed && text !== shown) {
+          redraw(region, draw(data));
+          shown = text;
+        }
+      } catch (failure) {
+        if (!(failure instanceof Failure)) console.error(failure);
+        if (mine === turn && !(isRefresh && shown && failure.isUncertain)) {
+          shown = "";
+          redraw(region, notice("bad", failureText(failure), button(t("tryAgain"), () => update(false))));
+        }
+      }
+      if (mine !== turn) return;
+      isLoading = false;
+      if (isOutdated && !this.isClosed) update(true);
+    };
+    const refresh = () => {
+      if (isLoading) isOutdated = true;
+      else update(true);
+    };
+    this.#regions.add(() => update(false));
+    if (isLive) reloaders.add(refresh);
+    this.onClose(() => reloaders.delete(refresh));
+    this.#firstLoads.push(update(false));
+    return region;
+  }
+
+  /**
+   * Returns a live table of a paged route, with buttons for the pages and a link to its export.
+   * @param {object} list
+   * @param {string} list.path
+   * @param {() => Parameters} [list.parameters] When they change, the list returns to its first page.
+   * @param {string} list.member The key of the rows in the route's answer.
+   * @param {string} list.label
+   * @param {import("./office-parts.js").Column[] | ((page: any) => import("./office-parts.js").Column[])} list.columns
+   * @param {(row: any) => string} list.key
+   * @param {() => unknown} list.empty
+   * @param {(page: any) => unknown} [list.above] Draws what belongs above the table.
+   * @param {boolean} [list.exports]
+   * @param {number} [list.pageSize]
+   */
+  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE }) {
+    /** @type {string[]} The tokens that led to the current page. */
+    let tokens = [];
+    let address = "";
+    const load = async () => {
+      if (address !== url(path, parameters())) tokens = [];
+      address = url(path, parameters());
+      const asked = address;
+      let page = await read(asked, { page_size: pageSize, page_token: tokens.at(-1) });
+      // The server bounds the work for one page, so a rare filter can yield an empty page that isn't the last.
+      while (!page[member].length && page.nextPageToken && asked === address && !this.isClosed) {
+        page = await read(asked, { page_size: pageSize, page_token: page.nextPageToken });
+      }
+      return { page, depth: tokens.length };
+    };
+    /** @param {string[]} next */
+    const turnTo = async (next) => {
+      tokens = next;
+      await this.reload();
+      if (region.getBoundingClientRect().top < 0) region.scrollIntoView();
+    };
+    const region = this.live(load, ({ page, depth }) => {
+      if (!page[member].length && !depth) return [above?.(page), empty()];
+      return [above?.(page), table({ label, columns: Array.isArray(columns) ? columns : columns(page), rows: page[member], key }),
+        h("div", { class: "pager" }, exports && exportLink(address),
+          (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
+            button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),
+            button(t("officeNext"), () => turnTo([...tokens.slice(0, depth), page.nextPageToken]), { disabled: !page.nextPageToken })))];
+    });
+    return region;
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-words.js",
+text: ##"""
+// The words that all screens of the back office share.
+import { words } from "./words.js";
+
+/**
+ * Adds texts, each as a pair of English and Portuguese.
+ * @param {Record<string, (string | { one: string, other: string })[]>} texts
+ */
+export function addWords(texts) {
+  for (const [key, [english, portuguese]] of Object.entries(texts)) {
+    Object.assign(words.en, { [key]: english });
+    Object.assign(words["pt-BR"], { [key]: portuguese });
+  }
+}
+
+addWords({
+  officeTitle: ["Back office", "Retaguarda"],
+  officeMenu: ["Menu", "Menu"],
+  officeMessages: ["Messages", "Mensagens"],
+  officeScreen_today: ["Today", "Hoje"],
+  officeScreen_products: ["Products", "Produtos"],
+  officeScreen_stock: ["Stock", "Estoque"],
+  officeScreen_transfers: ["Transfers", "Transferências"],
+  officeScreen_counts: ["Counts", "Contagens"],
+  officeScreen_orders: ["Orders", "Pedidos"],
+  officeScreen_stores: ["Stores", "Lojas"],
+  officeScreen_conflicts: ["Conflicts", "Conflitos"],
+  officeScreen_reports: ["Reports", "Relatórios"],
+  officeScreen_files: ["Files", "Arquivos"],
+  officeScreen_people: ["People", "Pessoas"],
+  officeRole_admin: ["Administrator", "Administrador"],
+  officeRole_manager: ["Manager", "Gerente"],
+  officeRole_operator: ["Operator", "Operador"],
+  officeRole_store: ["Store staff", "Equipe da loja"],
+  officeRole_channel: ["Sales channel", "Canal de vendas"],
+  officeRole_reader: ["Reader", "Leitor"],
+  officeNoScreen: ["Page not found", "Página não encontrada"],
+  officeNoScreenHint: ["This page doesn’t exist, or your role doesn’t include it.", "Esta página não existe ou não faz parte do seu perfil."],
+  officeLoading: ["Loading …", "Carregando …"],
+  officeLeave: ["Leave without saving your changes?", "Sair sem salvar as alterações?"],
+  officeCancel: ["Cancel", "Cancelar"],
+  officeClose: ["Close", "Fechar"],
+  officeDismiss: ["Dismiss", "Dispensar"],
+  officeSave: ["Save", "Salvar"],
+  officeSaved: ["Saved.", "Salvo."],
+  officeRemove: ["Remove", "Remover"],
+  officePrevious: ["Previous", "Anterior"],
+  officeNext: ["Next", "Próxima"],
+  officeExport: ["Export", "Exportar"],
+  officeActions: ["Actions", "Ações"],
+  officeProduct: ["Product", "Produto"],
+  officeLocation: ["Location", "Local"],
+  officeAllLocations: ["All locations", "Todos os locais"],
+  officeQuantity: ["Quantity", "Quantidade"],
+  officeStatus: ["Status", "Situação"],
+  officeReason: ["Reason", "Motivo"],
+  officeWhen: ["When", "Quando"],
+  officeUnits: [{ one: "{count} unit", other: "{count} units" }, { one: "{count} unidade", other: "{count} unidades" }],
+  officeFindProduct: ["Find a product", "Buscar produto"],
+  officeFindProductHint: ["Name, code or barcode", "Nome, código ou código de barras"],
+  officeNoMatch: ["No product matches “{text}”.", "Nenhum produto corresponde a “{text}”."],
+  officeJustNow: ["just now", "agora mesmo"],
+  officeLive: ["Live", "Ao vivo"],
+  officeKnownThrough: ["Offline since {time}", "Sem conexão desde {time}"],
+  officeNeverReported: ["Hasn’t reported yet", "Ainda não enviou dados"],
+  officeIncomplete: ["incomplete", "incompleto"],
+  officeChart: [
+    "Chart: {label}. The highest value is {most}. Use the arrow keys to read each value.",
+    "Gráfico: {label}. O maior valor é {most}. Use as setas para ler cada valor."],
+  officeOffline: [
+    "The server isn’t answering, so these numbers may be out of date. Reconnecting …",
+    "O servidor não responde, e estes números podem estar desatualizados. Reconectando …"],
+  officeNoLeader: [
+    "Changes can’t be saved right now: the servers have no leader. These numbers may be out of date.",
+    "Não é possível salvar agora: os servidores estão sem líder. Estes números podem estar desatualizados."],
+  officeSignedOut: ["Sign in to continue.", "Entre para continuar."],
+  officeForbidden: ["Your role doesn’t allow this. Ask your administrator for access.", "Seu perfil não permite isso. Peça acesso ao administrador."],
+  officeBusy: ["The server can’t answer right now. Try again in a moment.", "O servidor não pode responder agora. Tente de novo em instantes."],
+  officeFailed: ["Something went wrong. Reload the page and try again.", "Algo deu errado. Recarregue a página e tente de novo."],
+  officeNotFound: ["This wasn’t found. Check the address.", "Não encontrado. Confira o endereço."],
+  officeUpgrading: [
+    "This becomes available once all servers are upgraded. Nothing was changed.",
+    "Isso fica disponível quando todos os servidores forem atualizados. Nada foi alterado."],
+  officeShort: [
+    "Not enough stock of {sku} at {location}: {requested} needed, {available} available.",
+    "Estoque insuficiente de {sku} em {location}: necessário {requested}, disponível {available}."],
+  officeUnknownWrite: [
+    "We don’t know whether “{label}” was saved. Trying again is safe: it won’t be saved twice.",
+    "Não sabemos se “{label}” foi salvo. Pode tentar de novo: nada será salvo duas vezes."],
+  officeFailure_OUTCOME_UNKNOWN: [
+    "We don’t know whether this was saved, because no answer arrived. Trying again is safe: it won’t be saved twice.",
+    "Não sabemos se isto foi salvo, porque a resposta não chegou. Pode tentar de novo: nada será salvo duas vezes."],
+  officeFailure_NO_LEADER: [
+    "The servers have no leader right now, so nothing was changed. Try again in a moment.",
+    "Os servidores estão sem líder agora, então nada foi alterado. Tente de novo em instantes."],
+  officeFailure_OVERLOADED: [
+    "The server is busy, and nothing was changed. Try again in a moment.",
+    "O servidor está ocupado, e nada foi alterado. Tente de novo em instantes."],
+  officeFailure_UNREACHABLE: ["The server isn’t answering. Check your connection.", "O servidor não responde. Confira sua conexão."],
+  officeFailure_VERSION_MISMATCH: [
+    "Someone else changed this in the meantime, so nothing was saved. Review the current values, and try again.",
+    "Outra pessoa alterou isto nesse meio-tempo, então nada foi salvo. Confira os valores atuais e tente de novo."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-write.js",
+text: ##"""
+// Sends the back office's writes. A write keeps its idempotency key until its outcome is known, so it is applied at most once.
+import { Failure, post, uuid } from "./api.js";
+import { reloadAt } from "./office-data.js";
+import { button, failureText, notice, toast } from "./office-parts.js";
+import { t } from "./text.js";
+
+const ATTEMPTS = 4;
+const TIMEOUT = 12_000;
+/** With these reasons the node says that it didn't pass the write on to the log. */
+const NOT_SENT = new Set(["NO_LEADER", "TERM_NOT_OPEN", "LEADERSHIP_MOVING", "NOT_READY", "OVERLOADED", "TOO_MANY_CONNECTIONS", "WRITES_REFUSED"]);
+
+/** @type {Map<string, { key: string, path: string, body: unknown, label: string }>} The writes of unknown outcome, by request. */
+const unknown = new Map();
+
+/** The write may or may not have been applied. The same path and body are sent with the same key next time. */
+export class UnknownOutcome extends Failure {
+  constructor() { super(504, { reason: "OUTCOME_UNKNOWN" }); }
+}
+
+/**
+ * Sends a write, and returns its answer once reads include it.
+ * Throws `UnknownOutcome`, or a `Failure` if the write certainly wasn't applied.
+ * @param {string} path
+ * @param {unknown} body
+ * @param {string} [label] Names the write in the message about an unknown outcome.
+ * @returns {Promise<any>}
+ */
+export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent) {
+  const request = JSON.stringify([path, body]);
+  const key = unknown.get(request)?.key ?? uuid();
+  let mayBeApplied = unknown.has(request);
+  try {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        const { data } = await post(path, body, TIMEOUT, { "idempotency-key": key });
+        unknown.delete(request);
+        await reloadAt(data.position);
+        return data;
+      } catch (failure) {
+        // These statuses come before the ledger looks up the key, so they say nothing about an earlier attempt.
+        if (!failure.isUncertain && !(mayBeApplied && [401, 403, 429].includes(failure.status))) {
+          unknown.delete(request);
+          throw failure;
+        }
+        mayBeApplied ||= !NOT_SENT.has(failure.reason);
+        if (attempt === ATTEMPTS) {
+          if (!mayBeApplied) throw new Failure(503, { reason: failure.reason === "OVERLOADED" ? "OVERLOADED" : "NO_LEADER" });
+          unknown.set(request, { key, path, body, label });
+          throw new UnknownOutcome();
+        }
+        await new Promise((resume) => setTimeout(resume, 250 * 2 ** attempt));
+      }
+    }
+  } finally {
+    showUnknownWrites();
+  }
+}
+
+/** Lists the writes of unknown outcome on every screen, until each is settled or dismissed. */
+export function showUnknownWrites() {
+  document.getElementById("unknown").replaceChildren(...[...unknown].map(([request, { path, body, label }]) => notice("warn",
+    t("officeUnknownWrite", { label }),
+    button(t("tryAgain"), async (event) => {
+      if (event.target instanceof HTMLButtonElement) event.target.disabled = true;
+      toast(await write(path, body, label).then(() => t("officeSaved"), failureText));
+    }),
+    button(t("officeDismiss"), () => {
+      unknown.delete(request);
+      showUnknownWrites();
+    }, { kind: "quiet" }))));
+}
+
+// The keys are only in memory, because a body can contain a token or a customer's details.
+addEventListener("beforeunload", (event) => {
+  if (unknown.size) event.preventDefault();
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office.css",
+text: ##"""
+/* The back office's frame: the bar, the menu, the screen and the messages. */
+.office { font-size: .94rem; }
+.office .bar-inner { max-width: none; padding: .35rem 1.25rem; flex-wrap: nowrap; gap: 1rem; }
+.caller { flex: 1; min-width: 0; text-align: right; font-size: .85rem; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.office .signout { flex: none; min-width: 24px; }
+.frame { flex: 1; display: grid; grid-template-columns: 13.5rem minmax(0, 1fr); }
+.office main { max-width: 82rem; padding: 1.5rem clamp(.75rem, 2.5vw, 2rem) 5rem; }
+.menu { display: none; }
+.screens { border-right: 1px solid var(--line); }
+.screens ul { position: sticky; top: 0; list-style: none; margin: 0; padding: 1rem .75rem; display: grid; gap: 2px; }
+.screens a { display: flex; align-items: center; gap: .7rem; min-height: 40px; padding: 0 .75rem; border-radius: 8px; color: var(--ink); text-decoration: none; font-weight: 500; }
+.screens a:hover { background: var(--raised); }
+.screens a[aria-current] { background: var(--accent-soft); color: var(--accent); font-weight: 650; }
+.screens svg { flex: none; width: 20px; height: 20px; fill: none; stroke: currentColor; stroke-width: 1.5; stroke-linecap: round; stroke-linejoin: round; }
+.screen, .region, .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; align-content: start; }
+.screen:not(.revealed) { visibility: hidden; }
+.region:empty { display: none; }
+.region:focus-visible, .heading h1:focus-visible { outline: none; }
+.heading { display: flex; flex-wrap: wrap; align-items: flex-end; justify-content: space-between; gap: .75rem 1.5rem; }
+.heading-text { display: grid; gap: .25rem; justify-items: start; min-width: 0; overflow-wrap: anywhere; }
+.heading h1 { font-size: clamp(1.45rem, 4vw, 1.8rem); }
+.back { min-height: 24px; font-size: .875rem; text-decoration: none; }
+.back::before { content: "‹ " / ""; }
+.messages { position: fixed; z-index: 10; inset: auto 0 1rem; margin: 0 auto; width: min(40rem, 100vw - 1.5rem); pointer-events: none; }
+.messages .notice { margin-top: .5rem; box-shadow: var(--shadow); border: 1px solid var(--warn); }
+.messages .button { pointer-events: auto; }
+.office:has(dialog[open]) #unknown { display: none; }
+.toast { width: fit-content; margin: .5rem auto 0; padding: .65rem 1.1rem; border-radius: 10px; background: var(--ink); color: var(--paper); box-shadow: var(--shadow); overflow-wrap: anywhere; }
+@media (max-width: 999px) {
+  .office .bar-inner { padding-inline: .25rem .75rem; gap: .5rem; }
+  .frame { display: block; }
+  .menu { display: grid; place-items: center; flex: none; width: 44px; height: 44px; padding: 0; border: 0; background: none; cursor: pointer; }
+  .menu::before { content: ""; width: 20px; height: 16px; border-block: 2px solid; background: linear-gradient(currentColor 0 0) center / 100% 2px no-repeat; }
+  .screens { display: none; border-right: 0; border-bottom: 1px solid var(--line); background: var(--surface); }
+  .office:has(.menu[aria-expanded="true"]) .screens { display: block; }
+  .screens ul { grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr)); padding: .5rem; }
+  .screens a { min-height: 44px; }
+  .office main { padding-top: 1rem; }
+}
+@media (max-width: 560px) {
+  .caller { visibility: hidden; }
+  .office .brand img { display: none; }
+}
+@media print {
+  .office .bar, .screens, .messages, .skip, .toolbar, .actions, .pager, .back, .tabs { display: none; }
+  .frame { display: block; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office.html",
+text: ##"""
+<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="description" content="Manage the products, stock and orders of all stores.">
+<title>Back office · Estoque</title>
+<link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="/assets/base.css">
+<link rel="stylesheet" href="/assets/office.css">
+<link rel="stylesheet" href="/assets/office-parts.css">
+<link rel="modulepreload" href="/assets/api.js">
+<link rel="modulepreload" href="/assets/dom.js">
+<link rel="modulepreload" href="/assets/reasons.js">
+<link rel="modulepreload" href="/assets/signin.js">
+<link rel="modulepreload" href="/assets/text.js">
+<link rel="modulepreload" href="/assets/words.js">
+<link rel="modulepreload" href="/assets/office-data.js">
+<link rel="modulepreload" href="/assets/office-forms.js">
+<link rel="modulepreload" href="/assets/office-parts.js">
+<link rel="modulepreload" href="/assets/office-view.js">
+<link rel="modulepreload" href="/assets/office-words.js">
+<link rel="modulepreload" href="/assets/office-write.js">
+<script type="module" src="/assets/office.js"></script>
+</head>
+<body class="office">
+<a class="skip" href="#main" data-text="skip">Skip to the content</a>
+<header class="bar">
+  <div class="bar-inner">
+    <button type="button" id="menu" class="menu" aria-expanded="false" aria-controls="screens" aria-label="Menu" data-label="officeMenu"></button>
+    <a class="brand" href="/office"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
+    <span id="caller" class="caller muted"></span>
+    <div class="language" role="group" aria-label="Language" data-label="language">
+      <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
+      <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
+    </div>
+  </div>
+</header>
+<div class="frame">
+  <nav id="screens" class="screens" aria-label="Back office" data-label="officeTitle"></nav>
+  <main id="main" tabindex="-1"><noscript><p class="empty">Turn on JavaScript to use the back office.</p></noscript></main>
+</div>
+<aside class="messages" aria-label="Messages" data-label="officeMessages">
+  <div id="connection" role="status"></div>
+  <div id="unknown" role="alert"></div>
+  <div id="toast" role="status"></div>
+</aside>
+<div id="announcer" class="hidden" aria-live="polite" role="status"></div>
+</body>
+</html>
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office.js",
+text: ##"""
+// The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
+import "./office-words.js";
+import { h, s, say } from "./dom.js";
+import { loadSession, may, session, watchLedger } from "./office-data.js";
+import { emptyState, failureText, link, notice } from "./office-parts.js";
+import { View } from "./office-view.js";
+import { showUnknownWrites } from "./office-write.js";
+import { offerSignOut } from "./signin.js";
+import { named, onLanguage, startLanguage, t } from "./text.js";
+
+/**
+ * The screens, in the order of the menu. `/office/NAME` is shown by `show` in office-NAME.js.
+ * @type {{ name: string, icon: string, needs?: string }[]}
+ */
+const SCREENS = [
+  { name: "today", icon: "M3 10l7-6.5 7 6.5M5 8.5V16h10V8.5" },
+  { name: "products", icon: "M3 3h6.5l7.5 7.5-6.5 6.5L3 9.5zM6.5 6.5h.1" },
+  { name: "stock", icon: "M10 2.5l7 3.5v8l-7 3.5-7-3.5V6zM3 6l7 3.5L17 6M10 9.5v8" },
+  { name: "transfers", icon: "M3 6.5h13M13 3l3.5 3.5L13 10M17 13.5H4M7 10l-3.5 3.5L7 17" },
+  { name: "counts", icon: "M4 3h12v14H4zM7 10l2 2 4-4.5" },
+  { name: "orders", icon: "M4 7h12l1 10H3zM7 9V6a3 3 0 016 0v3" },
+  { name: "stores", icon: "M2.5 8L4 3h12l1.5 5zM4 8v9h12V8M8 17v-5h4v5" },
+  { name: "conflicts", icon: "M10 3l8 14H2zM10 8.5v3.5M10 14.5h.1" },
+  { name: "reports", icon: "M3 3v14h14M7 13.5V10M11 13.5V5.5M15 13.5V8" },
+  { name: "files", icon: "M5 2.5h6l4 4v11H5zM11 2.5v4h4", needs: "imports" },
+  { name: "people", icon: "M10 3a3 3 0 100 6 3 3 0 000-6M4 17c0-7 12-7 12 0", needs: "readAccess" },
+];
+
+const main = document.getElementById("main");
+const menu = document.getElementById("menu");
+
+/** @type {View | null} */
+let current = null;
+
+const allowedScreens = () => SCREENS.filter(({ needs }) => !needs || may(needs));
+
+/** @param {string} active */
+function drawMenu(active) {
+  document.getElementById("screens").replaceChildren(h("ul", {}, allowedScreens().map(({ name, icon }) => h("li", {},
+    h("a", { href: name === "today" ? "/office" : `/office/${name}`, "aria-current": name === active && "page" },
+      s("svg", { viewBox: "0 0 20 20", "aria-hidden": "true" }, s("path", { d: icon })), t(`officeScreen_${name}`))))));
+  menu.setAttribute("aria-expanded", "false");
+  const { name, role } = session.caller;
+  say(document.getElementById("caller"), name ? `${name} · ${named(`officeRole_${role}`)}` : "");
+}
+
+/** Returns the decoded segments after `/office`; a malformed path matches no screen. */
+function segments() {
+  try {
+    return location.pathname.split("/").slice(2).filter(Boolean).map(decodeURIComponent);
+  } catch {
+    return [location.pathname];
+  }
+}
+
+/** @param {boolean} takesFocus Whether the user has navigated, so that a screen reader should read the new heading. */
+async function showScreen(takesFocus) {
+  const [name = "today", ...path] = segments();
+  current?.close();
+  const view = new View(name, path);
+  current = view;
+  drawMenu(name);
+  main.replaceChildren(view.node);
+  if (takesFocus) scrollTo(0, 0);
+  await view.open(async () => {
+    if (!allowedScreens().some((screen) => screen.name === name)) {
+      view.title(t("officeNoScreen"));
+      view.add(emptyState(t("officeNoScreenHint"), "", link("/office", t("officeScreen_today"), "button")));
+      return;
+    }
+    view.title(t(`officeScreen_${name}`));
+    await (await import(`./office-${name}.js`)).show(view);
+  });
+  if (takesFocus && view === current && !view.node.contains(document.activeElement)) view.heading.focus({ preventScroll: true });
+}
+
+/** @param {MouseEvent} event */
+function followLink(event) {
+  const anchor = event.target instanceof Element ? event.target.closest("a") : null;
+  if (!anchor || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  if (anchor.getAttribute("href") === "#main") {
+    // A change of the fragment would count as navigation, and rebuild the screen.
+    event.preventDefault();
+    main.focus();
+  } else if (anchor.origin === location.origin && /^\/office(\/|$)/.test(anchor.pathname) && !anchor.target) {
+    event.preventDefault();
+    if (!current?.mayLeave()) return;
+    history.pushState(null, "", anchor.href);
+    showScreen(true);
+  }
+}
+
+/** @param {string | null} key The text of the problem, or null if the node answers and has a leader. */
+function showConnection(key) {
+  const place = document.getElementById("connection");
+  if (place.textContent !== (key ? t(key) : "")) place.replaceChildren(...(key ? [notice("warn", t(key))] : []));
+}
+
+async function start() {
+  try {
+    await loadSession();
+  } catch (failure) {
+    main.replaceChildren(h("div", { class: "empty" }, h("h1", {}, t("officeTitle")), h("p", {}, failureText(failure))));
+    // After 401 the sign-in dialog is open, and reloads the page.
+    if (failure.status !== 401 && failure.status !== 403) setTimeout(start, 2000);
+    return;
+  }
+  addEventListener("popstate", () => showScreen(true));
+  document.addEventListener("click", followLink);
+  onLanguage(() => {
+    showScreen(false);
+    showUnknownWrites();
+  });
+  showScreen(false);
+  watchLedger(showConnection);
+}
+
+startLanguage();
+offerSignOut();
+menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));
+addEventListener("beforeunload", (event) => {
+  if (current?.hasUnsavedChanges()) event.preventDefault();
+});
+start();
+
+"""##
+        ),
+        EmbeddedFile(
 name: "offline.js",
 text: ##"""
 // Warns a customer when a cart or an order depends on a store that is offline.

@@ -1,0 +1,7 @@
+// The back office's screen "Reports".
+import { t } from "./text.js";
+
+/** @param {import("./office-view.js").View} view */
+export function show(view) {
+  view.title(t("officeScreen_reports"));
+}
