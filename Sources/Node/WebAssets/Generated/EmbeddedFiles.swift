@@ -3408,7 +3408,7 @@ export const session = { caller: { name: null, role: null, locations: [], may: [
 export async function loadLocations() {
   const { rows } = await list("/v1/locations", "locations");
   /** @type {Place[]} */
-  const places = rows.map((place) => ({ ...place, name: place.name || place.id }));
+  const places = rows.map((place) => ({ ...place, id: place.location, name: place.name || place.location }));
   places.sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
   session.locations = new Map(places.map((place) => [place.id, place]));
 }
@@ -3570,7 +3570,7 @@ export const quantityInput = (name, attributes) => input(name, { type: "number",
 /**
  * @param {string} name
  * @param {string[][]} options Values and labels.
- * @param {Record<string, unknown>} [attributes] `value` selects an option.
+ * @param {Record<string, unknown>} attributes `value` selects an option.
  * @returns {HTMLSelectElement}
  */
 export const select = (name, options, { value, ...attributes } = {}) => h("select", { name, ...attributes },
@@ -3919,7 +3919,7 @@ const LONG_TEXT = 26;
 /**
  * @param {string} label
  * @param {(event: MouseEvent) => unknown} onclick
- * @param {Record<string, unknown>} [attributes] `kind` is "primary", "quiet" or "danger".
+ * @param {Record<string, unknown>} attributes `kind` is "primary", "quiet" or "danger".
  */
 export const button = (label, onclick, { kind = "", ...attributes } = {}) => h("button", { type: "button", class: `button ${kind}`, onclick, ...attributes }, label);
 
@@ -4312,7 +4312,7 @@ export class View {
   /**
    * Sets the heading, with a line below it, a link to the parent screen, and buttons beside it.
    * @param {string} text
-   * @param {{ lead?: unknown, back?: [string, string], actions?: unknown }} [more] `back` is a path and a label.
+   * @param {{ lead?: unknown, back?: [string, string], actions?: unknown }} more `back` is a path and a label.
    */
   title(text, { lead, back, actions } = {}) {
     if (this.isClosed) return;
@@ -4344,7 +4344,7 @@ export class View {
    * @template T
    * @param {() => Promise<T>} load
    * @param {(data: T) => unknown} draw
-   * @param {{ isLive?: boolean }} [options] A region that isn't live reloads only on `setQuery` and `reload`.
+   * @param {{ isLive?: boolean }} options A region that isn't live reloads only on `setQuery` and `reload`.
    * @returns {HTMLElement}
    */
   live(load, draw, { isLive = true } = {}) {

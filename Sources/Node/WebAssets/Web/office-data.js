@@ -18,7 +18,7 @@ export const session = { caller: { name: null, role: null, locations: [], may: [
 export async function loadLocations() {
   const { rows } = await list("/v1/locations", "locations");
   /** @type {Place[]} */
-  const places = rows.map((place) => ({ ...place, name: place.name || place.id }));
+  const places = rows.map((place) => ({ ...place, id: place.location, name: place.name || place.location }));
   places.sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
   session.locations = new Map(places.map((place) => [place.id, place]));
 }

@@ -61,7 +61,7 @@ export const quantityInput = (name, attributes) => input(name, { type: "number",
 /**
  * @param {string} name
  * @param {string[][]} options Values and labels.
- * @param {Record<string, unknown>} [attributes] `value` selects an option.
+ * @param {Record<string, unknown>} attributes `value` selects an option.
  * @returns {HTMLSelectElement}
  */
 export const select = (name, options, { value, ...attributes } = {}) => h("select", { name, ...attributes },

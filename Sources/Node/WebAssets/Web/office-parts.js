@@ -20,7 +20,7 @@ const LONG_TEXT = 26;
 /**
  * @param {string} label
  * @param {(event: MouseEvent) => unknown} onclick
- * @param {Record<string, unknown>} [attributes] `kind` is "primary", "quiet" or "danger".
+ * @param {Record<string, unknown>} attributes `kind` is "primary", "quiet" or "danger".
  */
 export const button = (label, onclick, { kind = "", ...attributes } = {}) => h("button", { type: "button", class: `button ${kind}`, onclick, ...attributes }, label);
 

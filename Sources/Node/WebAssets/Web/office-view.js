@@ -115,7 +115,7 @@ export class View {
   /**
    * Sets the heading, with a line below it, a link to the parent screen, and buttons beside it.
    * @param {string} text
-   * @param {{ lead?: unknown, back?: [string, string], actions?: unknown }} [more] `back` is a path and a label.
+   * @param {{ lead?: unknown, back?: [string, string], actions?: unknown }} more `back` is a path and a label.
    */
   title(text, { lead, back, actions } = {}) {
     if (this.isClosed) return;
@@ -147,7 +147,7 @@ export class View {
    * @template T
    * @param {() => Promise<T>} load
    * @param {(data: T) => unknown} draw
-   * @param {{ isLive?: boolean }} [options] A region that isn't live reloads only on `setQuery` and `reload`.
+   * @param {{ isLive?: boolean }} options A region that isn't live reloads only on `setQuery` and `reload`.
    * @returns {HTMLElement}
    */
   live(load, draw, { isLive = true } = {}) {
