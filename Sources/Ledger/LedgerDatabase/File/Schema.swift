@@ -187,7 +187,7 @@ package enum Schema {
     /// Tables and indexes that older releases don't need, and that are created whenever a file is opened for writing.
     ///
     /// `offer_item` indexes the lower half of an offer's key, which is the item. `journal_transfer` is a partial index
-    /// of the few rows that create transfers.
+    /// of the few rows that create transfers, and `level_sold_out` is one of the levels that have nothing to sell.
     static let additions = """
         \(LaterFields.schema)
         \(LocationFields.schema)
@@ -197,7 +197,10 @@ package enum Schema {
         CREATE INDEX IF NOT EXISTS offer_item ON offer (key & 4294967295);
         CREATE INDEX IF NOT EXISTS journal_transfer ON journal (sequence)
             WHERE kind = \(transferKind);
+        CREATE INDEX IF NOT EXISTS level_sold_out ON level (key) WHERE \(isSoldOut);
         """
+    /// The condition of the index `level_sold_out`, which a query must repeat exactly to use it.
+    package static let isSoldOut = "on_hand - reserved - unavailable <= 0"
     /// The kind of the journal rows that create transfers; a query must inline it to use their partial index.
     package static let transferKind = JournalRow.Kind.createTransfer.rawValue
 }

@@ -14,6 +14,8 @@ package final class DatabaseReader {
     package let itemEdits: ItemEdits
     /// The in-memory index that searches build on first use; its type belongs to the module above this one.
     package var searchIndex: AnyObject?
+    /// The creating rows of the transfers that lists have found closed, which never open again.
+    package var closedTransfers: Set<UInt64> = []
     private let pending: LevelOverlay
     /// Whether the level overlay has not been refreshed yet in the current read transaction.
     private var isOverlayStale = true

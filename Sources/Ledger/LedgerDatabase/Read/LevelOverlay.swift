@@ -55,6 +55,15 @@ package final class LevelOverlay {
     /// The keys of the levels in the overlay.
     package var keys: [LevelKey] { slots.map(\.key) }
 
+    /// Returns the keys in a range whose newest pending state matches, in no particular order.
+    package func keys(in range: ClosedRange<UInt64>, where matches: (StockLevel) -> Bool) -> [LevelKey] {
+        var found: [LevelKey] = []
+        for slot in slots where range.contains(slot.key.rawValue) && matches(slot.level) {
+            found.append(slot.key)
+        }
+        return found
+    }
+
     private func range() throws(DatabaseError) -> ClosedRange<UInt64>? {
         defer { ends.reset() }
         guard try ends.step(), !ends.isNull(0) else { return nil }
