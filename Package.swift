@@ -6,6 +6,7 @@ import PackageDescription
 /// Code that knows nothing of stock or consensus.
 let support: [Target] = [
     module("Bytes", in: "Sources/Support"),
+    module("CSVText", in: "Sources/Support"),
     module("JSON", in: "Sources/Support"),
     module("Threads", in: "Sources/Support", imports: ["CLinux"]),
     module(
@@ -157,7 +158,8 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
+            "Access", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON",
+            "Ledger",
             "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft", "Replica",
             "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
@@ -195,12 +197,15 @@ let program: [Target] = [
     module(
         "Tabular",
         in: "Sources/Program",
-        imports: ["CZlib", "ProcessSupport", "Threads", .system]
+        imports: ["CSVText", "CZlib", "ProcessSupport", "Threads", .system]
     ),
     module(
         "CLIOutput",
         in: "Sources/Program",
-        imports: ["JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport", .argumentParser]
+        imports: [
+            "CSVText", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
+            .argumentParser,
+        ]
     ),
     module(
         "CLIArguments",
@@ -242,7 +247,8 @@ let program: [Target] = [
         "CLI",
         in: "Sources/Program",
         imports: [
-            "Backup", "CLIArguments", "CLIOutput", "CProgram", "ImportExport", "JSON", "Ledger",
+            "Backup", "CLIArguments", "CLIOutput", "CProgram", "CSVText", "ImportExport", "JSON",
+            "Ledger",
             "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerVerify", "Node", "ProcessSupport",
             "Raft", "RaftTransport", "SQLiteSupport", "SecureWire", "Server", "StoreAgent",
             "Tabular", "Threads", .argumentParser, .logging, .nioPosix, .system,
@@ -368,7 +374,8 @@ let testing: [Target] = [
     tests(
         "EstoqueTests",
         imports: [
-            "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
+            "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "CSVText", "FreePorts",
+            "GRPCWire",
             "HTTPCommon", "ImportExport", "JSON", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
             "LedgerDatabase", "NodeHTTP", "ProcessSupport", "Raft", "SecureWire", "Server",
             "Tabular", "TestSupport", .argumentParser, .nioCore, .nioPosix, .protobuf, .system,

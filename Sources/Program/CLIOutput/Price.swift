@@ -1,3 +1,4 @@
+import CSVText
 import JSON
 import Ledger
 
@@ -67,13 +68,7 @@ package struct Price: Equatable, Sendable {
 
     /// The price with its currency, such as `2.50 GBP`, or empty if there is no price.
     package var text: String {
-        guard !currency.isEmpty else { return "" }
-        let decimals = Self.decimals(of: currency)
-        guard decimals > 0 else { return "\(amount) \(currency)" }
-        var digits = String(amount.magnitude)
-        while digits.count <= decimals { digits = "0" + digits }
-        let sign = amount < 0 ? "-" : ""
-        return "\(sign)\(digits.dropLast(decimals)).\(digits.suffix(decimals)) \(currency)"
+        currency.isEmpty ? "" : "\(MinorUnits.number(amount, currency: currency)) \(currency)"
     }
 
     /// The price without its currency, such as `2.50`, or empty if there is no price.
@@ -92,13 +87,6 @@ package struct Price: Equatable, Sendable {
 
     /// Returns the number of decimals of a currency, according to ISO 4217 list one.
     package static func decimals(of currency: String) -> Int {
-        switch currency {
-        case "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "UYI",
-            "VND", "VUV", "XAF", "XOF", "XPF":
-            0
-        case "BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND": 3
-        case "CLF", "UYW": 4
-        default: 2
-        }
+        MinorUnits.decimals(of: currency)
     }
 }

@@ -1,3 +1,5 @@
+import CSVText
+
 /// The output file of an export: a workbook if its name ends with `.xlsx`, and otherwise CSV.
 package struct RecordFile {
     private let numberColumns: Set<String>

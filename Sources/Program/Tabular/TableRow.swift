@@ -1,3 +1,4 @@
+import CSVText
 import Foundation
 
 /// One row of a table from any kind of file.

@@ -4,12 +4,12 @@
 /// which reading removes again.
 package enum FormulaGuard {
     /// Returns the text for a CSV cell, with a leading apostrophe if it looks like a formula.
-    static func cell(_ text: String) -> String { isComputed(text.utf8) ? "'" + text : text }
+    package static func cell(_ text: String) -> String { isComputed(text.utf8) ? "'" + text : text }
 
     /// Returns the text for a workbook cell.
     ///
     /// The cell's type already marks it as text, so only text that looks escaped needs escaping.
-    static func typedCell(_ text: String) -> String {
+    package static func typedCell(_ text: String) -> String {
         text.utf8.first == apostrophe ? cell(text) : text
     }
 
@@ -27,7 +27,9 @@ package enum FormulaGuard {
     }
 
     /// Returns a cell's original text, without the apostrophe that escaping added.
-    static func text<Bytes: BidirectionalCollection<UInt8>>(_ cell: Bytes) -> Bytes.SubSequence {
+    package static func text<Bytes: BidirectionalCollection<UInt8>>(
+        _ cell: Bytes
+    ) -> Bytes.SubSequence {
         cell.first == apostrophe && isComputed(cell) ? cell.dropFirst() : cell[...]
     }
 

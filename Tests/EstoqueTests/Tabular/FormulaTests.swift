@@ -1,3 +1,4 @@
+import CSVText
 import Foundation
 import TestSupport
 import Testing

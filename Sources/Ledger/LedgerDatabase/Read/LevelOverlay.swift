@@ -56,7 +56,10 @@ package final class LevelOverlay {
     package var keys: [LevelKey] { slots.map(\.key) }
 
     /// Returns the keys in a range whose newest pending state matches, in no particular order.
-    package func keys(in range: ClosedRange<UInt64>, where matches: (StockLevel) -> Bool) -> [LevelKey] {
+    package func keys(
+        in range: ClosedRange<UInt64>,
+        where matches: (StockLevel) -> Bool
+    ) -> [LevelKey] {
         var found: [LevelKey] = []
         for slot in slots where range.contains(slot.key.rawValue) && matches(slot.level) {
             found.append(slot.key)

@@ -1,5 +1,6 @@
 import CLIArguments
 import CLIOutput
+import CSVText
 import ImportExport
 import JSON
 import Ledger

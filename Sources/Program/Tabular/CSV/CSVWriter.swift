@@ -1,3 +1,4 @@
+import CSVText
 package import ProcessSupport
 import SystemPackage
 import Threads
@@ -18,11 +19,7 @@ package struct CSVWriter {
 
     /// Appends a record, and quotes the fields that need it.
     package mutating func write(_ fields: [String]) throws(FileError) {
-        for (index, field) in fields.enumerated() {
-            if index > 0 { buffer.append(UInt8(ascii: ",")) }
-            append(field)
-        }
-        buffer.append(UInt8(ascii: "\n"))
+        CSVRecord.append(fields, to: &buffer)
         if buffer.count >= Self.bufferBytes { try flush() }
     }
 
@@ -30,25 +27,6 @@ package struct CSVWriter {
     package mutating func write(bytes: [UInt8]) throws(FileError) {
         buffer += bytes
         if buffer.count >= Self.bufferBytes { try flush() }
-    }
-
-    private mutating func append(_ field: String) {
-        let bytes = field.utf8
-        let isQuoted =
-            bytes.contains { byte in
-                byte == UInt8(ascii: ",") || byte == UInt8(ascii: "\"")
-                    || byte == UInt8(ascii: "\n") || byte == UInt8(ascii: "\r")
-            } || bytes.first == UInt8(ascii: " ") || bytes.last == UInt8(ascii: " ")
-        guard isQuoted else {
-            buffer.append(contentsOf: bytes)
-            return
-        }
-        buffer.append(UInt8(ascii: "\""))
-        for byte in bytes {
-            if byte == UInt8(ascii: "\"") { buffer.append(byte) }
-            buffer.append(byte)
-        }
-        buffer.append(UInt8(ascii: "\""))
     }
 
     private mutating func flush() throws(FileError) {

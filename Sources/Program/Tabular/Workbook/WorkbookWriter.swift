@@ -1,3 +1,4 @@
+import CSVText
 import ProcessSupport
 
 /// Writes an `.xlsx` workbook with one sheet, row by row.

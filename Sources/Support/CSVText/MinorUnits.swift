@@ -1,0 +1,23 @@
+/// Converts amounts in a currency's minor units, such as cents, to the decimal numbers that people read.
+package enum MinorUnits {
+    /// Returns the number of decimals of a currency, according to ISO 4217 list one.
+    package static func decimals(of currency: String) -> Int {
+        switch currency {
+        case "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "UYI",
+            "VND", "VUV", "XAF", "XOF", "XPF":
+            0
+        case "BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND": 3
+        case "CLF", "UYW": 4
+        default: 2
+        }
+    }
+
+    /// Returns an amount as a decimal number, such as `2.50` for 250 cents.
+    package static func number(_ amount: Int64, currency: String) -> String {
+        let decimals = decimals(of: currency)
+        guard decimals > 0 else { return "\(amount)" }
+        var digits = String(amount.magnitude)
+        while digits.count <= decimals { digits = "0" + digits }
+        return "\(amount < 0 ? "-" : "")\(digits.dropLast(decimals)).\(digits.suffix(decimals))"
+    }
+}
