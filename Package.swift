@@ -239,7 +239,8 @@ let program: [Target] = [
             "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
             "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "Replica", "SQLiteSupport", "SecureWire",
-            "StoreAgent", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging, .nioCore,
+            "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging,
+            .nioCore,
             .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
         ]
     ),

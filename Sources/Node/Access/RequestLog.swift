@@ -33,6 +33,33 @@ package struct RequestLog: Sendable {
         logger.notice("\(action)", metadata: origin.adding(to: metadata))
     }
 
+    /// Writes the audit trail's line for a grant or a revocation, whose `position` is nil if its outcome is unknown.
+    package func audit(
+        _ change: SetAccess,
+        actor: Ledger.Actor,
+        position: Position?,
+        by caller: Ledger.Actor?,
+        from origin: RequestOrigin
+    ) {
+        var facts = ["access.name": change.name.text, "actor": actor.text]
+        if let position {
+            facts["position"] = "\(position.rawValue)"
+        } else {
+            facts["outcome"] = "unknown"
+        }
+        facts["access.role"] = change.namedRole.map { "\($0)" }
+        if !change.locations.isEmpty {
+            facts["access.locations"] = change.locations.map(\.text).joined(separator: ",")
+        }
+        if change.token != nil { facts["access.token"] = "new" }
+        audit(
+            change.role == nil ? "access revoked" : "access granted",
+            facts,
+            by: caller,
+            from: origin
+        )
+    }
+
     /// Writes the access log's line for a request that has ended.
     package func finished(
         _ method: String,

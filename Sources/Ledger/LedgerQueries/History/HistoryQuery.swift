@@ -30,6 +30,8 @@ package struct HistoryQuery: Equatable, Sendable {
     package static let pageSizeDefault = 100
 
     package var subject: Subject
+    /// The kinds of row to include, or nil for all; with a list, even an empty page may not be the last.
+    package var kinds: Set<JournalRow.Kind>?
     package var order: Order
     /// The earliest log time to include.
     package var from: LogTime?
@@ -63,6 +65,7 @@ package struct HistoryQuery: Equatable, Sendable {
         hash.add(from?.microseconds)
         hash.add(until?.microseconds)
         for text in subject.texts { hash.add(text) }
+        for kind in kinds?.map(\.rawValue).sorted() ?? [] { hash.add(UInt64(kind)) }
         return hash.value
     }
 }

@@ -1,5 +1,6 @@
 package import Ledger
 package import LedgerDatabase
+import SQLiteSupport
 
 /// Answers queries about the past: the journal rows that concern a subject, and stock levels at an earlier moment.
 ///
@@ -36,13 +37,7 @@ package struct HistoryReader {
                 : Self.range(max(known.lowerBound, number), known.upperBound)
         }
         guard let bounds else { return HistoryPage(entries: [], nextPageToken: nil) }
-        let range = try termRange(query.subject)
-        let sequences = try reader.sequences(
-            range,
-            in: bounds,
-            newestFirst: isBackwards,
-            limit: query.pageSize + 1
-        )
+        let (sequences, unread) = try candidates(query, in: bounds)
         var entries: [HistoryEntry] = []
         var budget = JournalPageBudget(rows: query.pageSize)
         for (index, sequence) in sequences.enumerated() {
@@ -50,13 +45,56 @@ package struct HistoryReader {
                 let token = PageToken(fingerprint: fingerprint, number: sequence)
                 return HistoryPage(entries: entries, nextPageToken: token.text)
             }
-            let entry = try reader.entry(try reader.anyRow(sequence))
+            let row = try reader.anyRow(sequence)
+            guard query.kinds?.contains(row.kind) ?? true else { continue }
+            let entry = try reader.entry(row)
             // The index stores hashes, so skip rows that match only by a collision.
             guard entry.row.concerns(query.subject, entry.movements) else { continue }
             budget.take(entry.row)
             entries.append(entry)
         }
-        return HistoryPage(entries: entries, nextPageToken: nil)
+        let token = unread.map { PageToken(fingerprint: fingerprint, number: $0).text }
+        return HistoryPage(entries: entries, nextPageToken: token)
+    }
+
+    /// The number of rows that one page searches by their kind, which has no index.
+    private static let scannedRowsMax: UInt64 = 100_000
+
+    /// Returns the rows to examine in the query's order, and the row at which to go on if they don't fill the page.
+    private func candidates(
+        _ query: HistoryQuery,
+        in bounds: ClosedRange<UInt64>
+    ) throws -> (sequences: [UInt64], unread: UInt64?) {
+        let cut = try reader.rows.cut().sequence
+        let isBackwards = query.order == .newestFirst
+        // Only the database's rows can be searched by kind without decoding them.
+        guard let kinds = query.kinds, query.subject == .all, isBackwards, bounds.upperBound > cut
+        else {
+            let range = try termRange(query.subject)
+            return (
+                try reader.sequences(
+                    range,
+                    in: bounds,
+                    newestFirst: isBackwards,
+                    limit: query.pageSize + 1
+                ), nil
+            )
+        }
+        let last = bounds.upperBound
+        let first = max(bounds.lowerBound, cut + 1, last - min(last, Self.scannedRowsMax))
+        let statement = try reader.prepare(
+            """
+            SELECT sequence FROM journal WHERE sequence BETWEEN ?1 AND ?2 AND (?3 >> kind) & 1
+            ORDER BY sequence DESC LIMIT ?4
+            """
+        )
+        statement.bind(1, first)
+        statement.bind(2, last)
+        statement.bind(3, kinds.reduce(Int64(0)) { $0 | 1 << Int64($1.rawValue) })
+        statement.bind(4, Int64(query.pageSize + 1))
+        var sequences: [UInt64] = []
+        while try statement.step() { sequences.append(statement.unsigned(0)) }
+        return (sequences, first > bounds.lowerBound ? first - 1 : nil)
     }
 
     private static func range(_ first: UInt64, _ last: UInt64) -> ClosedRange<UInt64>? {

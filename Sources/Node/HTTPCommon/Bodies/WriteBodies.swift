@@ -27,8 +27,8 @@ extension ByteBuffer {
             writeStaticString(",\"offer\":")
             writeOffer(offer)
         case .version(let version): writeNumber("version", Int64(clamping: version))
-        case .done: break
-        case .store, .facts, .allotments, .erased, .batch, .refused:
+        case .done, .batch: break
+        case .store, .facts, .allotments, .erased, .refused:
             preconditionFailure("no HTTP write has this kind of outcome")
         }
         writeStaticString("}\n")

@@ -106,7 +106,8 @@ extension HTTPProblem {
         let names = [
             "request_id": "requestId", "reservation_id": "reservation", "replaces_id": "replaces",
             "order_reference": "order", "ttl_ms": "ttlMs", "return_id": "returnId",
-            "releases_rest": "releasesRest",
+            "releases_rest": "releasesRest", "safety_stock": "safetyStock",
+            "backorder_limit": "backorderLimit", "location_ids": "locations",
             "unpaid_minutes": "unpaidMinutes", "recipient_days": "recipientDays",
         ]
         if let name = names[path] { return name }

@@ -93,6 +93,13 @@ package struct BodyMembers {
         return number
     }
 
+    /// Returns the version that an edit expects to replace, or nil if the edit is unconditional.
+    package func expectedVersion() throws(HTTPProblem) -> UInt64? {
+        guard let number = try integer(ifAny: "expectedVersion") else { return nil }
+        guard number >= 0 else { throw problem("expectedVersion", "must not be negative") }
+        return UInt64(number)
+    }
+
     package func integer(_ name: String) throws(HTTPProblem) -> Int64 {
         guard let number = try integer(ifAny: name) else { throw problem(name, "is required") }
         return number

@@ -271,7 +271,8 @@ package struct ShopBody {
             sku: try members.identifier("sku"),
             location: try location(),
             price: try members.price(),
-            fields: .price
+            fields: .price,
+            expectedVersion: try members.expectedVersion()
         )
     }
 

@@ -48,6 +48,7 @@ package enum ShopWrite: Equatable {
         switch self {
         case .transfer, .ship, .arrive: []
         case .returnGoods: ["location", "refund"]
+        case .price: ["location", "expectedVersion"]
         default: ["location"]
         }
     }

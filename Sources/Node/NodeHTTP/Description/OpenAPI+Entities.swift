@@ -18,8 +18,11 @@ extension OpenAPI {
             "Updates only these members of an existing record. Without `only`, `\(names[0])` is required."
         let only: JSONValue = ["type": "array", "items": oneOf(names), "description": .text(about)]
         return closed(
-            properties(thing).adding([.init(name: "only", value: only)]),
-            optional: names + ["only"]
+            properties(thing).adding([
+                .init(name: "only", value: only),
+                .init(name: "expectedVersion", value: expectedVersion),
+            ]),
+            optional: names + ["only", "expectedVersion"]
         )
     }
 

@@ -5,7 +5,7 @@ extension OpenAPI {
     /// All schemas, each of which lists every property that it allows; a test validates real responses against them.
     static let schemas =
         basics + catalogue + documents + movements + stores + carts + shops + orders + office
-    private static let office = caller + imports + lists + reports
+    private static let office = caller + access + imports + lists + reports
 
     private static let basics: JSONValue = [
         "Identifier": [
@@ -72,6 +72,7 @@ extension OpenAPI {
                     "integer",
                     "With SESSION_AHEAD: the position that the node has reached."
                 ),
+                "write": typed("integer", "For a batch: the index of the write that was refused."),
                 "violations": [
                     "type": "array", "description": "Every invalid field.",
                     "items": closed([
@@ -103,7 +104,7 @@ extension OpenAPI {
             optional: [
                 "detail", "parameter", "stalenessMs", "position", "violations", "lines", "prices",
                 "sku",
-                "location", "reservation", "state", "limit",
+                "location", "reservation", "state", "limit", "write",
             ]
         ),
         "Liveness": closed(["live": ["type": "boolean"]]),

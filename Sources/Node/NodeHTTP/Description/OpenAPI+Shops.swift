@@ -22,8 +22,37 @@ extension OpenAPI {
             closed(["sku": ref("SKU"), "counted": noneOrMore, "book": noneOrMore]),
             also: ["document", "really"]
         ),
-        "PriceRequest": closed([
-            "sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price"),
+        "PriceRequest": closed(
+            [
+                "sku": ref("SKU"), "location": ref("Identifier"), "price": ref("Price"),
+                "expectedVersion": expectedVersion,
+            ],
+            optional: ["expectedVersion"]
+        ),
+        "StockPolicyRequest": closed(
+            [
+                "sku": ref("SKU"), "location": ref("Identifier"), "safetyStock": noneOrMore,
+                "backorderLimit": noneOrMore, "expectedVersion": expectedVersion,
+            ],
+            optional: ["safetyStock", "backorderLimit", "expectedVersion"]
+        ),
+        "CancelTransferRequest": closed(["reason": ref("Identifier")], optional: ["reason"]),
+        "CancelOrderRequest": closed(
+            [
+                "lines": lines(
+                    of: closed([
+                        "sku": ref("SKU"), "location": ref("Identifier"), "quantity": units,
+                    ])
+                ),
+                "reason": ref("Identifier"),
+            ],
+            optional: ["lines", "reason"]
+        ),
+        "ResolutionRequest": closed([
+            "decision": oneOf(["APPLY", "DISMISS"]), "reason": ref("Identifier"),
+        ]),
+        "BatchRequest": closed([
+            "writes": lines(of: closed(["path": ["type": "string"], "body": ["type": "object"]]))
         ]),
         "PickUpRequest": closed(
             [
@@ -108,6 +137,9 @@ extension OpenAPI {
         ),
     ]
 
+    static let expectedVersion = count(
+        "The write is refused unless the record has this version. 0 means that it must not exist yet."
+    )
     private static let units: JSONValue = ["type": "integer", "format": "int64", "minimum": 1]
     private static let noneOrMore: JSONValue = [
         "type": "integer", "format": "int64", "minimum": 0,

@@ -98,11 +98,60 @@ extension StaffRoute {
                 )
             }
         },
+        StaffRoute(
+            path: "/v1/imports/{import}/preview",
+            id: "previewImport",
+            summary: "A file's first rows, and how its columns are matched",
+            description:
+                "It exists once a check has read the file, even if a required column is missing.",
+            example: "/v1/imports/1/preview",
+            content: .json("ImportPreview")
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.preview(of: call.pathText("import"), for: caller))
+            }
+        },
+        StaffRoute(
+            path: "/v1/imports/{import}/refusals",
+            id: "listImportRefusals",
+            summary: "The first 200 refused lines of a file, each with its reason",
+            example: "/v1/imports/1/refusals",
+            content: .json("ImportRefusals")
+        ) { call throws(HTTPProblem) in
+            try await call.importing { service, caller in
+                .json(try await service.refusals(of: call.pathText("import"), for: caller))
+            }
+        },
+        StaffRoute(
+            path: "/v1/import-templates/{kind}",
+            id: "getImportTemplate",
+            summary: "A CSV file to fill in, with the usual columns and an example row",
+            example: "/v1/import-templates/stock",
+            content: .other("text/csv")
+        ) { call throws(HTTPProblem) in
+            let kind = try call.pathText("kind")
+            guard let template = templates[kind] else { throw .notFound }
+            return .csv(ByteBuffer(string: template), named: "\(kind).csv")
+        },
+    ]
+
+    private static let templates = [
+        "items":
+            "sku,title,price,currency,barcodes,image_url,attribute:colour\r\nexample-mug,Example mug,6.90,EUR,,,white\r\n",
+        "locations":
+            "id,name,kind,sells_online,address,time_zone\r\nexample-store,Example store,store,yes,,Europe/Lisbon\r\n",
+        "offers": "sku,location,price,currency\r\nexample-mug,example-store,7.50,EUR\r\n",
+        "stock": "sku,location,receive,document\r\nexample-mug,example-store,12,delivery-1\r\n",
+        "reservations":
+            "reservation,owner,sku,location,quantity,ttl\r\nexample-hold,customer:ana,example-mug,example-store,1,1d\r\n",
     ]
 
     private static let importOptions: [StaffParameter] =
         [
-            ("columns", "One line of the form `name in the file=column` for each column to match."),
+            (
+                "columns",
+                "One line of the form `name in the file=column` for each column to match. An empty `column` ignores it."
+            ),
             ("decimal", "The decimal separator, if the file doesn't show it."),
             ("currency", "The currency of prices that have none."),
             ("sheet", "The sheet of a workbook."),
@@ -183,6 +232,31 @@ extension OpenAPI {
             ],
             optional: ["owner", "bytes", "bytesTotal", "lines", "message", "report"]
         ),
+        "ImportPreview": closed([
+            "fields": [
+                "type": "array",
+                "items": closed(["name": ["type": "string"], "required": ["type": "boolean"]]),
+            ],
+            "prefix": nullable(
+                "string",
+                "The prefix of further columns with free names, such as `attribute:`."
+            ),
+            "columns": [
+                "type": "array",
+                "items": closed(["name": ["type": "string"], "field": optionalText]),
+            ],
+            "rows": ["type": "array", "items": ["type": "array", "items": ["type": "string"]]],
+        ]),
+        "ImportRefusals": closed([
+            "refusals": [
+                "type": "array",
+                "items": closed([
+                    "line": ["type": "integer"], "reason": ["type": "string"],
+                    "message": ["type": "string"],
+                ]),
+            ],
+            "more": ["type": "boolean"],
+        ]),
         "ImportList": closed(["imports": list(of: "Import")]),
     ]
 }

@@ -25,6 +25,10 @@ package protocol ImportService: Sendable {
     ) async throws(ImportRefusal) -> String
     /// Starts or resumes the import of a validated file, and returns its state.
     func run(_ id: String, by caller: ImportCaller?) async throws(ImportRefusal) -> String
+    /// Returns the file's first rows, and how the last check matched its columns.
+    func preview(of id: String, for caller: ImportCaller?) async throws(ImportRefusal) -> String
+    /// Returns the first refused lines, each with its reason.
+    func refusals(of id: String, for caller: ImportCaller?) async throws(ImportRefusal) -> String
     /// Returns the rows that were refused, as a CSV file.
     func refusedRows(
         of id: String,

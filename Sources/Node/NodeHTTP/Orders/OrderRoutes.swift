@@ -47,12 +47,11 @@ extension StaffRoute {
         StaffRoute(
             path: "/v1/customers:erase",
             method: .POST,
-            need: .administration,
             group: .orders,
             id: "eraseCustomer",
             summary: "Erases a customer's name, contact and address from their orders",
             description:
-                "For admins. The orders and the stock history stay. The request is safe to repeat, and can't be undone.",
+                "For admins and managers. The orders and the stock history stay. The request is safe to repeat, and can't be undone.",
             body: "CustomerRequest",
             content: .json("Erasure"),
             problems: customerProblems + APIOperation.problems(of: .eraseRecipients)

@@ -70,6 +70,7 @@ extension StaffCall {
     }
 
     func eraseCustomer() async throws(HTTPProblem) -> ByteBuffer {
+        try checkAllows(.erase)
         let customer = try await customer()
         switch await node.eraseCustomer(
             customer,

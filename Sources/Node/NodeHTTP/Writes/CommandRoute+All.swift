@@ -2,7 +2,9 @@ import HTTPCommon
 import Ledger
 
 extension CommandRoute {
-    static let all: [CommandRoute] = [
+    static let all = shops + office
+
+    private static let shops: [CommandRoute] = [
         CommandRoute(
             kind: .sell,
             path: "/v1/sales",
@@ -189,7 +191,7 @@ extension CommandRoute {
             summary: "Creates or replaces an item",
             description:
                 """
-                For admins. Omitted members are cleared, except the barcodes and the image, and the state defaults to \
+                For admins and managers. Omitted members are cleared, except the barcodes and the image, and the state defaults to \
                 ACTIVE. To update only some members, use `only`.
                 """,
             body: "ItemRequest",
@@ -202,7 +204,7 @@ extension CommandRoute {
             id: "upsertLocation",
             summary: "Creates or replaces a location",
             description:
-                "For admins. By default, a location is an ACTIVE STORE that sells online, with priority 100.",
+                "For admins and managers. By default, a location is an ACTIVE STORE that sells online, with priority 100.",
             body: "LocationRequest",
             read: { body, _ throws(HTTPProblem) in try Location.command(of: body) }
         ),

@@ -13,7 +13,7 @@ struct CommandRoute: Sendable {
     let kind: JournalRow.Kind
     /// The route's path, in which the second segment after `/v1/` may be a `{parameter}`.
     let path: String
-    /// The permission that the caller needs before its command is checked.
+    /// The permission that the caller needs before its command is checked; `books` keeps sales channels out.
     var need = AccessNeed.commands
     /// The route's label in the metrics.
     let label: String
@@ -65,6 +65,8 @@ extension StaffRoute {
             content: .json("WriteAnswer"),
             problems: APIOperation.problems(of: route.kind) + [.storeScope, .staffOnly]
                 + (route.kind == .returnGoods ? [.volumeMissing] : [])
+                + (route.kind == .batch
+                    ? CommandRoute.all.flatMap { APIOperation.problems(of: $0.kind) } : [])
         ) { call throws(HTTPProblem) in
             try await call.submit { body throws(HTTPProblem) in try route.read(body, call.target) }
         }

@@ -7,9 +7,10 @@ extension Entity {
     static func command(of body: BodyValue) throws(HTTPProblem) -> Command {
         let members = try BodyMembers(
             body,
-            allowing: Set(fields.map(\.jsonName) + [identityNames.http, "only"])
+            allowing: Set(fields.map(\.jsonName) + [identityNames.http, "only", "expectedVersion"])
         )
         var edit = Edit(values: Self(blank: try members.identifier(identityNames.http)))
+        edit.expectedVersion = try members.expectedVersion()
         let only = try members.texts(ifAny: "only")
         for field in fields where only?.contains(field.jsonName) == true { edit.include(field) }
         if let only, only.isEmpty || !Set(only).isSubset(of: fields.map(\.jsonName)) {

@@ -21,12 +21,30 @@ extension StaffCall {
         if let grant, let authorizer {
             try await authorizer.check(command, of: grant, from: origin, on: node, deadline)
         }
-        let answer = try await node.submit(ledgerRequest, deadline).acceptedAnswer()
+        let result = await node.submit(ledgerRequest, deadline)
+        if case .setAccess(let change) = command { audit(change, result) }
+        if case .answered(let answer) = result,
+            case .refused(.batchRefused(let index, let refusal)) = answer.outcome
+        {
+            throw HTTPProblem(refusal).naming(write: index)
+        }
+        let answer = try result.acceptedAnswer()
         var body = ByteBuffer()
         body.writeAnswer(answer, to: command)
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
         return reply.response(isShared: false)
+    }
+
+    private func audit(_ change: SetAccess, _ result: SubmitResult) {
+        let position: Position?
+        switch result {
+        case .answered(let answer) where answer.outcome == .done && !answer.replayed:
+            position = answer.position
+        case .unknown: position = nil
+        default: return
+        }
+        log?.audit(change, actor: actor, position: position, by: grant?.name, from: origin)
     }
 }
 

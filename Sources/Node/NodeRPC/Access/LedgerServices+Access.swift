@@ -215,6 +215,17 @@ extension LedgerServices {
         }
     }
 
+    /// Returns the refusal unless the caller's role may send a command that concerns no particular location.
+    func denial(to call: GRPCServerCall, of command: Command) -> Problem? {
+        guard let authorizer, let grant = viewer(of: call) else { return nil }
+        do throws(CommandAuthorizationError) {
+            _ = try authorizer.reach(of: command, by: grant, call.path, from: origin(of: call))
+            return nil
+        } catch {
+            return problem(error)
+        }
+    }
+
     private func problem(_ denial: CommandAuthorizationError) -> Problem {
         switch denial {
         case .role(let grant): .roleForbids(grant)

@@ -65,21 +65,20 @@ extension LedgerServices {
         else { return completion }
         return { index, result in
             defer { completion(index, result) }
-            var facts = ["access.name": change.name.text, "actor": first.request.actor.text]
+            let position: Position?
             switch result {
             case .answered(let answer) where answer.outcome == .done && !answer.replayed:
-                facts["position"] = "\(answer.position.rawValue)"
-            case .failed(let problem) where problem.reason == .outcomeUnknown:
-                facts["outcome"] = "unknown"
+                position = answer.position
+            case .failed(let problem) where problem.reason == .outcomeUnknown: position = nil
             default: return
             }
-            facts["access.role"] = change.namedRole.map { "\($0)" }
-            if !change.locations.isEmpty {
-                facts["access.locations"] = change.locations.map(\.text).joined(separator: ",")
-            }
-            if change.token != nil { facts["access.token"] = "new" }
-            let action = change.role == nil ? "access revoked" : "access granted"
-            requestLog.audit(action, facts, by: grant?.name, from: origin)
+            requestLog.audit(
+                change,
+                actor: first.request.actor,
+                position: position,
+                by: grant?.name,
+                from: origin
+            )
         }
     }
 

@@ -28,6 +28,8 @@ enum MethodPermissions {
             ServicePath.watchChanges: .books,
             ServicePath.findSale: .books,
             ServicePath.getOrderPolicy: .books,
+            // The handler also requires a role that may send the erasure's command.
+            ServicePath.eraseCustomer: .books,
             ServicePath.exportCustomer: .operations,
             ServicePath.listStores: .books,
             ServicePath.listConflicts: .books,

@@ -97,12 +97,14 @@ extension LedgerServices {
         _ queries: any LedgerQueryService,
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
+        let command = Command.eraseRecipients(.init(orders: []))
+        if let problem = denial(to: call, of: command) { return call.fail(GRPCStatus(problem)) }
         let customer = try CustomerKey(request.customer)
         let claimed: Ledger.Actor = try identifier(request.actor, "actor")
         let erasure = Request(
             id: .random(),
             actor: claimed,
-            command: .eraseRecipients(.init(orders: []))
+            command: command
         )
         let actor = viewer(of: call).map { erasure.asked(by: $0).actor } ?? claimed
         let (audit, deadline, handle) = (auditor(of: call), deadline(of: call), call.handle)

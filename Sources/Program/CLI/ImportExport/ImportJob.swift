@@ -55,6 +55,11 @@ struct ImportJob {
         let (path, sheet) = (options.file, options.sheet)
         let file = try await onThread { try TableFile(path, sheet: sheet) }
         let fileOptions = try options.fileOptions()
+        if let path = options.preview {
+            try await onThread {
+                try FilePreview.write(file.input, as: Rows.self, fileOptions, to: path)
+            }
+        }
         return (file, try await onThread { try FileAnalysis<Rows>(of: file.input, fileOptions) })
     }
 

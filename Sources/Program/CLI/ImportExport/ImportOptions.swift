@@ -51,6 +51,15 @@ struct ImportOptions: ParsableArguments {
     )
     var progress: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Write the file's first rows and its matched columns to this file, as JSON.",
+            valueName: "file",
+            visibility: .hidden
+        )
+    )
+    var preview: String?
+
     @Flag(help: "Import at full speed, even though other clients' writes then wait longer.")
     var hurry = false
 
@@ -92,7 +101,7 @@ struct ImportOptions: ParsableArguments {
     @Option(
         name: .customLong("map"),
         help: ArgumentHelp(
-            "Map one of the file's columns to a known column, such as Qty=receive; repeat the option for several.",
+            "Map one of the file's columns to a known column, such as Qty=receive; repeat the option for several. Qty= ignores the column.",
             valueName: "name=column"
         )
     )
@@ -193,9 +202,7 @@ extension DecimalSign: ExpressibleByArgument {}
 extension ColumnMap {
     /// Parses a `--map` value such as `Qty=receive`.
     static func parsed(_ text: String) throws -> (name: String, meaning: String) {
-        guard let equals = text.lastIndex(of: "="), equals != text.startIndex,
-            text.index(after: equals) != text.endIndex
-        else {
+        guard let equals = text.lastIndex(of: "="), equals != text.startIndex else {
             throw ValidationError(
                 "'\(Printable.text(text))' must be NAME=COLUMN, such as Qty=receive"
             )

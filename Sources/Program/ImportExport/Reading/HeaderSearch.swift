@@ -47,6 +47,29 @@ enum HeaderSearch {
         throw FileError(([cause] + input.notes).joined(separator: "; "))
     }
 
+    /// Returns the row that most resembles a header, for a file in which ``find(in:of:map:)`` finds no valid one.
+    static func guess<Rows: RowMapping>(
+        in input: some TableInput,
+        of rows: Rows.Type,
+        map: ColumnMap
+    ) throws -> (separator: UInt8, line: Int)? {
+        var best: (rank: (Int, Int), separator: UInt8, line: Int)?
+        for separator in input.separators {
+            var reader = try input.reader(separator: separator, encoding: nil)
+            var row = TableRow()
+            var rowsChecked = 0
+            while rowsChecked < rowsMax, try reader.next(&row) {
+                guard !row.isBlank else { continue }
+                rowsChecked += 1
+                let rank = (score(row, of: rows, map), (0..<row.count).count { !row.isEmpty($0) })
+                if row.problem == nil, rank > best?.rank ?? (0, 0) {
+                    best = (rank, separator, row.line)
+                }
+            }
+        }
+        return best.map { ($0.separator, $0.line) }
+    }
+
     /// Returns how many of the row's cells are known column names.
     private static func score<Rows: RowMapping>(
         _ row: TableRow,

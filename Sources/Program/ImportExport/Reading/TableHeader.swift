@@ -95,13 +95,13 @@ package struct TableHeader: Sendable {
 
     // MARK: - Matching
 
-    private static func names<Rows: RowMapping>(
+    static func names<Rows: RowMapping>(
         _ texts: [String],
         of rows: Rows.Type,
         _ map: ColumnMap
     ) throws(FileError) -> [String?] {
         var names = texts.map { text in map.meaning(of: text) }
-        for name in names.compactMap(\.self) where !rows.hasColumn(name) {
+        for name in names.compactMap(\.self) where !name.isEmpty && !rows.hasColumn(name) {
             throw FileError(
                 "'\(Printable.text(name))' is not a column of \(rows.kind); the known ones are "
                     + list(rows.columns.map(\.name) + (rows.prefix.map { ["\($0)NAME"] } ?? []))
@@ -129,6 +129,8 @@ package struct TableHeader: Sendable {
                 names[index] = prefixed(text, prefix)
             }
         }
+        // A column that the user mapped to nothing had an empty name until now, so that no synonym matched it.
+        names = names.map { $0 == "" ? nil : $0 }
         for (index, name) in names.enumerated() {
             guard let name, names[..<index].contains(name) else { continue }
             throw FileError("the column \(Printable.text(name)) appears twice")

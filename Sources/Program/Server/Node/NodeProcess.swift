@@ -105,6 +105,7 @@ package struct NodeProcess {
             ? ImportJobService(of: configuration) : nil
         await imports?.open()
         http.staff.imports = imports
+        http.staff.grants = node.access
         http.carts = carts
         http.requestLog = requestLog
         let services = LedgerServices(

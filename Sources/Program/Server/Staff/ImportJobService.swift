@@ -267,7 +267,9 @@ actor ImportJobService: ImportService {
 
     private func begin(_ order: StaffImportJob, isResumed: Bool, by caller: ImportCaller?) {
         let path = path(order.id)
-        for name in ["said", "errors", "progress"] {
+        for name in ["said", "errors", "progress", "rejects.csv"]
+            + (order.phase == .checking ? ["preview"] : [])
+        {
             try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
         }
         var environment = ProcessInfo.processInfo.environment
@@ -343,6 +345,20 @@ actor ImportJobService: ImportService {
             rendered += ",\"report\":\(report.split(separator: "\n").first ?? "{}")}"
         }
         return rendered + "\n"
+    }
+
+    func preview(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
+        _ = try order(id, for: caller)
+        if let preview = text("preview", id) { return preview }
+        guard running[id] == nil else { throw .busy("the file is still being read") }
+        throw .malformed(
+            "the file has no preview; the import's message says why, or check the file again"
+        )
+    }
+
+    func refusals(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
+        _ = try order(id, for: caller)
+        return try ImportRefusals.json(of: "\(path(id))/rejects.csv").rendered + "\n"
     }
 
     func refusedRows(
