@@ -28,14 +28,11 @@ extension HistoryReader {
     ) throws(LedgerQueryError) -> (levels: LevelsAsOf, position: Position) {
         try reader.runQuery {
             let header = try reader.header().ledger
-            if case .position(let position) = moment, position > header.position {
-                throw LedgerQueryError.ahead(stored: header.position)
-            }
+            let end = try end(moment, header)
             let item = try reader.knownItem(sku)
             var locations: [(id: LocationID, key: LocationKey)] = []
             if let location { locations = [(location, try reader.knownLocation(location))] }
             if location == nil { locations = try self.locations(of: item) }
-            let end = try end(moment, through: header.journalSequence)
             var found = LevelsAsOf(levels: [], position: try reader.point(of: end - 1).position)
             for known in locations {
                 let key = LevelKey(location: known.key, item: item)
@@ -59,9 +56,12 @@ extension HistoryReader {
     }
 
     /// Returns the sequence number of the first journal row after `moment`.
-    private func end(_ moment: AsOf, through last: UInt64) throws(DatabaseError) -> UInt64 {
+    func end(_ moment: AsOf, _ header: LedgerHeader) throws -> UInt64 {
+        let last = header.journalSequence
         switch moment {
-        case .position(let position): return try reader.firstRow(after: position, through: last)
+        case .position(let position):
+            guard position <= header.position else { throw LedgerQueryError.ahead(stored: header.position) }
+            return try reader.firstRow(after: position, through: last)
         case .time(let time):
             let next = LogTime(microseconds: min(time.microseconds, UInt64(Int64.max) - 1) + 1)
             return try reader.bounds(from: next, until: nil, through: last)?.lowerBound ?? last + 1
@@ -69,7 +69,7 @@ extension HistoryReader {
     }
 
     /// Returns the level as of its last movement before row `end`, or nil if it had none.
-    private func level(_ key: LevelKey, before end: UInt64) throws(DatabaseError) -> StockLevel? {
+    func level(_ key: LevelKey, before end: UInt64) throws(DatabaseError) -> StockLevel? {
         let cut = try reader.rows.cut().sequence
         let floor = end > cut ? cut : 0
         // Skip the rows about the level's offer, which are indexed under the level but don't move it.

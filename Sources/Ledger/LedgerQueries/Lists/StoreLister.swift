@@ -158,7 +158,7 @@ package struct StoreLister {
     /// Passes records of the given kinds to `show`, for one store or all, starting at the key `first`.
     ///
     /// Returns the key of the first record for which `show` returns false, or nil if it accepted all.
-    private func records(
+    func records(
         _ kinds: [StoreRecordKey.Kind],
         _ location: LocationKey?,
         from first: StoreRecordKey?,

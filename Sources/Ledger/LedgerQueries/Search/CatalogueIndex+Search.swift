@@ -16,7 +16,7 @@ extension CatalogueIndex {
             guard let number = numbers.number(of: text) else { return [] }
             found = found.filter { attributes.contains(number, at: $0) }
         }
-        return query.includesArchived ? found : found.filter { rows[$0].isActive }
+        return found.filter { query.includes(isActive: rows[$0].isActive) }
     }
 
     private func facets(of found: [Int]) -> [UInt32] {

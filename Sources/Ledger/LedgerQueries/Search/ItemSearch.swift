@@ -23,6 +23,7 @@ package struct ItemSearch: Equatable, Sendable {
     /// The prefix that SKUs must have; nil or an empty string matches every SKU.
     package var skuPrefix: String?
     package var includesArchived: Bool
+    package var includesActive = true
     /// The maximum number of items per page, from 1 to ``pageSizeMax``.
     package var pageSize: Int
     /// The token from the previous page, or nil for the first page.
@@ -64,11 +65,14 @@ package struct ItemSearch: Equatable, Sendable {
         hash.add(text ?? "")
         hash.add(skuPrefix ?? "")
         hash.add(includesArchived ? 1 : 0 as UInt64)
+        if !includesActive { hash.add("archived") }
         if isRefined {
             for part in ["\(isForgiving)", sort?.rawValue ?? ""] + attributes { hash.add(part) }
         }
         return hash
     }
+
+    func includes(isActive: Bool) -> Bool { isActive ? includesActive : includesArchived }
 
     var isRefined: Bool { isForgiving || sort != nil || !attributes.isEmpty }
 

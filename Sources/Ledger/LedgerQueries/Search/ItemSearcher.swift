@@ -26,7 +26,7 @@ package struct ItemSearcher {
         return try reader.runQuery {
             let position = try reader.header().ledger.position
             if let item = try item(withCode: query.text), item.sku.text.hasPrefix(prefix),
-                item.state == .active || query.includesArchived
+                query.includes(isActive: item.state == .active)
             {
                 var page = ItemPage(items: [item], nextPageToken: nil)
                 if query.wantsFacets { page.facets = [] }
@@ -118,7 +118,8 @@ package struct ItemSearcher {
 
 extension ItemSearch {
     fileprivate var stateClause: String {
-        includesArchived ? "" : "AND state = \(Item.State.active.rawValue)"
+        let active = Item.State.active.rawValue
+        return (includesArchived ? "" : "AND state = \(active) ") + (includesActive ? "" : "AND state <> \(active)")
     }
 }
 

@@ -1,0 +1,165 @@
+package import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// Lists the stock levels that were ever written, now or as of a past moment.
+///
+/// The levels of a search are ordered by item and then by location, and all others by location and then by item. Items
+/// and locations are in creation order.
+package struct LevelList: ListQuery {
+    package struct Row: Equatable, Sendable {
+        package var item: ItemLabel
+        /// The level's location, without its agent if the level is a past one.
+        package var site: Site
+        package var level: StockLevel
+    }
+
+    /// The number of decoded records that the lookup of a past level counts as, because it searches the journal index.
+    static let pastLevelCost = 8
+
+    package var sku: SKU?
+    /// Words of a title, the beginning of a SKU, or a barcode; it is ignored if there is a `sku`.
+    package var text: String?
+    package var filter: LevelFilter?
+    package var moment: AsOf?
+
+    package init(sku: SKU? = nil, text: String? = nil, filter: LevelFilter? = nil, moment: AsOf? = nil) {
+        self.sku = sku
+        self.text = text
+        self.filter = filter
+        self.moment = moment
+    }
+
+    package var needsSearchIndex: Bool { sku == nil && text != nil }
+
+    package func page(in context: ListContext) throws -> ListPage<Row> {
+        let first = LevelKey(rawValue: try context.cursor()?[0] ?? 0)
+        let end = try moment.map { try HistoryReader(context.reader).end($0, context.header) }
+        var rows: [Row] = []
+        func take(_ key: LevelKey) throws -> Bool {
+            guard !context.isFull(rows) else { return false }
+            if let row = try row(key, before: end, context) { rows.append(row) }
+            return true
+        }
+        let next =
+            if sku != nil || text != nil {
+                try visitByItem(from: first, context, take)
+            } else {
+                try visitByLocation(from: first, context, take)
+            }
+        return context.page(rows, next: next.map { [$0.rawValue] })
+    }
+
+    /// Returns a level's row if it passes the filter, as of the journal row before `end` if there is one.
+    private func row(_ key: LevelKey, before end: UInt64?, _ context: ListContext) throws -> Row? {
+        context.decodesLeft -= end == nil ? 1 : Self.pastLevelCost
+        let level =
+            if let end {
+                try HistoryReader(context.reader).level(key, before: end)
+            } else {
+                try context.reader.level(key)
+            }
+        guard let level, filter?.matches(level) ?? true else { return nil }
+        var row = Row(item: try context.label(key.item), site: try context.site(key.location), level: level)
+        if end != nil { row.site.agent = nil }
+        let isDiscontinued = row.item.isArchived || row.site.location.state == .closed
+        return isDiscontinued && filter?.findsShortages == true ? nil : row
+    }
+
+    /// Passes the levels of the selected items to `take` until it refuses one, and returns where to continue.
+    private func visitByItem(
+        from first: LevelKey,
+        _ context: ListContext,
+        _ take: (LevelKey) throws -> Bool
+    ) throws -> LevelKey? {
+        var skus = sku.map { [$0] } ?? []
+        var hasMore = false
+        if sku == nil {
+            var search = ItemSearch(text: text, includesArchived: true, pageSize: context.request.size)
+            search.isForgiving = true
+            let after = UInt64(max(first.item.rawValue, 1) - 1)
+            search.pageToken = PageToken(fingerprint: search.fingerprint, number: after).text
+            let found = try ItemSearcher(context.reader).search(search).page
+            (skus, hasMore) = (found.items.map(\.sku), found.nextPageToken != nil)
+        }
+        let items = try skus.map(context.reader.knownItem)
+        for item in items {
+            for (key, _) in try context.levels(of: item) where item != first.item || key >= first {
+                guard try take(key) else { return key }
+            }
+        }
+        guard hasMore, let last = items.last else { return nil }
+        return LevelKey(location: LocationKey(0), item: ItemKey(last.rawValue + 1))
+    }
+
+    /// Passes the levels that may match to `take` until it refuses one, and returns where to continue.
+    private func visitByLocation(
+        from first: LevelKey,
+        _ context: ListContext,
+        _ take: (LevelKey) throws -> Bool
+    ) throws -> LevelKey? {
+        // SQLite has only the current values, so it can't filter past ones.
+        let scan = try LevelScan(moment == nil ? filter : nil, from: first, context)
+        for location in context.locations where location >= first.location {
+            if filter?.findsShortages == true, try context.site(location).location.state == .closed {
+                continue
+            }
+            var next: LevelKey? = max(first, LevelKey(location: location, item: ItemKey(0)))
+            while let start = next {
+                guard context.scansLeft > 0 else { return start }
+                let chunk = try scan.chunk(from: start)
+                for key in chunk.keys { guard try take(key) else { return key } }
+                context.scansLeft -= chunk.scanned
+                next = chunk.next
+            }
+        }
+        return nil
+    }
+}
+
+/// Finds the levels that may pass a filter, in chunks; pending changes can make a level match or not.
+private struct LevelScan {
+    /// The maximum number of rows that are scanned for one chunk, so that a page that fills early costs little.
+    private static let chunkRows = 2_048
+
+    private let context: ListContext
+    private let boundary: Statement
+    private let matches: Statement
+    private let pending: [LocationKey: [LevelKey]]
+
+    init(_ filter: LevelFilter?, from first: LevelKey, _ context: ListContext) throws(DatabaseError) {
+        self.context = context
+        let rows = "\(filter?.source ?? "level WHERE 1") AND key BETWEEN ?1 AND ?2"
+        boundary = try context.reader.prepare(
+            "SELECT count(*), max(key) FROM (SELECT key FROM \(rows) ORDER BY key LIMIT ?3)"
+        )
+        matches = try context.reader.prepare("SELECT key FROM \(rows) AND \(filter?.condition ?? "1")")
+        var keys: [LevelKey] = []
+        if let filter, let lowest = context.locations.first, let highest = context.locations.last {
+            let start = StoreRecordKey.keyRange(min(max(lowest, first.location), highest)).lowerBound
+            let end = StoreRecordKey.keyRange(highest).upperBound
+            keys = try context.reader.overlay().keys(in: start...end, where: filter.matches)
+        }
+        pending = Dictionary(grouping: keys, by: \.location)
+    }
+
+    /// Returns the sorted candidates among the next rows of one location, and the key after them if it may have more.
+    func chunk(
+        from start: LevelKey
+    ) throws(DatabaseError) -> (keys: [LevelKey], scanned: Int, next: LevelKey?) {
+        let limit = min(Self.chunkRows, context.scansLeft)
+        let end = StoreRecordKey.keyRange(start.location).upperBound
+        boundary.bind(1, start.rawValue)
+        boundary.bind(2, end)
+        boundary.bind(3, Int64(limit))
+        defer { boundary.reset() }
+        _ = try boundary.step()
+        let scanned = Int(boundary.integer(0))
+        let last = scanned < limit ? end : boundary.unsigned(1)
+        matches.bind(1, start.rawValue)
+        matches.bind(2, last)
+        let changed = (pending[start.location] ?? []).filter { $0 >= start && $0.rawValue <= last }
+        let keys = Set(try matches.keys().map(LevelKey.init(rawValue:)) + changed).sorted()
+        return (keys, scanned, last < end ? LevelKey(rawValue: last + 1) : nil)
+    }
+}

@@ -1,0 +1,77 @@
+package import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// Lists the items of a search, each with its stock at the list's locations.
+package struct ProductList: ListQuery {
+    package struct Row: Equatable, Sendable {
+        package var item: Item
+        package var total: StockTotal
+    }
+
+    /// The only item to list, whatever its state.
+    package var sku: SKU?
+    /// The search, whose page size and token are replaced by those of the request.
+    package var search: ItemSearch
+
+    package init(sku: SKU? = nil, search: ItemSearch = ItemSearch()) {
+        self.sku = sku
+        self.search = search
+    }
+
+    package var needsSearchIndex: Bool { sku == nil && search.needsIndex }
+
+    package func page(in context: ListContext) throws -> ListPage<Row> {
+        if let sku {
+            guard let found = try context.reader.item(sku) else { throw LedgerQueryError.itemNotFound(sku) }
+            return context.page([try row(found.item, context)])
+        }
+        var search = search
+        let affordable = context.scansLeft / max(1, context.locations.count)
+        search.pageSize = max(1, min(context.request.size, affordable))
+        search.pageToken = context.request.token
+        let found = try ItemSearcher(context.reader).search(search).page
+        let rows = try found.items.map { try row($0, context) }
+        return ListPage(rows: rows, nextPageToken: found.nextPageToken, time: context.now)
+    }
+
+    private func row(_ item: Item, _ context: ListContext) throws -> Row {
+        var total = StockTotal()
+        for (_, level) in try context.levels(of: try context.reader.knownItem(item.sku)) { total.add(level) }
+        return Row(item: item, total: total)
+    }
+}
+
+/// Lists the prices and attributes that locations override, by location and then by item.
+package struct OfferList: ListQuery {
+    package struct Row: Equatable, Sendable {
+        package var offer: Offer
+        package var title: String
+    }
+
+    package var sku: SKU?
+
+    package init(sku: SKU? = nil) { self.sku = sku }
+
+    package func page(in context: ListContext) throws -> ListPage<Row> {
+        let first = LevelKey(rawValue: try context.cursor()?[0] ?? 0)
+        let item = try sku.map(context.reader.knownItem)
+        let statement = try context.reader.prepare(
+            "SELECT key, body FROM offer WHERE key BETWEEN ?1 AND ?2 ORDER BY key"
+        )
+        var rows: [Row] = []
+        for location in context.locations where location >= first.location {
+            statement.bind(1, max(first, LevelKey(location: location, item: item ?? ItemKey(0))).rawValue)
+            statement.bind(2, LevelKey(location: location, item: item ?? ItemKey(.max)).rawValue)
+            defer { statement.reset() }
+            while try statement.step() {
+                let key = LevelKey(rawValue: statement.unsigned(0))
+                guard !context.isFull(rows) else { return context.page(rows, next: [key.rawValue]) }
+                let offer = try RowReader.offer(statement, 1)
+                context.decodesLeft -= 1 + offer.attributes.count
+                rows.append(Row(offer: offer, title: try context.label(key.item).title))
+            }
+        }
+        return context.page(rows)
+    }
+}

@@ -1,0 +1,96 @@
+package import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// Lists the transfers from or to the list's locations that are not archived yet, newest first.
+///
+/// The database has no index of open transfers. Each reader remembers the closed ones instead, so that it decodes a
+/// closed transfer only once while it looks for open ones.
+package struct TransferList: ListQuery {
+    package enum State: String, CaseIterable, Sendable {
+        case open
+        /// Open, and unchanged for ``TransferList/overdueAfter``.
+        case overdue
+        case closed
+        case all
+    }
+
+    package struct Row: Equatable, Sendable {
+        package var transfer: Transfer
+        package var times: DocumentTimes
+        package var isOverdue: Bool
+        /// The title of each line's item.
+        package var titles: [String]
+    }
+
+    package static let overdueAfter = Milliseconds(3 * 86_400_000)
+    /// The maximum number of closed transfers that a reader remembers.
+    private static let rememberedMax = 1 << 20
+
+    package var state: State
+    /// The only transfer to list, whatever its state.
+    package var id: TransferID?
+
+    package init(_ state: State, id: TransferID? = nil) {
+        self.state = state
+        self.id = id
+    }
+
+    package func page(in context: ListContext) throws -> ListPage<Row> {
+        let reader = context.reader
+        if let id {
+            guard case .transfer(let transfer)? = try reader.newestDocument(.transfer(id)),
+                context.covers(transfer.from) || context.covers(transfer.to)
+            else { return context.page([]) }
+            return context.page([try row(transfer, try context.times(of: .transfer(id)), context)])
+        }
+        // The kind is inlined into the SQL, because SQLite doesn't use the partial index for a bound parameter.
+        let statement = try reader.prepare(
+            """
+            SELECT sequence FROM journal INDEXED BY journal_transfer
+            WHERE kind = \(Schema.transferKind) AND sequence <= ?1 ORDER BY sequence DESC
+            """
+        )
+        statement.bind(1, try context.cursor()?[0] ?? context.header.journalSequence)
+        if reader.closedTransfers.count >= Self.rememberedMax { reader.closedTransfers = [] }
+        var rows: [Row] = []
+        while try statement.step() {
+            let key = statement.unsigned(0)
+            guard !context.isFull(rows) else { return context.page(rows, next: [key]) }
+            context.scansLeft -= 1
+            if state == .open || state == .overdue, reader.closedTransfers.contains(key) { continue }
+            guard let (newest, times) = try context.document(createdBy: key),
+                case .transfer(let transfer) = newest.document
+            else { continue }
+            context.decodesLeft -= transfer.lines.count
+            if !transfer.isOpen { reader.closedTransfers.insert(key) }
+            guard context.covers(transfer.from) || context.covers(transfer.to),
+                selects(transfer, times, at: context.now)
+            else { continue }
+            rows.append(try row(transfer, times, context))
+        }
+        return context.page(rows)
+    }
+
+    private func selects(_ transfer: Transfer, _ times: DocumentTimes, at now: LogTime) -> Bool {
+        switch state {
+        case .open: transfer.isOpen
+        case .overdue: Self.isOverdue(transfer, times, at: now)
+        case .closed: !transfer.isOpen
+        case .all: true
+        }
+    }
+
+    private static func isOverdue(_ transfer: Transfer, _ times: DocumentTimes, at now: LogTime) -> Bool {
+        transfer.isOpen && times.changed.map { $0 < now.earlier(by: overdueAfter) } ?? true
+    }
+
+    private func row(_ transfer: Transfer, _ times: DocumentTimes, _ context: ListContext) throws -> Row {
+        Row(
+            transfer: transfer,
+            times: times,
+            isOverdue: Self.isOverdue(transfer, times, at: context.now),
+            titles: try transfer.lines.map { try context.title($0.sku) }
+        )
+    }
+}
