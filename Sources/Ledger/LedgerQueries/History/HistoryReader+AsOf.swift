@@ -60,7 +60,9 @@ extension HistoryReader {
         let last = header.journalSequence
         switch moment {
         case .position(let position):
-            guard position <= header.position else { throw LedgerQueryError.ahead(stored: header.position) }
+            guard position <= header.position else {
+                throw LedgerQueryError.ahead(stored: header.position)
+            }
             return try reader.firstRow(after: position, through: last)
         case .time(let time):
             let next = LogTime(microseconds: min(time.microseconds, UInt64(Int64.max) - 1) + 1)

@@ -18,7 +18,8 @@ package struct ConflictList: ListQuery {
 
     package func page(in context: ListContext) throws -> ListPage<Row> {
         let first = try context.cursor(count: 4).map { numbers in
-            guard let kind = UInt8(exactly: numbers[0]).flatMap(StoreRecordKey.Kind.init(rawValue:)),
+            guard
+                let kind = UInt8(exactly: numbers[0]).flatMap(StoreRecordKey.Kind.init(rawValue:)),
                 let line = UInt16(exactly: numbers[3])
             else { throw PageToken.foreignToken }
             return StoreRecordKey(kind: kind, place: numbers[1], sequence: numbers[2], line: line)
@@ -31,21 +32,38 @@ package struct ConflictList: ListQuery {
                 from: location == first?.location ? first : nil
             ) { (key, record) throws(DatabaseError) in
                 guard !context.isFull(rows) else { return false }
-                if case .conflict(let conflict) = record { rows.append(try row(key, conflict, context)) }
+                if case .conflict(let conflict) = record {
+                    rows.append(try row(key, conflict, context))
+                }
                 return true
             }
             guard let next else { continue }
-            return context.page(rows, next: [UInt64(next.kind.rawValue), next.place, next.sequence, UInt64(next.line)])
+            return context.page(
+                rows,
+                next: [UInt64(next.kind.rawValue), next.place, next.sequence, UInt64(next.line)]
+            )
         }
         return context.page(rows)
     }
 
-    private func row(_ key: StoreRecordKey, _ conflict: Conflict, _ context: ListContext) throws(DatabaseError) -> Row {
-        var row = Row(key: key, conflict: conflict, locationName: try context.site(key.location).location.name)
-        guard let sku = conflict.sku, let (itemKey, item) = try context.reader.item(sku) else { return row }
+    private func row(
+        _ key: StoreRecordKey,
+        _ conflict: Conflict,
+        _ context: ListContext
+    ) throws(DatabaseError) -> Row {
+        var row = Row(
+            key: key,
+            conflict: conflict,
+            locationName: try context.site(key.location).location.name
+        )
+        guard let sku = conflict.sku, let (itemKey, item) = try context.reader.item(sku) else {
+            return row
+        }
         let offer = try context.reader.offer(LevelKey(location: key.location, item: itemKey))
         row.title = item.title
-        row.price = offer?.price ?? (item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency))
+        row.price =
+            offer?.price
+            ?? (item.currency.isEmpty ? nil : Money(amount: item.price, currency: item.currency))
         return row
     }
 }

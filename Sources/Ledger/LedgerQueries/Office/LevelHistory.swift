@@ -51,7 +51,8 @@ package struct LevelHistory: ListQuery {
         return context.page(rows)
     }
 
-    private func times(locations: Int, _ context: ListContext) throws(LedgerQueryError) -> [LogTime] {
+    private func times(locations: Int, _ context: ListContext) throws(LedgerQueryError) -> [LogTime]
+    {
         if let from, let until, from > until {
             throw .malformed(field: "from", reason: "must not be later than until")
         }
@@ -62,7 +63,9 @@ package struct LevelHistory: ListQuery {
         // A chart has no next page, so it gets the work of several.
         let affordable = 4 * context.decodesLeft / (LevelList.pastLevelCost * max(1, locations))
         let steps = min(UInt64(max(2, min(points, affordable)) - 1), span)
-        return (0..<steps).map { LogTime(microseconds: first.microseconds + span / steps * $0) } + [last]
+        return (0..<steps).map { LogTime(microseconds: first.microseconds + span / steps * $0) } + [
+            last
+        ]
     }
 
     private func hasChanged(
@@ -78,7 +81,12 @@ package struct LevelHistory: ListQuery {
             return true
         }
         let range = IndexTermRange(item)
-        return try !context.reader.sequences(range, in: ClosedRange(rows), newestFirst: true, limit: 1).isEmpty
+        return try !context.reader.sequences(
+            range,
+            in: ClosedRange(rows),
+            newestFirst: true,
+            limit: 1
+        ).isEmpty
     }
 
     /// Returns the sum of the levels before a journal row, or nil if that part of the history was dropped.

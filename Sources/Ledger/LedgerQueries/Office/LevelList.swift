@@ -23,7 +23,12 @@ package struct LevelList: ListQuery {
     package var filter: LevelFilter?
     package var moment: AsOf?
 
-    package init(sku: SKU? = nil, text: String? = nil, filter: LevelFilter? = nil, moment: AsOf? = nil) {
+    package init(
+        sku: SKU? = nil,
+        text: String? = nil,
+        filter: LevelFilter? = nil,
+        moment: AsOf? = nil
+    ) {
         self.sku = sku
         self.text = text
         self.filter = filter
@@ -60,7 +65,11 @@ package struct LevelList: ListQuery {
                 try context.reader.level(key)
             }
         guard let level, filter?.matches(level) ?? true else { return nil }
-        var row = Row(item: try context.label(key.item), site: try context.site(key.location), level: level)
+        var row = Row(
+            item: try context.label(key.item),
+            site: try context.site(key.location),
+            level: level
+        )
         if end != nil { row.site.agent = nil }
         let isDiscontinued = row.item.isArchived || row.site.location.state == .closed
         return isDiscontinued && filter?.findsShortages == true ? nil : row
@@ -75,7 +84,11 @@ package struct LevelList: ListQuery {
         var skus = sku.map { [$0] } ?? []
         var hasMore = false
         if sku == nil {
-            var search = ItemSearch(text: text, includesArchived: true, pageSize: context.request.size)
+            var search = ItemSearch(
+                text: text,
+                includesArchived: true,
+                pageSize: context.request.size
+            )
             search.isForgiving = true
             let after = UInt64(max(first.item.rawValue, 1) - 1)
             search.pageToken = PageToken(fingerprint: search.fingerprint, number: after).text
@@ -101,7 +114,8 @@ package struct LevelList: ListQuery {
         // SQLite has only the current values, so it can't filter past ones.
         let scan = try LevelScan(moment == nil ? filter : nil, from: first, context)
         for location in context.locations where location >= first.location {
-            if filter?.findsShortages == true, try context.site(location).location.state == .closed {
+            if filter?.findsShortages == true, try context.site(location).location.state == .closed
+            {
                 continue
             }
             var next: LevelKey? = max(first, LevelKey(location: location, item: ItemKey(0)))
@@ -127,16 +141,20 @@ private struct LevelScan {
     private let matches: Statement
     private let pending: [LocationKey: [LevelKey]]
 
-    init(_ filter: LevelFilter?, from first: LevelKey, _ context: ListContext) throws(DatabaseError) {
+    init(_ filter: LevelFilter?, from first: LevelKey, _ context: ListContext) throws(DatabaseError)
+    {
         self.context = context
         let rows = "\(filter?.source ?? "level WHERE 1") AND key BETWEEN ?1 AND ?2"
         boundary = try context.reader.prepare(
             "SELECT count(*), max(key) FROM (SELECT key FROM \(rows) ORDER BY key LIMIT ?3)"
         )
-        matches = try context.reader.prepare("SELECT key FROM \(rows) AND \(filter?.condition ?? "1")")
+        matches = try context.reader.prepare(
+            "SELECT key FROM \(rows) AND \(filter?.condition ?? "1")"
+        )
         var keys: [LevelKey] = []
         if let filter, let lowest = context.locations.first, let highest = context.locations.last {
-            let start = StoreRecordKey.keyRange(min(max(lowest, first.location), highest)).lowerBound
+            let start = StoreRecordKey.keyRange(min(max(lowest, first.location), highest))
+                .lowerBound
             let end = StoreRecordKey.keyRange(highest).upperBound
             keys = try context.reader.overlay().keys(in: start...end, where: filter.matches)
         }

@@ -29,7 +29,12 @@ package struct PageRequest: Sendable {
     /// The token from the previous page, or nil for the first page.
     package var token: String?
 
-    package init(scope: [LocationID]? = nil, location: LocationID? = nil, size: Int, token: String? = nil) {
+    package init(
+        scope: [LocationID]? = nil,
+        location: LocationID? = nil,
+        size: Int,
+        token: String? = nil
+    ) {
         self.scope = scope
         self.location = location
         self.size = size

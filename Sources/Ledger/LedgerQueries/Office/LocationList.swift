@@ -24,7 +24,9 @@ package struct LocationList: ListQuery {
         let (lister, now) = (StoreLister(context.reader), context.now)
         var rows: [Row] = []
         for key in context.locations where key.rawValue >= first {
-            guard !context.isFull(rows) else { return context.page(rows, next: [UInt64(key.rawValue)]) }
+            guard !context.isFull(rows) else {
+                return context.page(rows, next: [UInt64(key.rawValue)])
+            }
             context.decodesLeft -= 1
             let site = try context.site(key)
             let isSilent =
@@ -34,7 +36,9 @@ package struct LocationList: ListQuery {
             let row = Row(
                 site: site,
                 isSilent: isSilent,
-                backlog: site.knownThrough.map { Milliseconds((now.microseconds - min(now, $0).microseconds) / 1_000) },
+                backlog: site.knownThrough.map {
+                    Milliseconds((now.microseconds - min(now, $0).microseconds) / 1_000)
+                },
                 openConflicts: try lister.count(StoreRecordKey.Kind.conflicts, key),
                 quarantined: try lister.count([.quarantined], key)
             )

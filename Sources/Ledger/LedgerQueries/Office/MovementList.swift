@@ -31,7 +31,12 @@ package struct MovementList: ListQuery {
         let item = try sku.map(reader.knownItem)
         // The cursor is a journal row, and the index of the first of its movements that has not been listed.
         let cursor = try context.cursor(count: 2)
-        guard let bounds = try reader.bounds(from: from, until: until, through: context.header.journalSequence)
+        guard
+            let bounds = try reader.bounds(
+                from: from,
+                until: until,
+                through: context.header.journalSequence
+            )
         else { return context.page([]) }
         let cut = try reader.rows.cut().sequence
         let locations = Set(context.locations)
@@ -41,10 +46,13 @@ package struct MovementList: ListQuery {
             let sequences = try sequences(of: item, in: bounds.lowerBound...last, context)
             for sequence in sequences {
                 let skipped = cursor.flatMap { $0[0] == sequence ? Int($0[1]) : nil } ?? 0
-                guard context.decodesLeft > 0 else { return context.page(rows, next: [sequence, UInt64(skipped)]) }
+                guard context.decodesLeft > 0 else {
+                    return context.page(rows, next: [sequence, UInt64(skipped)])
+                }
                 let row = try reader.anyRow(sequence)
                 // A row in a volume costs the decompression of its block.
-                context.decodesLeft -= row.movements.count + (sequence > cut ? 1 : LevelList.pastLevelCost)
+                context.decodesLeft -=
+                    row.movements.count + (sequence > cut ? 1 : LevelList.pastLevelCost)
                 guard kind ?? row.kind == row.kind else { continue }
                 for (index, movement) in row.movements.enumerated().dropFirst(skipped) {
                     let key = movement.key
@@ -55,7 +63,14 @@ package struct MovementList: ListQuery {
                         return context.page(rows, next: [sequence, UInt64(index)])
                     }
                     let location = try context.site(key.location).location.id
-                    rows.append(Row(cause: row, item: try context.label(key.item), location: location, movement: movement))
+                    rows.append(
+                        Row(
+                            cause: row,
+                            item: try context.label(key.item),
+                            location: location,
+                            movement: movement
+                        )
+                    )
                 }
             }
             guard sequences.count == Self.batchRows, let oldest = sequences.last else { break }
@@ -73,12 +88,22 @@ package struct MovementList: ListQuery {
         var ranges = [item.map { IndexTermRange($0) }]
         if !context.coversAllLocations {
             ranges = context.locations.map { location in
-                IndexTermRange(item.map { IndexTerm(LevelKey(location: location, item: $0)) } ?? IndexTerm(location))
+                IndexTermRange(
+                    item.map { IndexTerm(LevelKey(location: location, item: $0)) }
+                        ?? IndexTerm(location)
+                )
             }
         }
         var found: Set<UInt64> = []
         for range in ranges {
-            found.formUnion(try context.reader.sequences(range, in: bounds, newestFirst: true, limit: Self.batchRows))
+            found.formUnion(
+                try context.reader.sequences(
+                    range,
+                    in: bounds,
+                    newestFirst: true,
+                    limit: Self.batchRows
+                )
+            )
         }
         return Array(found.sorted(by: >).prefix(Self.batchRows))
     }

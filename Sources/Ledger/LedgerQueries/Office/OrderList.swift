@@ -39,14 +39,18 @@ package struct OrderList: ListQuery {
         case .numbered(let number):
             let orders = try context.reader.orders(named: number, limit: context.request.size)
             return context.page(
-                try orders.compactMap { try row($0, try context.times(of: .reservation($0.id)), context) }
+                try orders.compactMap {
+                    try row($0, try context.times(of: .reservation($0.id)), context)
+                }
             )
         }
     }
 
     private func open(_ context: ListContext) throws -> ListPage<Row> {
         let first = try context.cursor()?[0] ?? 0
-        let statement = try context.reader.prepare("SELECT chunk, entries FROM hold WHERE chunk >= ?1 ORDER BY chunk")
+        let statement = try context.reader.prepare(
+            "SELECT chunk, entries FROM hold WHERE chunk >= ?1 ORDER BY chunk"
+        )
         statement.bind(1, HoldChunk.chunk(of: first))
         var rows: [Row] = []
         while try statement.step() {
@@ -55,7 +59,9 @@ package struct OrderList: ListQuery {
                 guard key >= first else { continue }
                 // Only a cart's hold expires.
                 let isOrder = hold.expireTime == HoldChunk.never
-                if isOrder ? context.isFull(rows) : context.scansLeft <= 0 { return context.page(rows, next: [key]) }
+                if isOrder ? context.isFull(rows) : context.scansLeft <= 0 {
+                    return context.page(rows, next: [key])
+                }
                 context.scansLeft -= 1
                 guard isOrder, let row = try row(createdBy: key, context) else { continue }
                 if row.lines.contains(where: { $0.units.open > 0 }) { rows.append(row) }
@@ -79,7 +85,9 @@ package struct OrderList: ListQuery {
             let key = statement.unsigned(0)
             guard !context.isFull(rows) else { return context.page(rows, next: [key]) }
             context.scansLeft -= 1
-            if statement.integer(1) != 0, let row = try row(createdBy: key, context) { rows.append(row) }
+            if statement.integer(1) != 0, let row = try row(createdBy: key, context) {
+                rows.append(row)
+            }
         }
         return context.page(rows)
     }
@@ -96,7 +104,11 @@ package struct OrderList: ListQuery {
         return try row(order, times, context)
     }
 
-    private func row(_ order: Reservation, _ times: DocumentTimes, _ context: ListContext) throws -> Row? {
+    private func row(
+        _ order: Reservation,
+        _ times: DocumentTimes,
+        _ context: ListContext
+    ) throws -> Row? {
         let prices = order.terms?.prices ?? []
         var lines: [Line] = []
         for (index, line) in order.lines.enumerated() where context.covers(line.location) {

@@ -23,7 +23,9 @@ package struct ProductList: ListQuery {
 
     package func page(in context: ListContext) throws -> ListPage<Row> {
         if let sku {
-            guard let found = try context.reader.item(sku) else { throw LedgerQueryError.itemNotFound(sku) }
+            guard let found = try context.reader.item(sku) else {
+                throw LedgerQueryError.itemNotFound(sku)
+            }
             return context.page([try row(found.item, context)])
         }
         var search = search
@@ -37,7 +39,9 @@ package struct ProductList: ListQuery {
 
     private func row(_ item: Item, _ context: ListContext) throws -> Row {
         var total = StockTotal()
-        for (_, level) in try context.levels(of: try context.reader.knownItem(item.sku)) { total.add(level) }
+        for (_, level) in try context.levels(of: try context.reader.knownItem(item.sku)) {
+            total.add(level)
+        }
         return Row(item: item, total: total)
     }
 }
@@ -61,7 +65,10 @@ package struct OfferList: ListQuery {
         )
         var rows: [Row] = []
         for location in context.locations where location >= first.location {
-            statement.bind(1, max(first, LevelKey(location: location, item: item ?? ItemKey(0))).rawValue)
+            statement.bind(
+                1,
+                max(first, LevelKey(location: location, item: item ?? ItemKey(0))).rawValue
+            )
             statement.bind(2, LevelKey(location: location, item: item ?? ItemKey(.max)).rawValue)
             defer { statement.reset() }
             while try statement.step() {

@@ -58,7 +58,9 @@ package struct TransferList: ListQuery {
             let key = statement.unsigned(0)
             guard !context.isFull(rows) else { return context.page(rows, next: [key]) }
             context.scansLeft -= 1
-            if state == .open || state == .overdue, reader.closedTransfers.contains(key) { continue }
+            if state == .open || state == .overdue, reader.closedTransfers.contains(key) {
+                continue
+            }
             guard let (newest, times) = try context.document(createdBy: key),
                 case .transfer(let transfer) = newest.document
             else { continue }
@@ -81,11 +83,19 @@ package struct TransferList: ListQuery {
         }
     }
 
-    private static func isOverdue(_ transfer: Transfer, _ times: DocumentTimes, at now: LogTime) -> Bool {
+    private static func isOverdue(
+        _ transfer: Transfer,
+        _ times: DocumentTimes,
+        at now: LogTime
+    ) -> Bool {
         transfer.isOpen && times.changed.map { $0 < now.earlier(by: overdueAfter) } ?? true
     }
 
-    private func row(_ transfer: Transfer, _ times: DocumentTimes, _ context: ListContext) throws -> Row {
+    private func row(
+        _ transfer: Transfer,
+        _ times: DocumentTimes,
+        _ context: ListContext
+    ) throws -> Row {
         Row(
             transfer: transfer,
             times: times,

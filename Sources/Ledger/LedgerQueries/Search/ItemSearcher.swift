@@ -119,7 +119,8 @@ package struct ItemSearcher {
 extension ItemSearch {
     fileprivate var stateClause: String {
         let active = Item.State.active.rawValue
-        return (includesArchived ? "" : "AND state = \(active) ") + (includesActive ? "" : "AND state <> \(active)")
+        return (includesArchived ? "" : "AND state = \(active) ")
+            + (includesActive ? "" : "AND state <> \(active)")
     }
 }
 

@@ -1,6 +1,7 @@
 import HTTPCommon
 import HTTPSupport
 import Ledger
+import LedgerQueries
 import NIOCore
 import NodeInterface
 
@@ -68,6 +69,35 @@ struct ReadQuery {
     func choice(_ name: String, of choices: [String]) throws(HTTPProblem) -> String? {
         guard let choice = others[name], !choices.contains(choice) else { return others[name] }
         throw .invalid(name, "must be one of \(choices.joined(separator: ", "))")
+    }
+
+    /// Returns the case that an optional parameter names.
+    func choice<Choice: CaseIterable & RawRepresentable<String>>(
+        _ name: String
+    ) throws(HTTPProblem) -> Choice? {
+        try choice(name, of: Choice.allCases.map(\.rawValue)).flatMap(Choice.init(rawValue:))
+    }
+
+    /// Returns the time in an optional parameter.
+    func time(_ name: String) throws(HTTPProblem) -> LogTime? {
+        guard let text = others[name] else { return nil }
+        guard let time = LogTime(rfc3339: text) else {
+            throw .invalid(name, "must be a time like 2026-11-25T18:00:00Z")
+        }
+        return time
+    }
+
+    /// Returns the attributes by which a search filters.
+    func searchAttributes() throws(HTTPProblem) -> [String] {
+        guard attributes.count <= ItemSearch.attributesMax,
+            attributes.allSatisfy({ $0.utf8.contains(UInt8(ascii: ":")) })
+        else {
+            throw .invalid(
+                "attribute",
+                "must be name:value, at most \(ItemSearch.attributesMax) times"
+            )
+        }
+        return attributes
     }
 
     /// Returns the requested consistency, which is `stale` by default.

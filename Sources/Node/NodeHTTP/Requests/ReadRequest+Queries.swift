@@ -13,19 +13,10 @@ extension ReadRequest {
             pageSize: try query.pageSize(limits),
             pageToken: query.others["page_token"]
         )
-        guard query.attributes.count <= ItemSearch.attributesMax,
-            query.attributes.allSatisfy({ $0.utf8.contains(UInt8(ascii: ":")) })
-        else {
-            throw .invalid(
-                "attribute",
-                "must be name:value, at most \(ItemSearch.attributesMax) times"
-            )
-        }
-        search.attributes = query.attributes
+        search.attributes = try query.searchAttributes()
         search.isForgiving = try query.choice("match", of: ["exact", "forgiving"]) == "forgiving"
         search.wantsFacets = try query.choice("facets", of: ["true", "false"]) == "true"
-        search.sort = try query.choice("sort", of: ItemSearch.Sort.allCases.map(\.rawValue))
-            .flatMap(ItemSearch.Sort.init)
+        search.sort = try query.choice("sort")
         return try databaseQuery(.search(search), query)
     }
 
@@ -53,8 +44,8 @@ extension ReadRequest {
         let history = HistoryQuery(
             try subject(query),
             order: order,
-            from: try time(query, "from"),
-            until: try time(query, "until"),
+            from: try query.time("from"),
+            until: try query.time("until"),
             pageSize: try query.pageSize(limits),
             pageToken: query.others["page_token"]
         )
@@ -110,13 +101,5 @@ extension ReadRequest {
         case "transfer": return .transfer(try Parameter.identifier(text, name))
         default: return .request(try Parameter.identifier(text, name))
         }
-    }
-
-    private static func time(_ query: ReadQuery, _ name: String) throws(HTTPProblem) -> LogTime? {
-        guard let text = query.others[name] else { return nil }
-        guard let time = LogTime(rfc3339: text) else {
-            throw .invalid(name, "must be a time like 2026-11-25T18:00:00Z")
-        }
-        return time
     }
 }

@@ -1837,6 +1837,46 @@ export const portuguese = {
     "O horário de funcionamento semanal, na hora local, como Mo-Fr 09:00-19:00; Sa 10:00-14:00.",
 
   // Lists.
+  "Items with their total stock": "Itens com o seu estoque total",
+  "The stock is added up over the caller's locations. With `sku`, only that item is listed.":
+    "O estoque é somado nos locais de quem chama. Com `sku`, só esse item é listado.",
+  "Which items to list. The default is `active`.": "Quais itens listar. O padrão é `active`.",
+  "Words of a title, the beginning of a SKU, or a barcode.":
+    "Palavras de um título, o início de um SKU ou um código de barras.",
+  "The prices and attributes that locations override": "Os preços e atributos próprios de cada local",
+  "Stock levels, now or at a past moment": "Níveis de estoque, agora ou em um momento passado",
+  "Use `sku` for one item at all locations, and `location` for all items at one location.":
+    "Use `sku` para um item em todos os locais, e `location` para todos os itens de um local.",
+  "Which levels to list. `low` means 1 to 5 sellable units, or up to the safety stock.":
+    "Quais níveis listar. `low` significa de 1 a 5 unidades vendáveis, ou até o estoque de segurança.",
+  "An item's total stock at evenly spaced times": "O estoque total de um item em intervalos iguais",
+  "The points come in one page, oldest first. An item at many locations gets fewer points.":
+    "Os pontos vêm em uma só página, a partir do mais antigo. Um item em muitos locais tem menos pontos.",
+  "The first point's time. The default is 30 days before the last.":
+    "O horário do primeiro ponto. O padrão é 30 dias antes do último.",
+  "The last point's time. The default is now.": "O horário do último ponto. O padrão é agora.",
+  "The number of points. The default is 60.": "O número de pontos. O padrão é 60.",
+  "Stock movements, newest first, with one row for each level":
+    "Movimentos de estoque, a partir do mais recente, com uma linha para cada nível",
+  "The quantities are changes, except for `onHandAfter` and `sellableAfter`.":
+    "As quantidades são variações, exceto `onHandAfter` e `sellableAfter`.",
+  "Only movements of this kind.": "Só os movimentos deste tipo.",
+  "Only movements that change the units on hand.": "Só os movimentos que alteram as unidades físicas.",
+  "Orders with their recipients": "Pedidos com os seus destinatários",
+  "Open orders come oldest first, and closed ones newest first. Only the lines at the selected locations are listed.":
+    "Os pedidos abertos começam pelo mais antigo, e os encerrados pelo mais recente. Só as linhas dos locais escolhidos são listadas.",
+  "Which documents to list. The default is `open`.": "Quais documentos listar. O padrão é `open`.",
+  "Transfers from or to the selected locations, newest first":
+    "Transferências de ou para os locais escolhidos, a partir da mais recente",
+  "A transfer is overdue if it is open and has not changed for three days.":
+    "Uma transferência está atrasada se está aberta e não muda há três dias.",
+  "Locations with their connection and backlog": "Locais com a sua conexão e o seu atraso",
+  "Only stores that have not been seen for a minute.": "Só as lojas sem contato há um minuto.",
+  "Open conflicts, with the names of their items and locations":
+    "Conflitos abertos, com os nomes dos seus itens e locais",
+  "What needs attention": "O que precisa de atenção",
+  "Each part counts the first page of its list, up to 100 rows, and shows the first five.":
+    "Cada parte conta a primeira página da sua lista, até 100 linhas, e mostra as cinco primeiras.",
 
   "Back office": "Retaguarda",
   "Lists, reports, access and files. Any node answers authenticated callers, or at its staff address. A store sees only its own locations.":

@@ -1,0 +1,94 @@
+import Ledger
+import LedgerAPI
+import LedgerQueries
+
+extension ListTable<OrderList.Row> {
+    static let orders = Self("orders", of: "ListedOrder", columns, lines: { $0.lines }, lineColumns)
+
+    private static let states: [Reservation.State] = [.confirmed, .fulfilled, .released, .expired]
+
+    private static let columns: [ListColumn<Row>] = [
+        ListColumn("reservation", .text) { $0.order.id.text },
+        ListColumn("order", .optional(.text)) { $0.order.orderReference?.text },
+        ListColumn("state", .word(states.map(\.word))) {
+            $0.order.terms?.isExpired == true ? Reservation.State.expired.word : $0.order.state.word
+        },
+        ListColumn("createdAt", .optional(.time)) { $0.times.created },
+        ListColumn("changedAt", .optional(.time)) { $0.times.changed },
+        ListColumn("handover", .optional(.word(["PICKUP", "DELIVERY"]))) {
+            $0.order.recipient.map { $0.isDelivery ? "DELIVERY" : "PICKUP" }
+        },
+        recipient("recipientName") { $0.name },
+        recipient("recipientContact") { $0.contact },
+        recipient("recipientAddress") { $0.address },
+        ListColumn("paid", .flag) { $0.order.isPaid },
+        ListColumn("payBy", .optional(.time)) { $0.order.terms?.payBy },
+        ListColumn("total", .total) { $0.order.currentTotal },
+        ListColumn("amountDue", .total) { $0.order.amountDue },
+        ListColumn(
+            "otherLines",
+            .integer,
+            "The number of lines that are left out because they are at other locations."
+        ) {
+            Int64($0.order.lines.count - $0.lines.count)
+        },
+        ListColumn("version", .integer) { Int64(clamping: $0.order.version) },
+    ]
+
+    private static let lineColumns: [ListColumn<OrderList.Line>] = [
+        ListColumn("sku", .text) { $0.units.sku.text },
+        ListColumn("title", .text) { $0.title },
+        ListColumn("location", .text) { $0.units.location.text },
+        ListColumn("requested", .integer) { $0.units.requested },
+        ListColumn("fulfilled", .integer) { $0.units.fulfilled },
+        ListColumn("released", .integer) { $0.units.released },
+        ListColumn("returned", .integer) { $0.units.returned },
+        ListColumn("open", .integer) { $0.units.open },
+        ListColumn("price", .price) { $0.price },
+    ]
+
+    /// Returns a column of personal data, which a caller may see because a listed order has a line in its scope.
+    private static func recipient(
+        _ name: String,
+        _ text: @escaping @Sendable (Recipient) -> String
+    ) -> ListColumn<Row> {
+        ListColumn(name, .optional(.text)) { row in
+            row.order.recipient.flatMap { $0.isRedacted || text($0).isEmpty ? nil : text($0) }
+        }
+    }
+}
+
+extension ListTable<TransferList.Row> {
+    static let transfers = Self(
+        "transfers",
+        of: "ListedTransfer",
+        columns,
+        lines: { zip($0.transfer.lines, $0.titles).map { (units: $0, title: $1) } },
+        lineColumns
+    )
+
+    private static let states: [Transfer.State] = [.draft, .inTransit, .closed, .cancelled]
+
+    private static let columns: [ListColumn<Row>] = [
+        ListColumn("transfer", .text) { $0.transfer.id.text },
+        ListColumn("from", .text) { $0.transfer.from.text },
+        ListColumn("to", .text) { $0.transfer.to.text },
+        ListColumn("state", .word(states.map(\.word))) { $0.transfer.state.word },
+        ListColumn("document", .optional(.text)) { $0.transfer.document?.text },
+        ListColumn("createdAt", .optional(.time)) { $0.times.created },
+        ListColumn("changedAt", .optional(.time)) { $0.times.changed },
+        ListColumn("overdue", .flag) { $0.isOverdue },
+        ListColumn("version", .integer) { Int64(clamping: $0.transfer.version) },
+    ]
+
+    private static let lineColumns: [ListColumn<(units: TransferLine, title: String)>] = [
+        ListColumn("sku", .text) { $0.units.sku.text },
+        ListColumn("title", .text) { $0.title },
+        ListColumn("requested", .integer) { $0.units.requested },
+        ListColumn("shipped", .integer) { $0.units.shipped },
+        ListColumn("received", .integer) { $0.units.received },
+        ListColumn("rejected", .integer) { $0.units.rejected },
+        ListColumn("lost", .integer) { $0.units.lost },
+        ListColumn("inTransit", .integer) { $0.units.inTransit },
+    ]
+}
