@@ -113,7 +113,7 @@ package struct DocumentSnapshot: Equatable, Sendable {
 
     /// Returns the copy as a cluster at this feature version may receive it.
     ///
-    /// Older releases can't read a sale's receipt, and from ``FeatureVersion/storeLinks`` on no recipient may be copied.
+    /// Older releases can't read a sale's receipt, and a newer cluster's log must not get a recipient's text again.
     package func prepared(for version: FeatureVersion) -> DocumentSnapshot {
         guard version < .storeLinks else { return DocumentSnapshot(document.redacted, asOf: asOf) }
         guard case .sale(var sale) = document else { return self }
