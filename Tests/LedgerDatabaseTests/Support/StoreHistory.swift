@@ -358,6 +358,8 @@ extension StoreHistory {
 }
 
 extension StoreHistory {
-    /// The kinds of record that this history creates; `lastCount` is excluded because it needs store links.
-    static let recordKinds = StoreRecordKey.Kind.allCases.filter { $0 != .lastCount }
+    /// The kinds of record that this history creates; the others need feature version 9.
+    static let recordKinds = StoreRecordKey.Kind.allCases.filter {
+        ![.lastCount, .orderPolicy, .lastErasure].contains($0)
+    }
 }
