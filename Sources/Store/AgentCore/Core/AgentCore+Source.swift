@@ -11,7 +11,7 @@ extension AgentCore {
     package mutating func book(_ batch: SourceBatch) throws(Rows.Failure) -> AgentUnavailability? {
         if let fullDisk { return .diskFull(fullDisk.directory) }
         if !batch.entries.isEmpty, let trouble { return trouble }
-        let before = TurnStart(waiting: waiting, counts: counts)
+        let before = TurnStart(waiting: waiting, returns: returns, counts: counts)
         do throws(Rows.Failure) {
             // Listing needs a flush, which must not separate the facts from the reader's records.
             let orders = try batch.entries.contains { $0.order != nil } ? openOrders() : []
