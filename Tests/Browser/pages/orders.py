@@ -88,7 +88,8 @@ def a_shops_own_system_follows_orders_and_ships_or_cancels_them(shop):
                 assert [event["kind"] for event in events] == ["CONFIRM", command.upper()], events
                 for order in (event["result"]["reservation"] for event in events):
                     assert order["orderReference"] == number and order["recipient"] == {
-                        "name": "Ana <b>Lima</b>", "contact": "ana@example.com", "address": "Rua do Ouro 1, Lisboa"}, order
+                        "name": "Ana <b>Lima</b>", "contact": "ana@example.com", "address": "Rua do Ouro 1, Lisboa",
+                        "handover": "DELIVERY", "redacted": False}, order
                 position = events[-1]["position"]
                 expect(page.get_by_role("heading", level=1)).to_have_text(title)
             expect(visitor.go("/cart").locator(".orders a")).to_have_count(2)
