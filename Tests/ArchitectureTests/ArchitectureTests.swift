@@ -78,7 +78,8 @@ import Testing
     @Test(arguments: [
         "Support", "Network", "Replication", "Ledger", "API", "Node", "Store", "Program",
     ])
-    func `no product module imports a Laboratory module`(folder: String) throws {
-        #expect(try imports(in: folder).intersection(modules(in: "Laboratory")).isEmpty)
+    func `no module of estoque imports the laboratory or the connector`(folder: String) throws {
+        let others = try ["Laboratory", "Connect"].flatMap(modules)
+        #expect(try imports(in: folder).intersection(others).isEmpty)
     }
 }
