@@ -1,6 +1,7 @@
 import AgentCore
 import Foundation
 import Ledger
+import Synchronization
 import TestSupport
 import Testing
 
@@ -167,7 +168,7 @@ import Testing
             var parts = random.pick(events).components(separatedBy: ",")
             let index = Int.random(in: parts.indices, using: &random)
             guard let colon = parts[index].lastIndex(of: ":"),
-                !parts[index].contains(where: "}]\\".contains)
+                !parts[index].contains(where: "}[]\\".contains)
             else { continue }
             parts[index] = parts[index][...colon] + random.pick(pieces)
             do {

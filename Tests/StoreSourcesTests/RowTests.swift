@@ -1,3 +1,4 @@
+import AgentCore
 import ConnectSupport
 import Foundation
 import Ledger

@@ -1,3 +1,5 @@
+import AgentCore
+import Synchronization
 import TestSupport
 import Testing
 
@@ -97,7 +99,7 @@ import Testing
         let database = FakeDatabase()
         var reader = try reader(database, booked.destination())
         _ = try await reader.read()
-        database.movements.withLock { rows in (1...1_500).forEach { rows[$0] = "A" } }
+        database.movements.withLock { rows in for id: Int64 in 1...1_500 { rows[id] = "A" } }
         #expect([try await reader.read(), try await reader.read()] == [false, true])
         #expect(
             booked.findings.withLock { $0.map { $0.batch.readThrough != nil } }.suffix(2) == [
@@ -137,5 +139,17 @@ import Testing
         )
         await #expect(throws: SourceError.self) { try await read([]) }
         await #expect(throws: SourceRestored.self) { try await read([["A", "5", "9"]]) }
+    }
+
+    @Test func `a change from movements to balances needs a recount, or it would book them again`() async throws {
+        let (database, destination) = (FakeDatabase(), booked.destination())
+        let balances = "[store.balances]\nquery = 'balances'\n"
+        database.balances.withLock { $0 = [["A", "5", nil]] }
+        var first = try reader(database, destination, balances + "[store.movements]\nquery = '??'")
+        _ = try await first.read()
+        database.balances.withLock { $0 = [["A", "4", nil]] }
+        var second = try reader(database, destination, balances)
+        await #expect(throws: SourceError.self) { try await second.read() }
+        #expect(booked.lines == ["count A 5"])
     }
 }

@@ -55,7 +55,8 @@ def start_mariadb(directory, cleanup):
     common = ["--no-defaults", f"--datadir={directory}/data", "--innodb-log-file-size=16M", *(["--user=root"] if os.geteuid() == 0 else [])]
     subprocess.run(["mariadb-install-db", *common, "--auth-root-authentication-method=normal", "--skip-test-db"],
                    check=True, capture_output=True)
-    server = Server([program, *common, f"--port={port}", "--bind-address=127.0.0.1", f"--socket={directory}/socket",
+    # Without the binary log, a commit is visible just before it is written, so a kill could undo a row that was booked.
+    server = Server([program, *common, "--log-bin=log", f"--port={port}", "--bind-address=127.0.0.1", f"--socket={directory}/socket",
                      "--character-set-server=utf8mb4", "--collation-server=utf8mb4_bin", "--innodb-flush-log-at-trx-commit=2"],
                     port, directory / "mariadb.log", cleanup)
     return server, f"Driver=MariaDB Unicode;Server=127.0.0.1;Port={port};Uid=root;Charset=utf8mb4;Database="

@@ -31,4 +31,4 @@ def debeziums_events_are_accepted_without_the_cluster_and_booked_once(site, kind
     await_levels(site, {"LAST": 19, "TEA": 17, "CAFÉ 250": 8, "OWED": -4})
     assert [change for _, sku, change in journal(site) if sku == "TEA"] == [19, -3, 1]
     assert ["unwraps" in row["reason"] for row in quarantine(site)] == [True]
-    assert "2.75" in site.estoque("export", "items") + site.estoque("export", "offers")
+    assert "2.75" in [row["price"] for row in site.export("items") + site.export("offers")]

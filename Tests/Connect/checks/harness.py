@@ -182,7 +182,7 @@ class Site:
 
     def export(self, kind):
         """Returns the rows of `estoque export`."""
-        return list(csv.DictReader(io.StringIO(self.estoque("export", kind).removeprefix("\ufeff"))))
+        return list(csv.DictReader(io.StringIO(self.estoque("export", kind, "-").removeprefix("\ufeff"))))
 
     def connect(self, *arguments, with_settings=True):
         """Runs a command of `estoque-connect`, and returns the completed process."""

@@ -5,15 +5,13 @@ import csv
 import itertools
 import lzma
 import os
-import pathlib
 import random
-import re
 import threading
 import time
 
 from checks.databases import ERRORS, SYSTEMS, write
 from checks.harness import FULL, check_each, eventually
-from checks.sources import await_levels, await_problem, open_database, quarantine, store
+from checks.sources import await_levels, await_problem, open_database, peak_megabytes, quarantine, store
 
 LINES, KILLS = (100_000, 10) if FULL else (1_500, 1)
 
@@ -101,5 +99,4 @@ def every_level_equals_the_sources_after_kills(site, system):
 
     await_levels(site, database.levels(), 600)
     assert quarantine(site) == []
-    peak = int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{site.connector.process.pid}/status").read_text())[1]) // 1024
-    assert peak < 150, f"the connector took {peak} MB"
+    assert peak_megabytes(site) < 150, peak_megabytes(site)

@@ -1,5 +1,7 @@
 """The settings for the old till's database, and what the checks of stores ask of the ledger."""
 import json
+import pathlib
+import re
 import urllib.parse
 
 from checks.databases import Database
@@ -37,7 +39,7 @@ def level(site, sku):
 def await_levels(site, expected, seconds=90):
     """Waits until the ledger has exactly this stock on hand."""
     def differences():
-        found = {row["sku"]: int(row["on_hand"]) for row in site.export("stock")}
+        found = {row["sku"]: int(row["book"]) for row in site.export("stock")}
         return {sku: (found.get(sku, 0), expected.get(sku, 0)) for sku in found | expected if found.get(sku, 0) != expected.get(sku, 0)}
     # An export starts a process, so a few levels are awaited by HTTP first.
     def is_equal():
@@ -51,9 +53,14 @@ def await_problem(site, words):
 
 def journal(site):
     """Returns the kind, SKU and change of each movement of goods."""
-    return [(row["kind"], row["sku"], int(row["on_hand_change"])) for row in site.export("journal") if int(row["on_hand_change"] or 0)]
+    return [(row["kind"], row["sku"], int(row["on_hand"])) for row in site.export("journal") if int(row["on_hand"] or 0)]
 
 
 def quarantine(site):
     path = site.directory / "data/stores/lisbon/quarantine.jsonl"
     return [json.loads(line) for line in path.read_text().splitlines()] if path.exists() else []
+
+
+def peak_megabytes(site):
+    status = pathlib.Path(f"/proc/{site.connector.process.pid}/status").read_text()
+    return int(re.search(r"VmHWM:\s*(\d+)", status)[1]) // 1024

@@ -168,6 +168,6 @@ def a_store_works_with_the_store_role_alone(site):
     (site.directory / "token").write_text(token)
     database = open_database(site, "SQLite", [("TEA", "Chá", "2.50", 20), ("OWN", "Not in the catalogue", "1.00", 0)])
     site.start(store(database, keys='tokenFile = "token"'))
-    eventually(lambda: [row["on_hand"] for row in site.export("stock")] == ["20"], site.problems)
+    eventually(lambda: [row["book"] for row in site.export("stock")] == ["20"], site.problems)
     assert [row["price"] for row in site.export("offers")] == ["2.50"]
     assert [row["row"] for row in quarantine(site)] == [{"sku": "OWN"}]

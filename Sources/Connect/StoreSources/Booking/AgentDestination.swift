@@ -114,7 +114,7 @@ final class AgentDestination: Destination {
 extension AgentUnavailability {
     var problem: String {
         switch self {
-        case .notReady: "the store's first copy of the ledger has not arrived yet"
+        case .notReady: "the store is starting"
         case .frozen(let reason):
             "the store is frozen (\(reason)): stop the connector and run `estoque store reprovision` on its directory"
         case .diskFull(let directory): "the disk of \(directory) is full"

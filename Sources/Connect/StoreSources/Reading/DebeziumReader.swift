@@ -48,6 +48,7 @@ struct DebeziumReader: SourceReader {
             try JSONDecoder().decode(ChangeEvent.self, from: Data($0.text.utf8))
         }
         findings = Findings()
+        findings.batch.records[Record.loaded] = "Debezium"
         seen = try await destination.records(named: events.flatMap(recordNames))
         var time: UInt64?
         for event in events {

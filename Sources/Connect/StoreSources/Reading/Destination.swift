@@ -3,7 +3,7 @@ import Ledger
 
 /// The names of the records that a store's reader keeps in the agent's database; those that end in `/` are prefixes.
 enum Record {
-    /// Present once the first load is booked.
+    /// The kind of source that was read, which is present once the first load is booked.
     static let loaded = "loaded"
     /// The reason why the source isn't read until a recount.
     static let halted = "halted"
@@ -34,7 +34,7 @@ enum Record {
     static let price = "price/"
 
     /// The records that describe the source's state, and so are deleted for a recount.
-    static let ofSourceState = [gap, balance, inbox, row, order, price]
+    static let ofSourceState = [gap, balance, inbox, row, product, order, price]
 }
 
 /// Where findings go and the reader's records come from: the store's agent, or the screen in a dry run.

@@ -26,6 +26,8 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
         settings.movements.map { MovementTable(mapping: $0, database: database) }
     }
 
+    private var kind: String { movements == nil ? BalanceColumns.section : MovementColumns.section }
+
     private var now: Int64 { Int64(Date().timeIntervalSince1970) }
 
     mutating func read() async throws -> Bool {
@@ -34,8 +36,16 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
         var findings = Findings()
         var isAll = true
         do {
-            if try await destination.record(Record.loaded) == nil {
+            let loaded = try await destination.record(Record.loaded)
+            if loaded == nil {
                 try await load(into: &findings)
+            } else if loaded != kind {
+                throw SourceError(
+                    """
+                    the store was read by \(loaded ?? ""), and the settings now say \(kind). To begin anew, run: \
+                    estoque-connect recount \(settings.location)
+                    """
+                )
             } else if let movements {
                 isAll = try await poll(movements, into: &findings)
             } else {
@@ -70,8 +80,8 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
             newestMovements = end.newest
         }
         await database.finish()
-        findings.batch.records[Record.loaded] = ""
-        guard let listed else { return }
+        findings.batch.records[Record.loaded] = kind
+        guard let listed, !listed.isEmpty else { return }
         for sku in try await destination.stockedItems() where !listed.contains(sku) {
             findings.add(balance: 0, of: sku, before: nil)
         }
@@ -85,7 +95,7 @@ struct SQLReader<Database: SQLDatabase>: SourceReader {
             cursor = Cursor(record, gaps: try await destination.records(prefixed: Record.gap))
         }
         guard var cursor = cursor.take() else {
-            throw SourceRestored(evidence: "the store was loaded without its movements")
+            throw SourceRestored(evidence: "the record of its cursor is damaged")
         }
         let (rows, isAll) = try await table.poll(&cursor, now: now)
         for row in rows {

@@ -45,9 +45,8 @@ struct SourceLoop {
         if let reason = try await destination.record(Record.halted) { throw SourceError(reason) }
         let status = try await destination.agent.status()
         if let trouble = status.trouble {
-            throw SourceError(
-                trouble == .notReady ? status.linkProblem ?? trouble.problem : trouble.problem
-            )
+            let cause = trouble == .notReady ? status.linkProblem : nil
+            throw SourceError(cause ?? trouble.problem)
         }
         var reader = reader.take() ?? makeReader()
         do {

@@ -23,7 +23,7 @@ package final class StoreComponent: Component {
     private let destination: AgentDestination
     private let inbox: DebeziumInbox
     private let logger: Logger
-    private let problem = Mutex<String?>("the source has not been read yet")
+    private let problem = Mutex<String?>(AgentUnavailability.notReady.problem)
 
     /// The largest body from Debezium, which holds a full batch of wide rows with their schemas.
     private static let bodyBytesMax = 16 << 20
@@ -174,14 +174,14 @@ package final class StoreComponent: Component {
 }
 
 extension AgentStatus {
-    /// The reason why facts don't reach the ledger, or nil if they do.
+    /// The reason why facts don't reach the ledger, or nil if they do or no call has failed yet.
     var linkProblem: String? {
         guard isCutOff else { return nil }
         switch registrationRefusal {
         case .storeTaken?: return "another agent runs this store: stop it, and set takeOver = true"
         case .locationNotFound?:
             return "the ledger has no location \(head.location): create it first"
-        default: return "the cluster can't be reached: \(callFailure ?? "no node has answered yet")"
+        default: return callFailure.map { "the cluster can't be reached: \($0)" }
         }
     }
 }

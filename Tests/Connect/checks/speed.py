@@ -1,0 +1,42 @@
+"""Measures how fast a store is read, if CONNECT_MEASURE gives the size of a backlog; use a release build."""
+import os
+import random
+import time
+
+from checks.databases import SYSTEMS
+from checks.harness import check_each, eventually
+from checks.sources import await_levels, level, open_database, peak_megabytes, store
+
+ROWS = int(os.environ.get("CONNECT_MEASURE", 0))
+
+
+@check_each(*SYSTEMS if ROWS else [])
+def measure_a_backlog_and_single_sales(site, system):
+    database = open_database(site, system, [(f"ITEM-{number}", "Item", "1.00", 10**6) for number in range(1000)])
+    site.start(store(database).replace('poll = "100ms"', ""))
+    await_levels(site, database.levels())
+    site.connector.kill()
+    # Receipts of five lines, of which the last has the only sale of ITEM-0.
+    rows = [(f"ITEM-{1 + row % 999}" if row < ROWS - 1 else "ITEM-0", str(row // 5)) for row in range(ROWS)]
+    with database.open() as connection:
+        connection.cursor().executemany("INSERT INTO movements (code, kind, qty, price, receipt) VALUES (?, 'S', 1, 1, ?)", rows)
+        connection.commit()
+    began = time.monotonic()
+    site.connector.start()
+    eventually(lambda: level(site, "ITEM-0")["onHand"] == 10**6 - 1, site.problems, 3600)
+    rate = ROWS / (time.monotonic() - began)
+
+    def shown():
+        return site.get("/v1/availability?sku=ITEM-0&location=lisbon")["items"][0]["available"]
+    database.ring_up([("ITEM-0", 10**6 - 101, "1.00")])
+    eventually(lambda: shown() == 99, site.problems)
+    delays, chance = [], random.Random(1)
+    for left in range(98, -1, -1):
+        # Without a pause, each sale would come at the same point between two polls.
+        time.sleep(chance.random() / 2)
+        database.ring_up([("ITEM-0", 1, "1.00")])
+        began = time.monotonic()
+        eventually(lambda left=left: shown() == left, site.problems)
+        delays.append(time.monotonic() - began)
+    print(f"{system}: {rate:.0f} rows/s for {ROWS} rows; from commit to storefront {sorted(delays)[49]:.2f} s at the median and "
+          f"{max(delays):.2f} s at most in 99 sales; {peak_megabytes(site)} MB")
