@@ -1,4 +1,5 @@
-"""Runs the checks one after another, each with a new node and connector."""
+"""Runs the checks, each with a new node and connector."""
+import concurrent.futures
 import contextlib
 import importlib
 import os
@@ -11,7 +12,7 @@ import tempfile
 import time
 import traceback
 
-from checks import harness
+from checks import databases, harness
 
 
 def run(name, function, binary, directory, lasting):
@@ -48,7 +49,17 @@ def main(binary, *patterns):
         else:
             lasting.callback(shutil.rmtree, work, ignore_errors=True)
         binary = pathlib.Path(binary).absolute()
-        passed = sum(run(name, function, binary, work / str(index), lasting) for index, (name, function) in enumerate(chosen))
+        # The checks mostly wait, so they run side by side, except those that share a database server.
+        lanes = {}
+        for index, (name, function) in enumerate(chosen):
+            system = next((system for system in databases.SYSTEMS if system in name), None)
+            lanes.setdefault(system, []).append((name, function, binary, work / str(index), lasting))
+        pool = concurrent.futures.ThreadPoolExecutor(1 if harness.FULL or harness.MEASURED_ROWS else 4)
+        try:
+            passed = sum(pool.map(lambda lane: sum(run(*one) for one in lane if not harness.STOPPING.is_set()), lanes.values()))
+        finally:
+            harness.STOPPING.set()
+            pool.shutdown()
     print(f"{passed} passed, {len(chosen) - passed} failed")
     sys.exit(passed != len(chosen))
 

@@ -15,6 +15,9 @@ import urllib.request
 
 CHECKS = []
 FULL = bool(os.environ.get("CONNECT_FULL"))
+MEASURED_ROWS = int(os.environ.get("CONNECT_MEASURE", 0))
+# Set when the run is interrupted, so that the checks end and stop their servers.
+STOPPING = threading.Event()
 
 
 class Skip(Exception):
@@ -41,7 +44,7 @@ def eventually(condition, what, seconds=90):
     deadline = time.monotonic() + seconds
     while not (value := condition()):
         assert time.monotonic() < deadline, f"not within {seconds} s: {what() if callable(what) else what}"
-        time.sleep(0.1)
+        assert not STOPPING.wait(0.1), "the run was interrupted"
     return value
 
 

@@ -1,13 +1,11 @@
 """Measures how fast a store is read, if CONNECT_MEASURE gives the size of a backlog; use a release build."""
-import os
 import random
 import time
 
 from checks.databases import SYSTEMS
+from checks.harness import MEASURED_ROWS as ROWS
 from checks.harness import check_each, eventually
 from checks.sources import await_levels, level, open_database, peak_megabytes, store
-
-ROWS = int(os.environ.get("CONNECT_MEASURE", 0))
 
 
 @check_each(*SYSTEMS if ROWS else [])
