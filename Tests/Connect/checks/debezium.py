@@ -1,5 +1,7 @@
 """Posting the events that the real Debezium engine has produced, as its HTTP sink does."""
+import contextlib
 import pathlib
+from http.client import HTTPConnection
 
 from checks.harness import check_each, http
 from checks.sources import COLUMNS, await_levels, journal, quarantine
@@ -19,7 +21,12 @@ def debeziums_events_are_accepted_without_the_cluster_and_booked_once(site, kind
         return http(site.connector.port, f"/debezium/lisbon/{secret}", body)[0]
     events = RECORDED.read_bytes().splitlines()
     assert (post(events[0], SECRET[::-1]), post(b"not JSON"), post(b'{"code": "unwrapped"}')) == (403, 400, 204)
-    assert {post(event) for event in events[:12]} == {204}
+    # Java's client, which the sink uses, offers HTTP/2 in each request, and reuses its connection unless that is closed.
+    with contextlib.closing(HTTPConnection("127.0.0.1", site.connector.port, timeout=30)) as connection:
+        for event in events[:12]:
+            connection.request("POST", f"/debezium/lisbon/{SECRET}", event, {"Connection": "Upgrade", "Upgrade": "h2c"})
+            with connection.getresponse() as answer:
+                assert answer.status == 204
     site.connector.kill()
     site.link.restore()
     site.connector.start()

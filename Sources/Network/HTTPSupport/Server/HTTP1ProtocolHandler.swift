@@ -49,5 +49,10 @@ extension HTTPRequestHead {
 
     /// Whether to close the connection after the response; always for HTTP/1.0, whose clients wait for the close by
     /// default.
-    package var endsConnection: Bool { version == .http1_0 || !isKeepAlive }
+    ///
+    /// NIO's decoder reads nothing after a request that may switch protocols, so a further request would hang.
+    package var endsConnection: Bool {
+        version == .http1_0 || !isKeepAlive || method == .CONNECT
+            || headers.contains(name: "upgrade")
+    }
 }

@@ -27,7 +27,6 @@ struct RequestContext {
         self.route = route
         self.origin = origin
         self.startedAt = startedAt
-        isLast =
-            head.endsConnection || head.method == .CONNECT || head.headers.contains(name: "upgrade")
+        isLast = head.endsConnection
     }
 }
