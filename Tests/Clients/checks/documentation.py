@@ -38,6 +38,7 @@ NOT_RUN = {
     ("docs/backup.md", "systemctl"): "needs systemd",
     ("docs/backup.md", "estoque resend"): "needs a restore that left out requests",
     ("docs/connector.md", ""): "builds the project, and needs systemd",
+    ("docs/existing-stores.md", ""): "needs a store's database; Tests/Connect runs these commands",
     ("docs/feeds.md", ""): "needs a connector; feeds.py and webhooks.py run these commands",
     ("docs/webhooks.md", ""): "needs an endpoint; feeds.py and webhooks.py run these commands",
     ("docs/moving-a-chain.md", "old-system.csv"): "needs another system's export; feeds.py compares one",

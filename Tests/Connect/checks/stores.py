@@ -1,5 +1,6 @@
 """Reading a store's database by SQL."""
 import datetime
+import re
 import shutil
 import signal
 
@@ -104,6 +105,24 @@ def bad_rows_are_quarantined_and_a_new_product_precedes_its_sale(site):
         assert words in row["reason"], row
     assert site.metric("store_quarantined_rows_total") == 6 and site.problems() == ""
     assert "UNKNOWN_ITEM" not in site.estoque("conflict", "list")
+
+
+@check
+def a_connector_that_lost_its_data_takes_the_store_over_and_counts_it(site):
+    database = open_database(site, "SQLite")
+    site.start(store(database))
+    await_levels(site, database.levels())
+    database.ring_up([("TEA", 2, "2.50")], order="not an order")
+    await_levels(site, database.levels())
+    assert "not open here" in site.connector.log.read_text()
+    site.connector.kill()
+    shutil.rmtree(site.directory / "data")
+    database.ring_up([("TEA", 3, "2.50")])
+    site.connector.start()
+    await_problem(site, "another agent")
+    site.estoque(*re.search("run: estoque (.*)", site.problems())[1].split())
+    await_levels(site, database.levels())
+    assert [(kind, change) for kind, sku, change in journal(site) if sku == "TEA"] == [("COUNT", 20), ("SELL", -2), ("COUNT", -3)]
 
 
 @check

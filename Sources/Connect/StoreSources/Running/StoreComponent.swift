@@ -56,8 +56,7 @@ package final class StoreComponent: Component {
                 rows: rows,
                 codec: ProtobufFactCodec(),
                 cluster: cluster,
-                settings: .forSource,
-                takesOver: settings.takesOver
+                settings: .forSource
             )
             destination = AgentDestination(settings, agent: agent, client: client, logger: logger)
         } catch {
@@ -178,7 +177,11 @@ extension AgentStatus {
     var linkProblem: String? {
         guard isCutOff else { return nil }
         switch registrationRefusal {
-        case .storeTaken?: return "another agent runs this store: stop it, and set takeOver = true"
+        case .storeTaken?:
+            return """
+                another agent runs this store. Stop it, and run: estoque store takeover \(head.location) --instance \
+                \(head.instance)
+                """
         case .locationNotFound?:
             return "the ledger has no location \(head.location): create it first"
         default: return callFailure.map { "the cluster can't be reached: \($0)" }

@@ -20,7 +20,6 @@ package struct SourceSettings: Sendable {
     let poll: Duration
     /// The interval at which products are read and prices are written back.
     let refresh: Duration
-    let takesOver: Bool
     let movements: Mapping<MovementColumns>?
     let balances: Mapping<BalanceColumns>?
     let products: Mapping<ProductColumns>?
@@ -70,7 +69,6 @@ package struct SourceSettings: Sendable {
         safetyStock = Quantity(try table.integer("safetyStock", in: 0...1_000_000) ?? 1)
         poll = try table.duration("poll") ?? .milliseconds(500)
         refresh = try table.duration("refresh") ?? .seconds(60)
-        takesOver = try table.flag("takeOver") ?? false
         let isPushed = debeziumSecret != nil
         movements = try Mapping(table.section("movements"), isPushed: isPushed)
         balances = try Mapping(table.section("balances"), isPushed: isPushed)
