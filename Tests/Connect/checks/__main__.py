@@ -12,7 +12,7 @@ import tempfile
 import time
 import traceback
 
-from checks import databases, harness
+from checks import harness
 
 
 def run(name, function, binary, directory, lasting):
@@ -52,9 +52,9 @@ def main(binary, *patterns):
         # The checks mostly wait, so they run side by side, except those that share a database server.
         lanes = {}
         for index, (name, function) in enumerate(chosen):
-            system = next((system for system in databases.SYSTEMS if system in name), None)
-            lanes.setdefault(system, []).append((name, function, binary, work / str(index), lasting))
-        pool = concurrent.futures.ThreadPoolExecutor(1 if harness.FULL or harness.MEASURED_ROWS else 4)
+            server = next((system for system in ("PostgreSQL", "MariaDB") if system in name), name)
+            lanes.setdefault(server, []).append((name, function, binary, work / str(index), lasting))
+        pool = concurrent.futures.ThreadPoolExecutor(1 if harness.FULL or harness.MEASURED_ROWS else 5)
         try:
             passed = sum(pool.map(lambda lane: sum(run(*one) for one in lane if not harness.STOPPING.is_set()), lanes.values()))
         finally:

@@ -5,7 +5,7 @@ import subprocess
 from checks.databases import require
 from checks.harness import check, environment
 
-EXAMPLE = pathlib.Path(__file__).parents[3] / "cluster/examples/existing-store/run"
+EXAMPLE = pathlib.Path(__file__).parents[3] / "cluster/examples/existing-store/demo"
 
 
 @check

@@ -70,6 +70,15 @@ def a_store_is_drafted_counted_read_and_written_back(site, system):
     assert "5601234567892" in site.estoque("item", "get", "TEA")
     assert site.connector.kill(signal.SIGTERM) == 0
 
+    # The store adopts the price that it was sent, which must not undo head office's next one.
+    site.estoque("offer", "set", "CAFÉ 250@lisbon", "--price", "4.11", "--currency", "EUR")
+    database.run("UPDATE products SET price = 3.99 WHERE code = ?", "CAFÉ 250")
+    site.connector.start()
+    eventually(lambda: [str(price) for price, in database.run("SELECT price FROM new_prices")] == ["4.11"], site.problems, 30)
+    database.ring_up([("TEA", 1, "2.75")])
+    await_levels(site, database.levels())
+    assert {row["sku"]: row["price"] for row in site.export("offers")} == {"TEA": "2.75", "CAFÉ 250": "4.11"}
+
 
 @check_each("PostgreSQL", "MariaDB")
 def rows_that_commit_late_are_booked(site, system):

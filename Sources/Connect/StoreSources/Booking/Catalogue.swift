@@ -43,11 +43,18 @@ struct Catalogue {
         }
         for products in changed.sorted(by: { $0.sku < $1.sku }).batches {
             let items = try await items(for: products, &findings)
+            let prices = try await destination.records(
+                named: products.map { Record.price + $0.sku.text }
+            )
             var edits: [(SKU, Command)] = []
             for product in products {
                 guard let item = items[product.sku] else { continue }
                 let name = Record.product + product.sku.text
-                let before = Summary(record: records[name])
+                var before = Summary(record: records[name])
+                // A price that was written back is no change by the store, and the ledger's may be newer by now.
+                if let sent = prices[Record.price + product.sku.text], sent == product.price?.record {
+                    before.price = sent[...]
+                }
                 edits += try await self.edits(
                     item,
                     to: product,
