@@ -141,7 +141,9 @@ import Testing
         await #expect(throws: SourceRestored.self) { try await read([["A", "5", "9"]]) }
     }
 
-    @Test func `a change from movements to balances needs a recount, or it would book them again`() async throws {
+    @Test func `a change from movements to balances needs a recount, or it would book them again`()
+        async throws
+    {
         let (database, destination) = (FakeDatabase(), booked.destination())
         let balances = "[store.balances]\nquery = 'balances'\n"
         database.balances.withLock { $0 = [["A", "5", nil]] }

@@ -51,11 +51,16 @@ final class AgentDestination: Destination {
     func ledgerTime() async throws -> LogTime { try await agent.status().head.lastSeenTime }
 
     func take(_ findings: Findings) async throws {
-        var findings = findings
         let catalogue = Catalogue(settings: settings, client: client, destination: self)
-        try await catalogue.publishProducts(&findings)
-        try await catalogue.setSafetyStock(&findings)
+        try await catalogue.publish(findings.products)
+        try await catalogue.setSafetyStock(of: findings.skus)
         try await awaitOrders(of: findings.batch)
+        try await commit(findings)
+    }
+
+    /// Commits the findings' batch and quarantines their bad rows, without contacting the cluster.
+    func commit(_ findings: Findings) async throws {
+        var findings = findings
         let quarantined = try await quarantine(&findings)
         if let trouble = try await agent.book(findings.batch) { throw SourceError(trouble.problem) }
         counts.withLock { $0 = ($0.rows + findings.rowCount, $0.quarantined + quarantined.count) }

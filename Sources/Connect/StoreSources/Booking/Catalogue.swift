@@ -7,7 +7,7 @@ import StoreAgent
 /// Brings a store's products, prices and default safety stock into the ledger.
 ///
 /// These are commands and not facts, so they need the cluster. Each sets a value, so sending it again after a crash
-/// does no harm. The records that say what was sent go into the findings.
+/// does no harm. Progress is committed after each call, so that a large first load survives a poor link.
 struct Catalogue {
     /// What the store last said about a product, so that only changes are sent and head office's edits otherwise stay.
     private struct Summary: Equatable {
@@ -33,8 +33,8 @@ struct Catalogue {
     let destination: AgentDestination
 
     /// Creates the items that the catalogue lacks, and sends the changes to the others.
-    func publishProducts(_ findings: inout Findings) async throws {
-        let latest = Dictionary(findings.products.map { ($0.sku, $0) }) { $1 }
+    func publish(_ products: [Product]) async throws {
+        let latest = Dictionary(products.map { ($0.sku, $0) }) { $1 }
         let records = try await destination.records(
             named: latest.keys.map { Record.product + $0.text }
         )
@@ -42,6 +42,7 @@ struct Catalogue {
             records[Record.product + $0.sku.text] != Summary($0).record
         }
         for products in changed.sorted(by: { $0.sku < $1.sku }).batches {
+            var findings = Findings()
             let items = try await items(for: products, &findings)
             let prices = try await destination.records(
                 named: products.map { Record.price + $0.sku.text }
@@ -52,7 +53,8 @@ struct Catalogue {
                 let name = Record.product + product.sku.text
                 var before = Summary(record: records[name])
                 // A price that was written back is no change by the store, and the ledger's may be newer by now.
-                if let sent = prices[Record.price + product.sku.text], sent == product.price?.record {
+                if let sent = prices[Record.price + product.sku.text], sent == product.price?.record
+                {
                     before.price = sent[...]
                 }
                 edits += try await self.edits(
@@ -67,6 +69,7 @@ struct Catalogue {
                 }
             }
             _ = try await send(edits, &findings)
+            try await destination.commit(findings)
         }
     }
 
@@ -129,11 +132,11 @@ struct Catalogue {
     }
 
     /// Gives the default safety stock to the items that the store reports for the first time, unless they have one.
-    func setSafetyStock(_ findings: inout Findings) async throws {
+    func setSafetyStock(of skus: Set<SKU>) async throws {
         guard settings.safetyStock > 0 else { return }
-        let skus = findings.skus
         let done = try await destination.records(named: skus.map { Record.stocked + $0.text })
         for skus in skus.filter({ done[Record.stocked + $0.text] == nil }).sorted().batches {
+            var findings = Findings()
             var policies: [(SKU, Command)] = []
             for view in try await levels(of: skus) {
                 findings.batch.records[Record.stocked + view.sku.text] = ""
@@ -146,6 +149,7 @@ struct Catalogue {
                 policies.append((view.sku, .setStockPolicy(policy)))
             }
             _ = try await send(policies, &findings)
+            try await destination.commit(findings)
         }
     }
 

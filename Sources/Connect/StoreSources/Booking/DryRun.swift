@@ -25,7 +25,9 @@ package struct DryRun {
         )
         print("The first load:")
         _ = try await reader.read()
-        guard let columns = settings.movements?.columns, !reader.newestMovements.isEmpty else { return }
+        guard let columns = settings.movements?.columns, !reader.newestMovements.isEmpty else {
+            return
+        }
         print("The newest movements, which are not booked because they precede the first load:")
         var findings = Findings()
         for row in reader.newestMovements {

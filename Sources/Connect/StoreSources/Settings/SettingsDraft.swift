@@ -117,10 +117,15 @@ package struct SettingsDraft {
                 "# No table of balances was recognized. Add [store.balances], which gives the first count.",
             ]
         }
-        let keys = [("sku", Self.skus), ("title", Self.titles), ("price", Self.prices), ("barcode", Self.barcodes)]
+        let keys = [
+            ("sku", Self.skus), ("title", Self.titles), ("price", Self.prices),
+            ("barcode", Self.barcodes),
+        ]
         func matches(_ table: SourceTable) -> Int { keys.count { table.column($0.1) != nil } }
         let titled = others.filter { $0.column(Self.titles) != nil }
-        if let products = titled.max(by: { matches($0) < matches($1) }) { section("products", products, keys) }
+        if let products = titled.max(by: { matches($0) < matches($1) }) {
+            section("products", products, keys)
+        }
     }
 
     private mutating func draft(movements table: SourceTable, system: String) {
