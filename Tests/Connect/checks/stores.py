@@ -135,6 +135,27 @@ def a_connector_that_lost_its_data_takes_the_store_over_and_counts_it(site):
 
 
 @check
+def an_order_from_elsewhere_is_written_back_without_its_recipient_and_erased(site):
+    database = open_database(site, "SQLite")
+    site.start(store(database) + write_back("SQLite"))
+    await_levels(site, database.levels())
+    site.estoque("order", "book", "702-118", "TEA@lisbon=2:2.40", "--currency", "EUR", "--source", "market", "--payment", "pay-118",
+                 "--name", "Ada", "--contact", "ada@example.com")
+    [(number, *line)] = eventually(lambda: database.run("SELECT * FROM web_orders"), site.problems)
+    assert line == ["TEA", 2, 1]
+
+    def files_with_contact():
+        files = [database.path, site.connector.log, *(path for path in (site.directory / "data").rglob("*") if path.is_file())]
+        return [path.name for path in files if b"ada@example.com" in path.read_bytes()]
+    assert {name.split("-")[0] for name in files_with_contact()} == {"agent.sqlite"}
+    site.estoque("customer", "erase", "--contact", "ada@example.com")
+    eventually(lambda: not files_with_contact(), files_with_contact)
+    database.ring_up([("TEA", 2, "2.40")], order=number)
+    await_levels(site, database.levels())
+    assert journal(site)[-1] == ("FULFILL", "TEA", -2) and level(site, "TEA")["reserved"] == 0
+
+
+@check
 def a_restored_database_is_noticed_and_counted_again(site):
     database = open_database(site, "SQLite")
     site.start(store(database))
