@@ -1,5 +1,6 @@
 """Reading a store's database by SQL."""
 import datetime
+import re
 import shutil
 import signal
 
@@ -69,6 +70,15 @@ def a_store_is_drafted_counted_read_and_written_back(site, system):
     assert "5601234567892" in site.estoque("item", "get", "TEA")
     assert site.connector.kill(signal.SIGTERM) == 0
 
+    # The store adopts the price that it was sent, which must not undo head office's next one.
+    site.estoque("offer", "set", "CAFÉ 250@lisbon", "--price", "4.11", "--currency", "EUR")
+    database.run("UPDATE products SET price = 3.99 WHERE code = ?", "CAFÉ 250")
+    site.connector.start()
+    eventually(lambda: [str(price) for price, in database.run("SELECT price FROM new_prices")] == ["4.11"], site.problems, 30)
+    database.ring_up([("TEA", 1, "2.75")])
+    await_levels(site, database.levels())
+    assert {row["sku"]: row["price"] for row in site.export("offers")} == {"TEA": "2.75", "CAFÉ 250": "4.11"}
+
 
 @check_each("PostgreSQL", "MariaDB")
 def rows_that_commit_late_are_booked(site, system):
@@ -104,6 +114,45 @@ def bad_rows_are_quarantined_and_a_new_product_precedes_its_sale(site):
         assert words in row["reason"], row
     assert site.metric("store_quarantined_rows_total") == 6 and site.problems() == ""
     assert "UNKNOWN_ITEM" not in site.estoque("conflict", "list")
+
+
+@check
+def a_connector_that_lost_its_data_takes_the_store_over_and_counts_it(site):
+    database = open_database(site, "SQLite")
+    site.start(store(database))
+    await_levels(site, database.levels())
+    database.ring_up([("TEA", 2, "2.50")], order="not an order")
+    await_levels(site, database.levels())
+    assert "not open here" in site.connector.log.read_text()
+    site.connector.kill()
+    shutil.rmtree(site.directory / "data")
+    database.ring_up([("TEA", 3, "2.50")])
+    site.connector.start()
+    await_problem(site, "another agent")
+    site.estoque(*re.search("run: estoque (.*)", site.problems())[1].split())
+    await_levels(site, database.levels())
+    assert [(kind, change) for kind, sku, change in journal(site) if sku == "TEA"] == [("COUNT", 20), ("SELL", -2), ("COUNT", -3)]
+
+
+@check
+def an_order_from_elsewhere_is_written_back_without_its_recipient_and_erased(site):
+    database = open_database(site, "SQLite")
+    site.start(store(database) + write_back("SQLite"))
+    await_levels(site, database.levels())
+    site.estoque("order", "book", "702-118", "TEA@lisbon=2:2.40", "--currency", "EUR", "--source", "market", "--payment", "pay-118",
+                 "--name", "Ada", "--contact", "ada@example.com")
+    [(number, *line)] = eventually(lambda: database.run("SELECT * FROM web_orders"), site.problems)
+    assert line == ["TEA", 2, 1]
+
+    def files_with_contact():
+        files = [database.path, site.connector.log, *(path for path in (site.directory / "data").rglob("*") if path.is_file())]
+        return [path.name for path in files if b"ada@example.com" in path.read_bytes()]
+    assert {name.split("-")[0] for name in files_with_contact()} == {"agent.sqlite"}
+    site.estoque("customer", "erase", "--contact", "ada@example.com")
+    eventually(lambda: not files_with_contact(), files_with_contact)
+    database.ring_up([("TEA", 2, "2.40")], order=number)
+    await_levels(site, database.levels())
+    assert journal(site)[-1] == ("FULFILL", "TEA", -2) and level(site, "TEA")["reserved"] == 0
 
 
 @check
@@ -168,6 +217,6 @@ def a_store_works_with_the_store_role_alone(site):
     (site.directory / "token").write_text(token)
     database = open_database(site, "SQLite", [("TEA", "Chá", "2.50", 20), ("OWN", "Not in the catalogue", "1.00", 0)])
     site.start(store(database, keys='tokenFile = "token"'))
-    eventually(lambda: [row["on_hand"] for row in site.export("stock")] == ["20"], site.problems)
+    eventually(lambda: [row["book"] for row in site.export("stock")] == ["20"], site.problems)
     assert [row["price"] for row in site.export("offers")] == ["2.50"]
     assert [row["row"] for row in quarantine(site)] == [{"sku": "OWN"}]
