@@ -3400,27 +3400,649 @@ export const shareBar = (value, most) => s("svg", { class: "share", viewBox: "0 
 """##
         ),
         EmbeddedFile(
+name: "office-conflicts-words.js",
+text: ##"""
+// The words of the back office's screen "Conflicts".
+import { addWords } from "./office-words.js";
+
+addWords({
+  conflictsIntro: [
+    "Every sale of a store is recorded, even one that doesn’t fit the books. These cases need your decision.",
+    "Toda venda de uma loja é registrada, mesmo a que não bate com os registros. Estes casos precisam da sua decisão."],
+  conflictsNone: ["No conflicts", "Nenhum conflito"],
+  conflictsNoneHint: ["The stores’ records and the books agree.", "Os registros das lojas e os da central estão de acordo."],
+  conflictsNoneNext: ["See the stores", "Ver as lojas"],
+  conflictsMore: [
+    "These are the first {count}. Choose a store, or resolve some, to see the others.",
+    "Estes são os primeiros {count}. Escolha uma loja, ou resolva alguns, para ver os outros."],
+  conflictClosesItself: ["This conflict closes by itself once the stock is right.", "Este conflito se encerra sozinho quando o estoque estiver certo."],
+  conflictNeedsManager: ["Only a manager or an administrator can decide this.", "Só um gerente ou um administrador pode decidir isto."],
+  conflictResolved: ["Conflict resolved.", "Conflito resolvido."],
+  conflictOversold: ["More promised than in stock", "Mais prometido do que há em estoque"],
+  conflictOversoldText: [
+    { one: "{store} has sold or promised {count} more unit of {product} than it has. Bring in more, or cancel an order.",
+      other: "{store} has sold or promised {count} more units of {product} than it has. Bring in more, or cancel an order." },
+    { one: "{store} vendeu ou prometeu {count} unidade de {product} a mais do que tem. Reponha o estoque ou cancele um pedido.",
+      other: "{store} vendeu ou prometeu {count} unidades de {product} a mais do que tem. Reponha o estoque ou cancele um pedido." }],
+  conflictNegative: ["Stock below zero", "Estoque negativo"],
+  conflictNegativeText: [
+    { one: "{store} sold {count} more unit of {product} than the books had. Usually a delivery wasn’t recorded.",
+      other: "{store} sold {count} more units of {product} than the books had. Usually a delivery wasn’t recorded." },
+    { one: "{store} vendeu {count} unidade de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada.",
+      other: "{store} vendeu {count} unidades de {product} a mais do que constava no estoque. Em geral, uma entrega não foi registrada." }],
+  conflictCount: ["Stock moved during a count", "O estoque mudou durante uma contagem"],
+  conflictCountText: [
+    "{product} was sold or moved at {store} at about the time of a count. If that was before the shelf was counted, the stock must change by {change}. If you don’t know, count again.",
+    "Houve venda ou movimentação de {product} em {store} perto da hora de uma contagem. Se foi antes de contarem a prateleira, o estoque deve mudar em {change}. Se você não sabe, conte de novo."],
+  conflictCountEvenText: [
+    "{product} moved both in and out at {store} at about the time of a count, so the stock may be wrong. Count again to be sure.",
+    "Houve entrada e saída de {product} em {store} perto da hora de uma contagem, e o estoque pode estar errado. Conte de novo para ter certeza."],
+  conflictPaid: ["Order paid twice", "Pedido pago duas vezes"],
+  conflictPaidText: [
+    "While {store} was offline, its till took money for an order that was already paid. Check the receipt, and refund the customer.",
+    "Enquanto {store} estava sem conexão, o caixa cobrou um pedido que já estava pago. Confira o recibo e reembolse o cliente."],
+  conflictRefund: ["Refund too large", "Reembolso alto demais"],
+  conflictRefundText: [
+    "A till at {store} refunded more than the customer had paid. Check the receipt with the store.",
+    "Um caixa de {store} reembolsou mais do que o cliente tinha pago. Confira o recibo com a loja."],
+  conflictUnmatched: ["Doesn’t match its document", "Não bate com o documento"],
+  conflictUnmatchedText: [
+    "{store} recorded a handover, return or transfer of {product} that doesn’t match its order, receipt or transfer ({why}). The stock already includes it, so only the paperwork needs a check.",
+    "{store} registrou uma entrega, devolução ou transferência de {product} que não bate com o pedido, o recibo ou a transferência ({why}). O estoque já inclui isso, e só falta conferir os documentos."],
+  conflictUnknown: ["Product not in the catalogue", "Produto fora do catálogo"],
+  conflictUnknownText: [
+    "{store} sold or moved {product}, which wasn’t in the catalogue. The change of {change} isn’t in the stock yet.",
+    "{store} vendeu ou movimentou {product}, que não estava no catálogo. A mudança de {change} ainda não entrou no estoque."],
+  conflictEdit: ["Price changed twice", "Preço alterado duas vezes"],
+  conflictEditText: [
+    "{store} set the price of {product} to {price}, while head office set it to {current}. Head office’s price applies for now.",
+    "{store} mudou o preço de {product} para {price}, enquanto a central o mudava para {current}. Por enquanto, vale o preço da central."],
+  conflictEditRemovedText: [
+    "{store} went back to the catalogue price of {product} while head office changed the store’s price. Head office’s price applies for now.",
+    "{store} voltou ao preço de catálogo de {product} enquanto a central alterava o preço da loja. Por enquanto, vale o preço da central."],
+  conflictFork: ["Store frozen", "Loja congelada"],
+  conflictForkText: [
+    "Two computers have reported as {store}, usually after a copy or an old backup was started. Its sales don’t reach the books until your administrator sets the store up again. Count the shelves afterwards.",
+    "Dois computadores se apresentaram como {store}, em geral porque uma cópia ou um backup antigo foi iniciado. As vendas da loja só voltam a ser registradas quando o administrador a configurar de novo. Depois, conte as prateleiras."],
+  conflictOther: ["Needs a check", "Precisa de conferência"],
+  conflictOtherText: [
+    "A record of {store} doesn’t fit the books. Ask your administrator to check it.",
+    "Um registro de {store} não bate com os da central. Peça ao administrador que o confira."],
+  conflictSomeGoods: ["goods", "mercadorias"],
+  conflictReceive: ["Record a delivery", "Registrar uma entrega"],
+  conflictReceiveText: ["Record the units of {product} that have arrived at {store}.", "Registre as unidades de {product} que chegaram em {store}."],
+  conflictReceiveUnits: ["Units delivered", "Unidades entregues"],
+  conflictReceived: ["Delivery recorded.", "Entrega registrada."],
+  conflictTransfer: ["Transfer from another store", "Transferir de outra loja"],
+  conflictOrders: ["See the orders", "Ver os pedidos"],
+  conflictRecount: ["Count this product", "Contar este produto"],
+  conflictCountStore: ["Count the shelves", "Contar as prateleiras"],
+  conflictBefore: ["It was before the count", "Foi antes da contagem"],
+  conflictAfter: ["It was after the count", "Foi depois da contagem"],
+  conflictStockStays: ["The conflict will close, and the stock will stay as it is.", "O conflito será encerrado, e o estoque fica como está."],
+  conflictChecked: ["Mark as checked", "Marcar como conferido"],
+  conflictMovements: ["See the movements", "Ver as movimentações"],
+  conflictCreate: ["Add the product", "Cadastrar o produto"],
+  conflictCreateText: [
+    "This adds {product} to the catalogue. You can then add the store’s change to the stock.",
+    "Isto inclui {product} no catálogo. Depois, você pode lançar no estoque a mudança da loja."],
+  conflictProductName: ["Product name", "Nome do produto"],
+  conflictBook: ["Book the change", "Lançar no estoque"],
+  conflictIgnore: ["Ignore it", "Ignorar"],
+  conflictStorePrice: ["Use the store’s price", "Usar o preço da loja"],
+  conflictStorePriceText: ["The store’s price for {product} will apply at {store}.", "O preço da loja para {product} passa a valer em {store}."],
+  conflictOfficePrice: ["Keep head office’s price", "Manter o preço da central"],
+  conflictOfficePriceText: ["Head office’s price for {product} will stay at {store}.", "O preço da central para {product} continua valendo em {store}."],
+  conflictResolve: ["Resolve conflict", "Resolver o conflito"],
+  conflictStockChanges: ["The stock of {product} at {store} will change by {change}.", "O estoque de {product} em {store} vai mudar em {change}."],
+  conflictCreated: ["Product added.", "Produto cadastrado."],
+  conflictSeeStore: ["See the store", "Ver a loja"],
+  conflictCataloguePrice: ["the catalogue price", "o preço de catálogo"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-conflicts.js",
 text: ##"""
-// The back office's screen "Conflicts".
-import { t } from "./text.js";
+// The back office's screen "Conflicts": each conflict in a sentence, with the remedies of docs/runbooks.md as buttons.
+import "./office-conflicts-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { locationName, may, myLocations, readRows, url } from "./office-data.js";
+import { dialog, field, input, locationFilter, quantityInput, toolbar } from "./office-forms.js";
+import { signed, unusualQuantities } from "./office-lines.js";
+import { button, card, emptyState, exportLink, link, notice, when } from "./office-parts.js";
+import { write } from "./office-write.js";
+import { reasonLabel } from "./reasons.js";
+import { money, t } from "./text.js";
+
+/**
+ * @typedef {object} Explanation
+ * @property {string} title The key of the heading. With "Text" appended, it is the key of the sentence.
+ * @property {string} [text] The key of another sentence.
+ * @property {unknown[]} [decisions] The buttons that need the permission to resolve conflicts.
+ * @property {unknown[]} [steps] The other buttons and links.
+ * @property {boolean} [closesItself]
+ */
+
+const CONFLICTS_MAX = 100;
+
+/**
+ * Returns the values for the placeholders of a conflict's texts.
+ * @param {any} conflict
+ */
+const wording = ({ location, sku, title, quantity, wanted, price, mismatch }) => ({
+  store: locationName(location), product: title || sku || t("conflictSomeGoods"), count: Math.abs(quantity), change: signed(quantity),
+  price: money(wanted), current: money(price) || t("conflictCataloguePrice"), why: mismatch ? reasonLabel(mismatch) : t("reasonOther"),
+});
+
+/**
+ * Returns a button that resolves a conflict after a dialog has said what will happen.
+ * @param {any} conflict
+ * @param {"APPLY" | "DISMISS"} decision
+ * @param {string} reason The code for the journal.
+ * @param {string} label
+ * @param {string} [effect]
+ */
+const decide = (conflict, decision, reason, label, effect = "conflictStockStays") => button(t(label), () => dialog({
+  title: t(label), lead: t(effect, wording(conflict)), submit: t("conflictResolve"),
+  action: async () => {
+    await write(`/v1/conflicts/${segment(conflict.conflict)}/resolve`, { decision, reason });
+    return t("conflictResolved");
+  },
+}));
+
+/** @param {any} conflict */
+const receive = (conflict) => may("stock") && button(t("conflictReceive"), () => {
+  const { location, sku, quantity } = conflict;
+  const unusual = unusualQuantities();
+  dialog({
+    title: t("conflictReceive"), lead: t("conflictReceiveText", wording(conflict)), submit: t("conflictReceive"),
+    body: [field(t("conflictReceiveUnits"), quantityInput("units", { value: quantity })), unusual.node],
+    action: async ({ units, really }) => {
+      await unusual.guard(write("/v1/receipts", { location, lines: [{ sku, quantity: Number(units) }], really: Boolean(really) }));
+      return t("conflictReceived");
+    },
+  });
+});
+
+/** @param {any} conflict */
+const createProduct = (conflict) => may("catalogue") && button(t("conflictCreate"), () => dialog({
+  title: t("conflictCreate"), lead: t("conflictCreateText", wording(conflict)), submit: t("conflictCreate"),
+  body: field(t("conflictProductName"), input("title", { required: true, maxlength: 128 })),
+  action: async ({ title }) => {
+    await write("/v1/items:upsert", { sku: conflict.sku, title, expectedVersion: 0 });
+    return t("conflictCreated");
+  },
+}));
+
+/** @param {any} conflict */
+const count = ({ location, sku }) => may("stock")
+  && link(url(`/office/counts/${segment(location)}`, { q: sku }), t(sku ? "conflictRecount" : "conflictCountStore"), "button");
+
+/** @param {any} conflict */
+const movements = ({ sku }) => sku && link(`/office/stock/product/${segment(sku)}`, t("conflictMovements"), "button quiet");
+
+/**
+ * @param {any} conflict
+ * @returns {Explanation}
+ */
+function explainMismatch(conflict) {
+  const { mismatch, quantity } = conflict;
+  const checked = decide(conflict, "DISMISS", "checked", "conflictChecked");
+  if (mismatch === "ALREADY_PAID") return { title: "conflictPaid", decisions: [checked], steps: [movements(conflict)] };
+  if (mismatch === "EXCEEDS_PAYMENT") return { title: "conflictRefund", decisions: [checked], steps: [movements(conflict)] };
+  if (mismatch !== "COUNT_OUTDATED") return { title: "conflictUnmatched", decisions: [checked], steps: [movements(conflict)] };
+  if (quantity === 0) return { title: "conflictCount", text: "conflictCountEvenText", decisions: [checked], steps: [count(conflict)] };
+  return { title: "conflictCount", steps: [count(conflict)], decisions: [
+    decide(conflict, "APPLY", "moved-before-count", "conflictBefore", "conflictStockChanges"), decide(conflict, "DISMISS", "moved-after-count", "conflictAfter"),
+  ] };
+}
+
+/**
+ * @param {any} conflict
+ * @returns {Explanation}
+ */
+function explain(conflict) {
+  const { kind, location, sku, title, wanted } = conflict;
+  switch (kind) {
+    case "OVERSOLD":
+      return { title: "conflictOversold", closesItself: true, steps: [
+        receive(conflict),
+        may("stock") && myLocations().length > 1 && link(url("/office/transfers", { new: 1, sku, to: location }), t("conflictTransfer"), "button"),
+        link(url("/office/orders", { list: "picking", location, sku }), t("conflictOrders"), "button"),
+      ] };
+    case "NEGATIVE_ON_HAND":
+      return { title: "conflictNegative", closesItself: true, steps: [receive(conflict), count(conflict)] };
+    case "UNKNOWN_ITEM":
+      // A title means that the product has been added to the catalogue since.
+      return { title: "conflictUnknown", decisions: [
+        title === null ? createProduct(conflict) : decide(conflict, "APPLY", "item-created", "conflictBook", "conflictStockChanges"),
+        decide(conflict, "DISMISS", "not-our-item", "conflictIgnore"),
+      ] };
+    case "UNMATCHED":
+      return explainMismatch(conflict);
+    case "EDIT":
+      return { title: "conflictEdit", text: wanted ? null : "conflictEditRemovedText", decisions: [
+        decide(conflict, "APPLY", "store-price", "conflictStorePrice", "conflictStorePriceText"),
+        decide(conflict, "DISMISS", "office-price", "conflictOfficePrice", "conflictOfficePriceText"),
+      ] };
+    case "FORK":
+      return { title: "conflictFork", steps: [link(url("/office/stores", { location }), t("conflictSeeStore"), "button")] };
+    default:
+      return { title: "conflictOther" };
+  }
+}
+
+/** @param {any} conflict */
+function conflictCard(conflict) {
+  const { title, text, decisions = [], steps = [], closesItself } = explain(conflict);
+  const remark = closesItself ? "conflictClosesItself" : decisions.length > 0 && !may("conflicts") && "conflictNeedsManager";
+  const node = card({ title: t(title), lead: `${locationName(conflict.location)} · ${when(conflict.time)}` },
+    h("p", {}, t(text ?? `${title}Text`, wording(conflict)), remark && h("span", { class: "muted" }, ` ${t(remark)}`)),
+    h("div", { class: "actions" }, may("conflicts") && decisions, steps));
+  node.classList.add("conflict");
+  node.dataset.key = conflict.conflict;
+  return node;
+}
 
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_conflicts"));
+  const parameters = () => ({ location: view.query.location });
+  view.title(t("officeScreen_conflicts"), { lead: t("conflictsIntro") });
+  view.add(toolbar(locationFilter(view)), view.live(() => readRows("/v1/open-conflicts", "conflicts", parameters(), CONFLICTS_MAX), ({ rows, hasMore }) => {
+    if (!rows.length) return card(null, emptyState(t("conflictsNone"), t("conflictsNoneHint"), link("/office/stores", t("conflictsNoneNext"), "button")));
+    return [rows.map(conflictCard), hasMore && notice("info", t("conflictsMore", { count: rows.length })),
+      h("div", { class: "pager" }, exportLink(url("/v1/open-conflicts", parameters())))];
+  }));
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-counts-draft.js",
+text: ##"""
+// The counts that are in progress. The browser stores them, one for each location, until they are booked.
+import { uuid } from "./api.js";
+import { read } from "./office-data.js";
+import { LINES_MAX } from "./office-lines.js";
+import { UnknownOutcome, write } from "./office-write.js";
+
+/**
+ * @typedef {{ sku: string, title: string, counted: number, book: number }} CountLine
+ *   `book` is the stock on hand when the number was entered.
+ * @typedef {{ key: string, time: number, really: boolean }} Attempt A booking whose outcome isn't known yet.
+ * @typedef {{ lines: CountLine[], attempt?: Attempt }} Draft While there is an attempt, the lines don't change.
+ */
+
+/** The ledger remembers an idempotency key for a day. The margin allows for a wrong clock. */
+const KEY_LIFETIME = 20 * 3_600_000;
+
+/** @type {Map<string, Draft>} The drafts that the browser refused to store. */
+const unsaved = new Map();
+/** The entries are recorded one after another, so that a correction can't overtake the number that it replaces. */
+let recording = Promise.resolve();
+
+/** @param {string} location */
+const storageKey = (location) => `estoque.count.${location}`;
+
+/**
+ * Reads a draft from the storage each time, so that two tabs add to the same count.
+ * @param {string} location
+ * @returns {Draft}
+ */
+export function draftAt(location) {
+  try {
+    const draft = unsaved.get(location) ?? JSON.parse(localStorage.getItem(storageKey(location)));
+    return Array.isArray(draft?.lines) ? draft : { lines: [] };
+  } catch {
+    return { lines: [] };
+  }
+}
+
+/**
+ * @param {string} location
+ * @param {Draft} draft
+ */
+function save(location, draft) {
+  try {
+    if (draft.lines.length) localStorage.setItem(storageKey(location), JSON.stringify(draft));
+    else localStorage.removeItem(storageKey(location));
+    unsaved.delete(location);
+  } catch {
+    unsaved.set(location, draft);
+  }
+}
+
+/** @param {string} location */
+export const isUnsaved = (location) => unsaved.has(location);
+
+/** @param {string} location */
+export const discard = (location) => save(location, { lines: [] });
+
+/** Resolves once every number that was entered is in its draft. */
+export const recorded = () => recording;
+
+/**
+ * Records a product's count together with its stock at this moment. Null removes the product from the count.
+ * @param {string} location
+ * @param {{ sku: string, title: string }} product
+ * @param {number | null} counted
+ */
+export function record(location, { sku, title }, counted) {
+  const done = recording.then(async () => {
+    const levels = counted === null ? null : (await read("/v1/levels", { location, sku })).levels;
+    const { lines, attempt } = draftAt(location);
+    if (attempt) throw new UnknownOutcome();
+    const others = lines.filter((line) => line.sku !== sku);
+    save(location, { lines: levels ? [...others, { sku, title, counted, book: levels[0]?.onHand ?? 0 }] : others });
+  });
+  recording = done.catch(() => {});
+  return done;
+}
+
+/** @param {Draft} draft */
+export const canRetry = ({ attempt }) => !attempt || Date.now() - attempt.time < KEY_LIFETIME;
+
+/**
+ * Books as many lines as one request takes, and removes them from the draft.
+ * A count adds differences, so booking it twice would do harm: its key is stored before it is sent.
+ * @param {string} location
+ * @param {boolean} really Confirms unusually large quantities.
+ */
+export async function book(location, really) {
+  const { lines, attempt: earlier } = draftAt(location);
+  if (!lines.length) return;
+  const attempt = earlier ?? { key: uuid(), time: Date.now(), really };
+  save(location, { lines, attempt });
+  const batch = lines.slice(0, LINES_MAX).map(({ sku, counted, book }) => ({ sku, counted, book }));
+  /** @param {CountLine[]} rest */
+  const settle = (rest) => draftAt(location).attempt?.key === attempt.key && save(location, { lines: rest });
+  try {
+    await write("/v1/counts", { location, lines: batch, really: attempt.really }, undefined, attempt.key);
+    settle(lines.slice(LINES_MAX));
+  } catch (failure) {
+    // Only the ledger's own refusal proves that an earlier attempt wasn't booked either.
+    const isRefused = !failure.isUncertain && ![401, 403, 429].includes(failure.status);
+    if (isRefused || !(earlier || failure instanceof UnknownOutcome)) settle(lines);
+    else throw new UnknownOutcome();
+    throw failure;
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-counts-words.js",
+text: ##"""
+// The words of the back office's screen "Counts".
+import { addWords } from "./office-words.js";
+
+addWords({
+  countsIntro: [
+    "Count a few products or a whole store, review the differences, and book them. The store can keep selling.",
+    "Conte alguns produtos ou a loja inteira, revise as diferenças e lance-as. A loja pode continuar vendendo."],
+  countStore: ["Store or warehouse", "Loja ou depósito"],
+  countStart: ["Start a count", "Iniciar contagem"],
+  countContinue: ["Continue", "Continuar"],
+  countProgress: [
+    { one: "{count} product counted.", other: "{count} products counted." },
+    { one: "{count} produto contado.", other: "{count} produtos contados." }],
+  countsPast: ["Booked counts", "Contagens lançadas"],
+  countsNone: ["No counts yet", "Nenhuma contagem ainda"],
+  countsNoneHint: ["Each product that you count and book is listed here.", "Cada produto que você contar e lançar aparece aqui."],
+  countTitle: ["Count at {store}", "Contagem em {store}"],
+  countHint: [
+    "Enter each number right after you count it, and include damaged and reserved units. Products that you leave empty don’t change.",
+    "Digite cada número logo depois de contar, incluindo as unidades avariadas e reservadas. Os produtos deixados em branco não mudam."],
+  countTillHint: [
+    "This store has a till. If it sells a product just as you count it, Conflicts will ask you which came first.",
+    "Esta loja tem caixa. Se ele vender um produto bem na hora da contagem, a tela Conflitos vai perguntar o que veio primeiro."],
+  countOfflineHint: [
+    "This store is offline, so the books lack its latest sales. Count at its till if you can.",
+    "Esta loja está sem conexão, e faltam as últimas vendas dela nos registros. Se puder, conte pelo caixa."],
+  countSearch: ["Find a product by name, code or barcode", "Buscar produto por nome, código ou código de barras"],
+  countNoProducts: ["No products found", "Nenhum produto encontrado"],
+  countNoProductsHint: ["Check the spelling, or add the product to the catalogue first.", "Confira a grafia ou cadastre o produto primeiro."],
+  countCounted: ["Counted", "Contado"],
+  countExpected: ["Expected", "Esperado"],
+  countDifference: ["Difference", "Diferença"],
+  countWho: ["By", "Por"],
+  countAfter: ["Stock afterwards", "Estoque depois"],
+  countMatches: ["Matches", "Confere"],
+  countReview: ["Review differences", "Revisar diferenças"],
+  countReviewTitle: ["Review the count at {store}", "Revisar a contagem em {store}"],
+  countBack: ["Keep counting", "Continuar contando"],
+  countBook: ["Book the count", "Lançar a contagem"],
+  countBookText: [
+    "The stock changes by each difference, so sales made since you counted are kept.",
+    "O estoque muda pelo valor de cada diferença, e as vendas feitas depois da contagem são mantidas."],
+  countBookPart: ["Book the next {count} products", "Lançar os próximos {count} produtos"],
+  countBooked: ["Count booked.", "Contagem lançada."],
+  countPartBooked: [
+    { one: "Booked. {count} product is left to book.", other: "Booked. {count} products are left to book." },
+    { one: "Lançado. Falta lançar {count} produto.", other: "Lançado. Falta lançar {count} produtos." }],
+  countUnknown: [
+    "We don’t know whether this count was booked. Book it again to find out; it can’t be booked twice.",
+    "Não sabemos se esta contagem foi lançada. Lance-a de novo para descobrir; ela não será lançada duas vezes."],
+  countNothing: ["Nothing counted yet", "Nada foi contado ainda"],
+  countNothingHint: ["Enter a number for at least one product.", "Digite um número para pelo menos um produto."],
+  countDiscard: ["Discard count", "Descartar contagem"],
+  countDiscardText: ["The numbers that you entered will be lost. The stock won’t change.", "Os números digitados serão perdidos. O estoque não muda."],
+  countNotSaved: [
+    "This browser can’t save the count, so keep this page open until you have booked it.",
+    "Este navegador não consegue salvar a contagem. Mantenha a página aberta até lançá-la."],
+  countInProgress: [
+    { one: "A count at {store} is in progress, with {count} product so far.",
+      other: "A count at {store} is in progress, with {count} products so far." },
+    { one: "Há uma contagem em andamento em {store}, com {count} produto até agora.",
+      other: "Há uma contagem em andamento em {store}, com {count} produtos até agora." }],
+  countEnterAgain: ["The number for {title} wasn’t saved. Enter it again.", "O número de {title} não foi salvo. Digite-o de novo."],
+  countProducts: ["Products", "Produtos"],
+  countChanged: ["This count has changed. Review it again.", "Esta contagem mudou. Revise-a de novo."],
+  countUnknownOld: [
+    "We don’t know whether this count was booked, and it is too old to send again safely. Look for it among the booked counts, and then discard it.",
+    "Não sabemos se esta contagem foi lançada, e ela é antiga demais para ser reenviada com segurança. Procure-a nas contagens lançadas e depois descarte-a."],
+  countProductsCounted: ["Products counted", "Produtos contados"],
+  countDifferent: ["With a difference", "Com diferença"],
+  countMissing: ["Units missing", "Unidades em falta"],
+  countExtra: ["Extra units", "Unidades a mais"],
+});
 
 """##
         ),
         EmbeddedFile(
 name: "office-counts.js",
 text: ##"""
-// The back office's screen "Counts".
+// The back office's screen "Counts": the booked counts, the sheet on which a count is entered, and its review.
+import "./office-counts-words.js";
+import { segment } from "./api.js";
+import { h, say } from "./dom.js";
+import { book, canRetry, discard, draftAt, isUnsaved, record, recorded } from "./office-counts-draft.js";
+import { locationName, may, myLocations, read } from "./office-data.js";
+import { dialog, field, form, locationFilter, locationOptions, quantityInput, searchFilter, select, toolbar } from "./office-forms.js";
+import { LINES_MAX, productName, signed, sum, titleOf, unusualQuantities } from "./office-lines.js";
+import { badge, button, card, emptyState, failureText, figures, link, locationCell, notice, productCell, table, when } from "./office-parts.js";
+import { go } from "./office-view.js";
 import { t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
-export function show(view) {
-  view.title(t("officeScreen_counts"));
+/**
+ * @typedef {import("./office-view.js").View} View
+ * @typedef {import("./office-counts-draft.js").CountLine} CountLine
+ */
+
+/** @param {string} location */
+const sheetPath = (location) => `/office/counts/${segment(location)}`;
+/** @param {CountLine} line */
+const difference = (line) => line.counted - line.book;
+/** @param {number} change */
+const differenceBadge = (change) => (change ? badge(change < 0 ? "bad" : "warn", signed(change)) : badge("good", t("countMatches")));
+
+/** @param {string} [location] */
+function start(location) {
+  const options = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
+  if (options.length === 1) return go(sheetPath(options[0][0]));
+  dialog({
+    title: t("countStart"), submit: t("countStart"), body: field(t("countStore"), select("location", options, { value: location, required: true })),
+    action: async (values) => go(sheetPath(values.location)),
+  });
+}
+
+/** @param {string} location */
+const discardButton = (location) => button(t("countDiscard"), () => dialog({
+  title: t("countDiscard"), lead: t("countDiscardText"), submit: t("countDiscard"), isDangerous: true,
+  action: async () => {
+    await recorded();
+    discard(location);
+    go("/office/counts");
+  },
+}), { kind: "quiet" });
+
+/** @param {View} view */
+function showOverview(view) {
+  /** @param {string} kind */
+  const startButton = (kind) => may("stock") && button(t("countStart"), () => start(view.query.location), { kind });
+  const drafts = myLocations().map(({ id, name }) => ({ id, name, count: draftAt(id).lines.length })).filter(({ count }) => count > 0);
+  view.title(t("officeScreen_counts"), { lead: t("countsIntro"), actions: startButton("primary") });
+  view.add(
+    may("stock") && drafts.map(({ id, name, count }) => notice("info", t("countInProgress", { store: name, count }), link(sheetPath(id), t("countContinue"), "button"))),
+    card(t("countsPast"), toolbar(locationFilter(view)), view.list({
+      path: "/v1/stock-movements", parameters: () => ({ kind: "COUNT", location: view.query.location }), member: "movements",
+      label: t("countsPast"), key: (row) => `${row.position}/${row.location}/${row.sku}`,
+      columns: [
+        { label: t("officeProduct"), cell: (row) => productCell(row) },
+        { label: t("officeLocation"), cell: (row) => locationCell(row.location) },
+        { label: t("officeWhen"), cell: (row) => when(row.time) },
+        { label: t("countWho"), cell: (row) => row.actor },
+        { label: t("countDifference"), kind: "number", cell: (row) => differenceBadge(row.onHand) },
+        { label: t("countAfter"), kind: "number", cell: (row) => row.onHandAfter },
+      ],
+      empty: () => emptyState(t("countsNone"), t("countsNoneHint"), startButton("")),
+    })));
+}
+
+/**
+ * Shows the catalogue with a field for each product. The expected stock stays hidden, so that it can't bias the count.
+ * @param {View} view
+ * @param {string} location
+ */
+function showSheet(view, location) {
+  const progress = h("p", { class: "muted", role: "status" });
+  const complaint = h("div", { class: "complaint", role: "alert" });
+  const showProgress = () => say(progress, [t("countProgress", { count: draftAt(location).lines.length }), isUnsaved(location) ? t("countNotSaved") : ""].join(" "));
+
+  /**
+   * @param {any} product
+   * @param {Map<string, number>} counts
+   */
+  function countField(product, counts) {
+    const control = quantityInput("", {
+      min: 0, required: false, placeholder: "–", enterkeyhint: "next", value: counts.get(product.sku),
+      "aria-label": t("linesField", { column: t("countCounted"), title: titleOf(product) }),
+      onchange: async () => {
+        if (!control.reportValidity()) return;
+        try {
+          await record(location, product, control.value === "" ? null : Number(control.value));
+        } catch (failure) {
+          control.value = String(draftAt(location).lines.find(({ sku }) => sku === product.sku)?.counted ?? "");
+          complaint.replaceChildren(notice("bad", `${t("countEnterAgain", { title: titleOf(product) })} ${failureText(failure)}`));
+          complaint.scrollIntoView({ block: "nearest" });
+        }
+        showProgress();
+      },
+      onkeydown: (/** @type {KeyboardEvent} */ event) => {
+        if (event.key !== "Enter") return;
+        // After the last row, the next scan should replace the search.
+        const next = control.closest("tr").nextElementSibling?.querySelector("input") ?? search.querySelector("input");
+        next.focus();
+        next.select();
+      },
+    });
+    return control;
+  }
+
+  const review = () => {
+    const invalid = sheet.querySelector("input:invalid");
+    if (invalid instanceof HTMLInputElement) invalid.reportValidity();
+    else go(`${sheetPath(location)}/review`);
+  };
+  const search = searchFilter(view, t("countSearch"));
+  const sheet = view.list({
+    path: "/v1/products", parameters: () => ({ location, q: view.query.q, sort: "title" }), member: "products",
+    label: t("countProducts"), key: (row) => row.sku, exports: false, isLive: false,
+    columns: () => {
+      const counts = new Map(draftAt(location).lines.map(({ sku, counted }) => [sku, counted]));
+      return [{ label: t("officeProduct"), cell: productName }, { label: t("countCounted"), kind: "number", cell: (row) => countField(row, counts) }];
+    },
+    empty: () => emptyState(t("countNoProducts"), t("countNoProductsHint")),
+  });
+  sheet.classList.add("count-sheet");
+  showProgress();
+  view.title(t("countTitle", { store: locationName(location) }), {
+    lead: t("countHint"), back: ["/office/counts", t("officeScreen_counts")], actions: [button(t("countReview"), review, { kind: "primary" }), discardButton(location)],
+  });
+  view.add(
+    view.live(async () => (await read("/v1/location-status", { location })).locations[0]?.connected ?? null,
+      (connected) => connected !== null && (connected ? notice("info", t("countTillHint")) : notice("warn", t("countOfflineHint")))),
+    card(null, toolbar(search), progress, complaint, sheet));
+}
+
+/**
+ * @param {View} view
+ * @param {string} location
+ */
+function showReview(view, location) {
+  const draft = draftAt(location);
+  const { lines, attempt } = draft;
+  view.title(t("countReviewTitle", { store: locationName(location) }), {
+    back: attempt ? ["/office/counts", t("officeScreen_counts")] : [sheetPath(location), t("countBack")],
+  });
+  if (!lines.length) return view.add(card(null, emptyState(t("countNothing"), t("countNothingHint"), link(sheetPath(location), t("countBack"), "button"))));
+  const unusual = unusualQuantities();
+  const action = async (/** @type {Record<string, string>} */ values) => {
+    // Only the lines that the user has reviewed may be booked, and another tab may have changed them.
+    if (JSON.stringify(draftAt(location).lines) !== JSON.stringify(lines) || !canRetry(draftAt(location))) {
+      go(`${sheetPath(location)}/review`);
+      return t("countChanged");
+    }
+    await unusual.guard(book(location, Boolean(values.really)));
+    const count = draftAt(location).lines.length;
+    go(count ? `${sheetPath(location)}/review` : "/office/counts");
+    return count ? t("countPartBooked", { count }) : t("countBooked");
+  };
+  view.add(
+    attempt && notice("warn", t(canRetry(draft) ? "countUnknown" : "countUnknownOld")),
+    card(null, figures([
+      [t("countProductsCounted"), lines.length],
+      [t("countDifferent"), lines.filter(difference).length],
+      [t("countMissing"), sum(lines, (line) => Math.max(0, -difference(line)))],
+      [t("countExtra"), sum(lines, (line) => Math.max(0, difference(line)))],
+    ]), canRetry(draft) ? form({
+      body: [h("p", { class: "muted" }, t("countBookText")), unusual.node], action, actions: !attempt && discardButton(location),
+      submit: lines.length > LINES_MAX ? t("countBookPart", { count: LINES_MAX }) : t("countBook"),
+    }) : h("div", { class: "actions" }, discardButton(location))),
+    card(t("countProducts"), table({
+      label: t("countProducts"), key: (line) => line.sku, rows: [...lines].sort((one, other) => Math.abs(difference(other)) - Math.abs(difference(one))),
+      columns: [
+        { label: t("officeProduct"), cell: (line) => productCell(line) },
+        { label: t("countExpected"), kind: "number", cell: (line) => line.book },
+        { label: t("countCounted"), kind: "number", cell: (line) => line.counted },
+        { label: t("countDifference"), kind: "number", cell: (line) => differenceBadge(difference(line)) },
+      ],
+    })));
+}
+
+/** @param {View} view */
+export async function show(view) {
+  const [location, step] = view.path;
+  await recorded();
+  if (!location) return showOverview(view);
+  if (!may("stock") || !myLocations().some(({ id }) => id === location)) {
+    return view.add(card(null, emptyState(t("officeNoScreen"), t("officeNoScreenHint"), link("/office/counts", t("officeScreen_counts"), "button"))));
+  }
+  if (step === "review" || draftAt(location).attempt) showReview(view, location);
+  else showSheet(view, location);
 }
 
 """##
@@ -3493,6 +4115,25 @@ export function url(path, parameters = {}) {
  */
 export const read = async (path, parameters) => (await get(url(path, parameters), READ_TIMEOUT)).data;
 
+/**
+ * Reads pages of a list until it has `limit` rows or the list ends.
+ * @param {string} path
+ * @param {string} member The key of the rows in the route's answer.
+ * @param {Parameters} parameters
+ * @param {number} limit
+ * @returns {Promise<{ rows: any[], hasMore: boolean }>}
+ */
+export async function readRows(path, member, parameters, limit) {
+  const rows = [];
+  let token = "";
+  do {
+    const page = await read(path, { ...parameters, page_size: Math.min(limit, 500), page_token: token });
+    rows.push(...page[member]);
+    token = page.nextPageToken;
+  } while (token && rows.length < limit);
+  return { rows, hasMore: Boolean(token) };
+}
+
 /** @type {Set<() => unknown>} The callbacks that reload the data on the screen. */
 export const reloaders = new Set();
 
@@ -3528,6 +4169,19 @@ export async function watchLedger(report) {
     }
   }
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-documents.css",
+text: ##"""
+/* The screens Transfers, Counts, Orders, Stores and Conflicts. */
+.conflict > p { max-width: 48rem; overflow-wrap: anywhere; }
+.conflict .button { max-width: 100%; overflow-wrap: anywhere; }
+.references { display: flex; flex-wrap: wrap; gap: 0 1rem; }
+.address { white-space: pre-line; }
+.count-sheet tr:has(input:not(:placeholder-shown)) > th::after { content: " ✓"; color: var(--good); }
+.count-sheet tbody th > .named { display: inline-grid; }
 
 """##
         ),
@@ -3794,14 +4448,548 @@ export function dialog({ title, lead, isWide, body, submit, action, isDangerous,
 """##
         ),
         EmbeddedFile(
+name: "office-lines.js",
+text: ##"""
+// The parts of the forms that move goods: a table of units for each product, and the confirmation of unusual quantities.
+import { h } from "./dom.js";
+import { checkbox, input, Invalid, quantityInput } from "./office-forms.js";
+import { table } from "./office-parts.js";
+import { addWords } from "./office-words.js";
+import { number, t } from "./text.js";
+
+/** One request to the HTTP API books at most this many lines. */
+export const LINES_MAX = 200;
+
+addWords({
+  linesField: ["{column}: {title}", "{column}: {title}"],
+  linesNothing: ["Enter at least one unit.", "Informe pelo menos uma unidade."],
+  linesTooMany: ["Enter at most {count} products at a time.", "Informe no máximo {count} produtos de cada vez."],
+  linesAboveLimit: ["{title}: enter at most {count} in total.", "{title}: informe no máximo {count} no total."],
+  linesReally: ["These unusually large numbers are right", "Estes números, maiores que o normal, estão certos"],
+  linesReferenceRule: ["Use no spaces or accents.", "Não use espaços nem acentos."],
+});
+
+/** @param {{ sku: string, title?: string | null }} product */
+export const titleOf = ({ sku, title }) => title || sku;
+
+/**
+ * Returns a product's title and SKU without a link, which would lead away from a form.
+ * @param {{ sku: string, title?: string | null }} product
+ */
+export const productName = (product) => h("div", { class: "named" }, titleOf(product), product.title ? h("span", { class: "muted small" }, product.sku) : null);
+
+/** @param {number} change */
+export const signed = (change) => number(change, { signDisplay: "exceptZero" });
+
+/**
+ * @param {any[]} lines
+ * @param {(line: any) => number} units
+ */
+export const sum = (lines, units) => lines.reduce((all, line) => all + units(line), 0);
+
+/**
+ * Returns a field for a document's number, which the ledger takes as printable ASCII without spaces.
+ * @param {string} name
+ * @param {Record<string, unknown>} [attributes]
+ */
+export const referenceInput = (name, attributes) => input(name, { maxlength: 64, pattern: "\\s*[!-~]+\\s*", title: t("linesReferenceRule"), ...attributes });
+
+/**
+ * Returns a table in which the user enters units for the lines whose limit is above zero.
+ * `entered` returns the lines with units, each with a member for each column, or throws `Invalid`.
+ * @param {object} content
+ * @param {any[]} content.lines
+ * @param {string} content.limitLabel
+ * @param {(line: any) => number} content.limit The maximum sum of a line's columns.
+ * @param {Record<string, string>} content.columns The labels, by name.
+ * @param {boolean} [content.isFilled] Whether the first column starts at the limit.
+ */
+export function unitsTable({ lines, limitLabel, limit, columns, isFilled = true }) {
+  const names = Object.keys(columns);
+  const rows = lines.filter((line) => limit(line) > 0).map((line, index) => ({
+    line,
+    inputs: names.map((name, column) => quantityInput("", {
+      min: 0, max: limit(line), required: false, placeholder: "0",
+      value: isFilled && column === 0 && index < LINES_MAX ? limit(line) : null,
+      "aria-label": t("linesField", { column: columns[name], title: titleOf(line) }),
+    })),
+  }));
+  const node = table({ label: limitLabel, rows, columns: [
+    { label: t("officeProduct"), cell: ({ line }) => productName(line) },
+    { label: limitLabel, kind: "number", cell: ({ line }) => limit(line) },
+    ...names.map((name, column) => ({ label: columns[name], kind: /** @type {"number"} */ ("number"), cell: (/** @type {any} */ row) => row.inputs[column] })),
+  ] });
+  /** @param {(typeof rows)[0]} row */
+  const unitsOf = (row) => sum(row.inputs, (control) => Number(control.value));
+  const entered = () => {
+    const filled = rows.filter((row) => unitsOf(row) > 0);
+    const excess = filled.find((row) => unitsOf(row) > limit(row.line));
+    if (excess) throw new Invalid(t("linesAboveLimit", { title: titleOf(excess.line), count: limit(excess.line) }), excess.inputs[0]);
+    if (!filled.length) throw new Invalid(t("linesNothing"), rows[0]?.inputs[0]);
+    if (filled.length > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
+    return filled.map(({ line, inputs }) => ({ ...line, ...Object.fromEntries(names.map((name, column) => [name, Number(inputs[column].value)])) }));
+  };
+  return { node, entered, totals: () => rows.map((row) => ({ line: row.line, units: unitsOf(row) })) };
+}
+
+/** Returns a check box named `really`, which stays hidden until `guard` sees a write refused for an unusual quantity. */
+export function unusualQuantities() {
+  const node = checkbox(t("linesReally"), { name: "really" });
+  node.hidden = true;
+  /** @param {Promise<unknown>} writing */
+  const guard = (writing) => writing.catch((failure) => {
+    if (failure.reason === "QUANTITY_UNUSUAL") node.hidden = false;
+    throw failure;
+  });
+  return { node, guard };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-orders-actions.js",
+text: ##"""
+// The dialogs that change an order: ship or hand over, cancel, record a payment, take a return, and erase its customer.
+import { segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { locationName, myLocations } from "./office-data.js";
+import { dialog, field, input, locationOptions, select } from "./office-forms.js";
+import { referenceInput, sum, unitsTable } from "./office-lines.js";
+import { notice } from "./office-parts.js";
+import { write } from "./office-write.js";
+import { money, t } from "./text.js";
+
+/** @param {any} order */
+export const numberOf = (order) => order.order ?? order.reservation;
+/** @param {any} order */
+export const isDelivery = (order) => order.handover === "DELIVERY";
+/** @param {any} line */
+export const returnable = (line) => line.fulfilled - line.returned;
+/** @param {{ amount: number, currency: string }[]} prices One for each currency. */
+export const amounts = (prices) => prices.map((price) => money(price)).join(" + ") || "–";
+
+/** @param {any[]} lines */
+const openUnits = (lines) => unitsTable({ lines, limitLabel: t("orderOpen"), limit: (line) => line.open, columns: { quantity: t("orderUnits") } });
+
+/**
+ * @param {any} order
+ * @param {string} location
+ * @param {any[]} lines The order's lines at that location.
+ */
+export function fulfil(order, location, lines) {
+  const units = openUnits(lines);
+  const step = isDelivery(order) ? "orderShip" : "orderHandOver";
+  dialog({
+    title: t(`${step}Title`, { number: numberOf(order) }), lead: t("orderFulfilText", { store: locationName(location) }), isWide: true, submit: t(step),
+    body: [!order.paid && order.amountDue.length > 0 && notice("warn", t("orderUnpaidWarning", { amount: amounts(order.amountDue) })), units.node],
+    action: async () => {
+      await write(`/v1/pickups/${segment(order.reservation)}/fulfill`, { location, lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })) });
+      return t(`${step}Done`);
+    },
+  });
+}
+
+/** @param {any} order */
+export function cancel(order) {
+  const isSplit = order.lines.some((/** @type {any} */ line) => line.location !== order.lines[0].location);
+  const units = openUnits(order.lines.map((/** @type {any} */ line) => (isSplit ? { ...line, title: `${line.title || line.sku} (${locationName(line.location)})` } : line)));
+  dialog({
+    title: t("orderCancelTitle", { number: numberOf(order) }), lead: t("orderCancelText"), isWide: true, isDangerous: true, submit: t("orderCancel"),
+    body: [order.paid && notice("warn", t("orderCancelPaid")), units.node],
+    action: async () => {
+      await write(`/v1/reservations/${segment(order.reservation)}/cancel`, { lines: units.entered().map(({ sku, location, quantity }) => ({ sku, location, quantity })) });
+      return t("orderCancelDone");
+    },
+  });
+}
+
+/** @param {any} order */
+export const markPaid = (order) => dialog({
+  title: t("orderMarkPaid"), lead: t("orderMarkPaidText"), submit: t("orderMarkPaid"),
+  body: field(t("orderPaymentId"), referenceInput("payment", { required: true }), t("orderPaymentIdHint")),
+  action: async ({ payment }) => {
+    await write(`/v1/reservations/${segment(order.reservation)}/mark-paid`, { payment });
+    return t("orderMarkPaidDone");
+  },
+});
+
+/**
+ * Returns a field for a refund, which follows the price of the returned units until the user edits it.
+ * @param {string} currency
+ * @param {ReturnType<typeof unitsTable>} units
+ */
+function refundField(currency, units) {
+  const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
+  const control = input("", { type: "number", inputmode: "decimal", min: 0, max: 1_000_000_000, step: (10 ** -decimals).toFixed(decimals) });
+  const suggest = () => {
+    const amount = sum(units.totals(), ({ line, units }) => (line.price?.currency === currency ? line.price.amount * units : 0));
+    control.value = (amount / 10 ** decimals).toFixed(decimals);
+  };
+  units.node.addEventListener("input", suggest);
+  control.addEventListener("input", () => units.node.removeEventListener("input", suggest));
+  return { node: field(t("orderRefund", { currency }), control, t("orderRefundHint")), amount: () => Math.round(Number(control.value) * 10 ** decimals) };
+}
+
+/**
+ * @param {any} order
+ * @param {string} soldAt
+ * @param {any[]} lines The order's lines at that location.
+ */
+export function takeReturn(order, soldAt, lines) {
+  const returnId = `R-${uuid().slice(0, 13)}`;
+  const units = unitsTable({ lines, limitLabel: t("orderReturnable"), limit: returnable, columns: { quantity: t("orderUnits") }, isFilled: false });
+  // The ledger allows no refund of an order that nobody has paid.
+  const currency = order.paid && lines.find((line) => line.price)?.price.currency;
+  const refund = currency && refundField(currency, units);
+  const places = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
+  dialog({
+    title: t("orderReturnTitle", { number: numberOf(order) }), lead: t("orderReturnText"), isWide: true, submit: t("orderReturnSubmit"),
+    body: [units.node, h("div", { class: "row" },
+      field(t("orderReturnTo"), select("location", places, { value: soldAt, required: true })),
+      field(t("orderCondition"), select("disposition", [["RESTOCK", t("orderRestock")], ["DAMAGED", t("orderDamaged")]]))), refund ? refund.node : null],
+    action: async ({ location, disposition }) => {
+      const amount = refund ? refund.amount() : 0;
+      await write("/v1/returns", {
+        reservation: order.reservation, location, disposition, returnId,
+        lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity, soldAt })),
+        refund: amount ? { receipt: returnId, currency, tenders: [{ label: "OTHER", amount }] } : undefined,
+      });
+      return t("orderReturnDone");
+    },
+  });
+}
+
+/** @param {any} [order] Without an order, the dialog asks for the customer's contact. */
+export function erase(order) {
+  const scopes = [...(order?.recipientContact ? [["contact", t("orderEraseAll")]] : []), ["order", t("orderEraseOne")]];
+  dialog({
+    title: t("orderErase"), lead: t("orderEraseText"), isDangerous: true, submit: t("orderErase"),
+    body: order ? field(t("orderEraseScope"), select("scope", scopes))
+      : field(t("orderEraseContact"), input("contact", { required: true, maxlength: 200 }), t("orderEraseContactHint")),
+    action: async ({ scope, contact = order.recipientContact }) => {
+      const { erasedOrders } = await write("/v1/customers:erase", scope === "order" ? { order: order.reservation } : { contact });
+      return erasedOrders.length ? t("orderErased", { count: erasedOrders.length }) : t("orderErasedNone");
+    },
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-orders-words.js",
+text: ##"""
+// The words of the back office's screen "Orders".
+import { addWords } from "./office-words.js";
+
+addWords({
+  ordersShow: ["Show", "Mostrar"],
+  orders_open: ["Open orders", "Pedidos abertos"],
+  orders_closed: ["Finished orders", "Pedidos encerrados"],
+  ordersSearch: ["Find an order by its number", "Buscar pedido pelo número"],
+  ordersNone: ["No orders here", "Nenhum pedido aqui"],
+  ordersNoneHint: [
+    "Orders from your online shop and marketplaces appear here as they come in.",
+    "Os pedidos da loja virtual e dos marketplaces aparecem aqui assim que chegam."],
+  ordersNoneNext: ["See finished orders", "Ver pedidos encerrados"],
+  ordersNoMatch: ["No order has this number", "Nenhum pedido tem este número"],
+  ordersNoMatchHint: [
+    "Enter the whole number, as it is on the customer’s confirmation.",
+    "Digite o número completo, como aparece na confirmação do cliente."],
+  orderPlacedAt: ["Placed", "Feito em"],
+  orderCustomer: ["Customer", "Cliente"],
+  orderNoCustomer: ["No details", "Sem dados"],
+  orderErasedCustomer: ["Details erased", "Dados apagados"],
+  orderContact: ["Contact", "Contato"],
+  orderAddress: ["Address", "Endereço"],
+  orderHandover: ["Handover", "Forma de entrega"],
+  order_PICKUP: ["Pick-up", "Retirada"],
+  order_DELIVERY: ["Delivery", "Entrega"],
+  orderToShip: ["To ship", "A enviar"],
+  orderToHandOver: ["To hand over", "A entregar"],
+  orderWasShipped: ["Shipped", "Enviado"],
+  orderWasHandedOver: ["Handed over", "Entregue"],
+  orderWasCancelled: ["Cancelled", "Cancelado"],
+  orderWasNotPaid: ["Expired unpaid", "Expirou sem pagamento"],
+  orderHasReturns: ["Has returns", "Com devolução"],
+  orderPayment: ["Payment", "Pagamento"],
+  orderIsPaid: ["Paid", "Pago"],
+  orderIsUnpaid: ["Not paid", "Não pago"],
+  orderAmountDue: ["{amount} to pay", "{amount} a pagar"],
+  orderPayBy: ["Pay by", "Pagar até"],
+  orderSum: ["Total", "Total"],
+  orderRefunded: ["Refunded", "Reembolsado"],
+  orderUnitPrice: ["Price", "Preço"],
+  orderOrdered: ["Ordered", "Pedidas"],
+  orderOpen: ["Open", "Em aberto"],
+  orderFulfilled: ["Handed over", "Entregues"],
+  orderReleased: ["Cancelled", "Canceladas"],
+  orderReturned: ["Returned", "Devolvidas"],
+  orderGoodsAt: ["Goods from {store}", "Mercadorias de {store}"],
+  orderOtherLines: [
+    { one: "{count} more product comes from another store, so only head office can hand over or cancel this order here.",
+      other: "{count} more products come from other stores, so only head office can hand over or cancel this order here." },
+    { one: "Mais {count} produto vem de outra loja, então só a central pode entregar ou cancelar este pedido aqui.",
+      other: "Mais {count} produtos vêm de outras lojas, então só a central pode entregar ou cancelar este pedido aqui." }],
+  orderShip: ["Ship", "Enviar"],
+  orderHandOver: ["Hand over", "Entregar"],
+  orderFulfilText: [
+    "These units leave the stock of {store}. Units that you leave out stay reserved.",
+    "Estas unidades saem do estoque de {store}. As que você não informar continuam reservadas."],
+  orderUnpaidWarning: ["This order isn’t paid yet. {amount} is still due.", "Este pedido ainda não foi pago. Falta pagar {amount}."],
+  orderShipDone: ["Goods shipped.", "Mercadorias enviadas."],
+  orderHandOverDone: ["Goods handed over.", "Mercadorias entregues."],
+  orderCancel: ["Cancel order", "Cancelar pedido"],
+  orderCancelText: [
+    "These units can be sold again. To cancel only a part, lower the numbers. This can’t be undone.",
+    "Estas unidades voltam a ficar à venda. Para cancelar só uma parte, diminua os números. Não é possível desfazer."],
+  orderCancelPaid: [
+    "The order is paid, and cancelling doesn’t refund it. Refund the customer in your payment system.",
+    "O pedido está pago, e o cancelamento não faz o reembolso. Reembolse o cliente no seu sistema de pagamentos."],
+  orderCancelDone: ["Units cancelled.", "Unidades canceladas."],
+  orderMarkPaid: ["Record payment", "Registrar pagamento"],
+  orderMarkPaidText: ["This records that the whole order is paid. It takes no money.", "Isto registra que o pedido inteiro foi pago. Nada é cobrado."],
+  orderPaymentId: ["Payment reference", "Referência do pagamento"],
+  orderPaymentIdHint: [
+    "The payment’s number in your bank or payment system, without spaces or accents.",
+    "O número do pagamento no banco ou no sistema de pagamentos, sem espaços nem acentos."],
+  orderMarkPaidDone: ["Payment recorded.", "Pagamento registrado."],
+  orderReturn: ["Take a return", "Receber devolução"],
+  orderReturnText: ["Enter the units that the customer has brought or sent back.", "Informe as unidades que o cliente trouxe ou enviou de volta."],
+  orderReturnable: ["Can come back", "Podem voltar"],
+  orderReturnTo: ["Returned to", "Devolvido em"],
+  orderCondition: ["Condition", "Estado"],
+  orderRestock: ["Can be sold again", "Pode ser vendido de novo"],
+  orderDamaged: ["Damaged", "Avariado"],
+  orderRefund: ["Refund in {currency}", "Reembolso em {currency}"],
+  orderRefundHint: [
+    "This only records the refund; pay it out in your payment system. Enter 0 for no refund.",
+    "Isto só registra o reembolso; faça-o no seu sistema de pagamentos. Digite 0 se não houver reembolso."],
+  orderReturnDone: ["Return recorded.", "Devolução registrada."],
+  orderErase: ["Erase customer", "Apagar cliente"],
+  orderEraseText: [
+    "The customer’s name, contact and address are erased for good, also from open orders. The orders and their prices stay.",
+    "O nome, o contato e o endereço do cliente são apagados para sempre, também dos pedidos abertos. Os pedidos e seus preços ficam."],
+  orderEraseScope: ["Erase from", "Apagar de"],
+  orderEraseAll: ["All orders with this contact", "Todos os pedidos com este contato"],
+  orderEraseOne: ["Only this order", "Só este pedido"],
+  orderEraseContact: ["E-mail address or telephone number", "E-mail ou telefone"],
+  orderEraseContactHint: [
+    "A telephone number with a country code counts as another contact than the one without it.",
+    "Um telefone com o código do país conta como um contato diferente do mesmo número sem o código."],
+  orderErased: [
+    { one: "The customer was erased from {count} order.", other: "The customer was erased from {count} orders." },
+    { one: "O cliente foi apagado de {count} pedido.", other: "O cliente foi apagado de {count} pedidos." }],
+  orderErasedNone: ["No order has these details. They may have been erased already.", "Nenhum pedido tem estes dados. Talvez já tenham sido apagados."],
+  pickingList: ["Picking list", "Lista de separação"],
+  pickingHint: ["Everything that open orders still need, by store.", "Tudo o que os pedidos abertos ainda precisam, por loja."],
+  pickingPrint: ["Print", "Imprimir"],
+  pickingUnits: ["Units to pick", "Unidades a separar"],
+  pickingOrders: ["For orders", "Para os pedidos"],
+  pickingNone: ["Nothing to pick", "Nada a separar"],
+  pickingNoneHint: ["No open order needs goods from here.", "Nenhum pedido aberto precisa de mercadorias daqui."],
+  pickingPartial: [
+    "This list covers the oldest {count} orders. Choose a store, or ship some orders, to see the others.",
+    "Esta lista cobre os {count} pedidos mais antigos. Escolha uma loja, ou envie alguns pedidos, para ver os outros."],
+  orderColumn: ["Order", "Pedido"],
+  orderHeading: ["Order {number}", "Pedido {number}"],
+  orderSummary: ["Summary", "Resumo"],
+  orderName: ["Name", "Nome"],
+  orderUnits: ["Units", "Unidades"],
+  orderShipTitle: ["Ship order {number}", "Enviar o pedido {number}"],
+  orderHandOverTitle: ["Hand over order {number}", "Entregar o pedido {number}"],
+  orderCancelTitle: ["Cancel order {number}", "Cancelar o pedido {number}"],
+  orderReturnTitle: ["Return for order {number}", "Devolução do pedido {number}"],
+  orderReturnSubmit: ["Record the return", "Registrar a devolução"],
+  pickingOneProduct: ["This list shows only one product.", "Esta lista mostra só um produto."],
+  pickingAllProducts: ["Show all products", "Mostrar todos os produtos"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-orders.js",
 text: ##"""
-// The back office's screen "Orders".
-import { t } from "./text.js";
+// The back office's screen "Orders": the list, the picking list, and one order.
+import "./office-orders-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { locationName, may, read, readRows, url } from "./office-data.js";
+import { filter, locationFilter, searchFilter, toolbar } from "./office-forms.js";
+import { sum, titleOf } from "./office-lines.js";
+import { amounts, cancel, erase, fulfil, isDelivery, markPaid, numberOf, returnable, takeReturn } from "./office-orders-actions.js";
+import { badge, button, card, emptyState, exportLink, facts, link, notice, productCell, table, when } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { money, number, t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
+/** @typedef {import("./office-view.js").View} View */
+
+const PICKING_ORDERS_MAX = 500;
+
+/** @param {any} line */
+const open = (line) => line.open;
+/** @param {any} order */
+const orderLink = (order) => link(`/office/orders/${segment(order.reservation)}`, numberOf(order));
+/** @param {any[]} lines */
+const locationsOf = (lines) => [...new Set(lines.map((line) => line.location))].sort((one, other) => locationName(one).localeCompare(locationName(other)));
+/** @param {any} order */
+const customer = (order) => order.recipientName || h("span", { class: "muted" }, t(order.handover ? "orderErasedCustomer" : "orderNoCustomer"));
+
+/** @param {any} order */
+function status(order) {
+  if (order.state === "CONFIRMED") return badge("info", t(isDelivery(order) ? "orderToShip" : "orderToHandOver"));
+  if (order.state === "EXPIRED") return badge("plain", t("orderWasNotPaid"));
+  if (order.state === "RELEASED") return badge("plain", t("orderWasCancelled"));
+  if (order.lines.some((/** @type {any} */ line) => line.returned > 0)) return badge("warn", t("orderHasReturns"));
+  return badge("good", t(isDelivery(order) ? "orderWasShipped" : "orderWasHandedOver"));
+}
+
+/** @param {any} order */
+function payment({ paid, amountDue, state }) {
+  if (paid) return badge("good", t("orderIsPaid"));
+  const isDue = amountDue.length > 0 && (state === "CONFIRMED" || state === "FULFILLED");
+  return isDue ? badge("warn", t("orderAmountDue", { amount: amounts(amountDue) })) : badge("plain", t("orderIsUnpaid"));
+}
+
+/** Whether the caller may change the order, which takes access to the locations of all its lines. */
+const mayChange = (/** @type {any} */ order) => may("stock") && order.otherLines === 0;
+
+/**
+ * Returns the lines at one location, because each location ships and takes back its own goods.
+ * @param {any} order
+ * @param {string} location
+ */
+function goods(order, location) {
+  const lines = order.lines.filter((/** @type {any} */ line) => line.location === location);
+  const title = t("orderGoodsAt", { store: locationName(location) });
+  const actions = [
+    mayChange(order) && sum(lines, open) > 0 && button(t(isDelivery(order) ? "orderShip" : "orderHandOver"), () => fulfil(order, location, lines), { kind: "primary" }),
+    may("stock") && sum(lines, returnable) > 0 && button(t("orderReturn"), () => takeReturn(order, location, lines)),
+  ];
+  const node = card({ title, actions }, table({
+    label: title, rows: lines, key: (line) => `${location}/${line.sku}`,
+    columns: [
+      { label: t("officeProduct"), cell: (line) => productCell(line) },
+      { label: t("orderUnitPrice"), kind: "number", cell: (line) => money(line.price) || "–" },
+      { label: t("orderOrdered"), kind: "number", cell: (line) => line.requested },
+      { label: t("orderOpen"), kind: "number", cell: open },
+      { label: t("orderFulfilled"), kind: "number", cell: (line) => line.fulfilled },
+      { label: t("orderReleased"), kind: "number", cell: (line) => line.released },
+      { label: t("orderReturned"), kind: "number", cell: (line) => line.returned },
+    ],
+  }));
+  node.dataset.key = location;
+  return node;
+}
+
+/** @param {any} order */
+function details(order) {
+  const isOpen = order.state === "CONFIRMED";
+  const actions = [
+    mayChange(order) && !order.paid && (isOpen || order.state === "FULFILLED") && button(t("orderMarkPaid"), () => markPaid(order)),
+    mayChange(order) && isOpen && button(t("orderCancel"), () => cancel(order)),
+  ];
+  return [
+    h("div", { class: "columns" },
+      card({ title: t("orderSummary"), actions }, facts([
+        [t("officeStatus"), status(order)],
+        [t("orderPayment"), payment(order)],
+        [t("orderPlacedAt"), when(order.createdAt)],
+        [t("orderSum"), amounts(order.total)],
+        isOpen && !order.paid && order.payBy && [t("orderPayBy"), when(order.payBy)],
+        order.refunded?.length > 0 && [t("orderRefunded"), amounts(order.refunded)],
+      ])),
+      card({ title: t("orderCustomer"), actions: may("erase") && order.recipientName && button(t("orderErase"), () => erase(order)) }, facts([
+        [t("orderName"), customer(order)],
+        order.recipientContact && [t("orderContact"), order.recipientContact],
+        order.handover && [t("orderHandover"), t(`order_${order.handover}`)],
+        order.recipientAddress && [t("orderAddress"), h("span", { class: "address" }, order.recipientAddress)],
+      ]))),
+    order.otherLines > 0 && notice("info", t("orderOtherLines", { count: order.otherLines })),
+    locationsOf(order.lines).map((location) => goods(order, location)),
+  ];
+}
+
+/**
+ * @param {View} view
+ * @param {string} id
+ */
+function showOrder(view, id) {
+  /** @param {string} name */
+  const title = (name) => view.title(t("orderHeading", { number: name }), { back: ["/office/orders", t("officeScreen_orders")] });
+  title(id);
+  view.add(view.live(async () => (await read("/v1/orders", { number: id })).orders[0] ?? null, (order) => {
+    if (!order) return card(null, emptyState(t("ordersNoMatch"), t("ordersNoMatchHint")));
+    if (!view.heading.textContent.endsWith(` ${numberOf(order)}`)) title(numberOf(order));
+    return details(order);
+  }));
+}
+
+/**
+ * Adds up the open units of each product at one location.
+ * @param {any[]} lines Open lines, each with its order.
+ * @param {string} location
+ */
+function pickingCard(lines, location) {
+  /** @type {Map<string, any[]>} */
+  const products = new Map();
+  for (const line of lines.filter((one) => one.location === location)) {
+    if (!products.has(line.sku)) products.set(line.sku, []);
+    products.get(line.sku).push(line);
+  }
+  return card(locationName(location), table({
+    label: locationName(location), key: ([line]) => `${location}/${line.sku}`,
+    rows: [...products.values()].sort(([one], [other]) => titleOf(one).localeCompare(titleOf(other))),
+    columns: [
+      { label: t("officeProduct"), cell: ([line]) => productCell(line) },
+      { label: t("pickingOrders"), cell: (row) => h("div", { class: "references" },
+        row.map((/** @type {any} */ line) => h("span", {}, orderLink(line.order), `\u00a0×\u00a0${number(line.open)}`))) },
+      { label: t("pickingUnits"), kind: "number", cell: (row) => h("strong", {}, number(sum(row, open))) },
+    ],
+  }));
+}
+
+/** @param {View} view */
+function showPicking(view) {
+  view.title(t("pickingList"), { lead: t("pickingHint"), back: ["/office/orders", t("officeScreen_orders")], actions: button(t("pickingPrint"), () => print()) });
+  view.add(toolbar(locationFilter(view)), view.query.sku && notice("info", t("pickingOneProduct"), link(url("/office/orders", { ...view.query, sku: "" }), t("pickingAllProducts"), "button")));
+  view.add(view.live(() => readRows("/v1/orders", "orders", { location: view.query.location }, PICKING_ORDERS_MAX), ({ rows, hasMore }) => {
+    const lines = rows.flatMap((order) => order.lines.filter(open).map((/** @type {any} */ line) => ({ ...line, order })))
+      .filter(({ sku }) => !view.query.sku || sku === view.query.sku);
+    if (!lines.length && !hasMore) return card(null, emptyState(t("pickingNone"), t("pickingNoneHint")));
+    return [hasMore && notice("warn", t("pickingPartial", { count: rows.length })), locationsOf(lines).map((location) => pickingCard(lines, location)),
+      h("div", { class: "pager" }, exportLink(url("/v1/orders", { location: view.query.location })))];
+  }));
+}
+
+/** @param {View} view */
+function showList(view) {
+  view.title(t("officeScreen_orders"), { actions: [
+    button(t("pickingList"), () => go(url("/office/orders", { list: "picking", location: view.query.location })), { kind: "primary" }),
+    may("erase") && button(t("orderErase"), () => erase()),
+  ] });
+  view.add(card(null,
+    toolbar(searchFilter(view, t("ordersSearch")), filter(view, "state", t("ordersShow"), [["", t("orders_open")], ["closed", t("orders_closed")]]), locationFilter(view)),
+    view.list({
+      path: "/v1/orders", member: "orders", label: t("officeScreen_orders"), key: (order) => order.reservation,
+      parameters: () => (view.query.q ? { number: view.query.q } : { state: view.query.state, location: view.query.location }),
+      columns: [
+        { label: t("orderColumn"), cell: (order) => h("div", { class: "named" }, orderLink(order), h("span", { class: "muted small" }, when(order.createdAt))) },
+        { label: t("orderCustomer"), cell: customer },
+        { label: t("officeLocation"), cell: (order) => locationsOf(order.lines).map(locationName).join(", ") },
+        { label: t("officeStatus"), cell: status },
+        { label: t("orderPayment"), cell: payment },
+        { label: t("orderSum"), kind: "number", cell: (order) => amounts(order.total) },
+      ],
+      empty: () => (view.query.q ? emptyState(t("ordersNoMatch"), t("ordersNoMatchHint"))
+        : emptyState(t("ordersNone"), t("ordersNoneHint"), !view.query.state && link("/office/orders?state=closed", t("ordersNoneNext"), "button"))),
+    })));
+}
+
+/** @param {View} view */
 export function show(view) {
-  view.title(t("officeScreen_orders"));
+  if (view.path.length) showOrder(view, view.path[0]);
+  else if (view.query.list === "picking") showPicking(view);
+  else showList(view);
 }
 
 """##
@@ -4194,14 +5382,116 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-stores-words.js",
+text: ##"""
+// The words of the back office's screen "Stores".
+import { addWords } from "./office-words.js";
+
+addWords({
+  storesIntro: [
+    "A till keeps selling while its store is offline, and sends those sales when it is back.",
+    "O caixa continua vendendo enquanto a loja está sem conexão, e envia essas vendas quando ela volta."],
+  storesShow: ["Show", "Mostrar"],
+  storesAll: ["All", "Todos"],
+  storesSilentOnly: ["Silent stores", "Lojas sem contato"],
+  storesNone: ["No stores yet", "Ainda não há lojas"],
+  storesNoneHint: ["Import your stores and warehouses from a spreadsheet.", "Importe suas lojas e depósitos de uma planilha."],
+  storesNoneNext: ["Import stores", "Importar lojas"],
+  storesNoneSilent: ["No store is silent", "Nenhuma loja sem contato"],
+  storesNoneSilentHint: ["Every till has been in contact within the last minute.", "Todos os caixas fizeram contato no último minuto."],
+  storesConnection: ["Connection", "Conexão"],
+  storesBacklog: ["Backlog", "Atraso"],
+  storesAttention: ["Needs attention", "Precisa de atenção"],
+  storesWarehouse: ["Warehouse", "Depósito"],
+  storesClosed: ["Closed", "Fechada"],
+  storesConnected: ["Connected", "Conectada"],
+  storesOffline: ["Offline", "Sem conexão"],
+  storesSilent: ["Silent", "Sem contato"],
+  storesFrozen: ["Frozen", "Congelada"],
+  storesNoTill: ["No till", "Sem caixa"],
+  storesLastSeen: ["Last contact: {time}", "Último contato: {time}"],
+  storesUpToDate: ["Up to date", "Em dia"],
+  storesBehind: ["Sales since {time} are still to come", "Faltam as vendas desde {time}"],
+  storesSilentAdvice: [
+    "Call the store, and ask whether the till is on and has internet.",
+    "Ligue para a loja e pergunte se o caixa está ligado e com internet."],
+  storesFrozenAdvice: [
+    "Ask your administrator to set the store up again, then count its shelves.",
+    "Peça ao administrador que configure a loja de novo e depois conte as prateleiras."],
+  storesConflicts: [{ one: "{count} conflict", other: "{count} conflicts" }, { one: "{count} conflito", other: "{count} conflitos" }],
+  storesQuarantined: [
+    { one: "{count} record couldn’t be read. Ask your administrator to review it.",
+      other: "{count} records couldn’t be read. Ask your administrator to review them." },
+    { one: "{count} registro não pôde ser lido. Peça ao administrador que o revise.",
+      other: "{count} registros não puderam ser lidos. Peça ao administrador que os revise." }],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-stores.js",
 text: ##"""
-// The back office's screen "Stores".
+// The back office's screen "Stores": each location's connection and backlog, and what to do about them.
+import "./office-stores-words.js";
+import { h } from "./dom.js";
+import { may, url } from "./office-data.js";
+import { filter, locationFilter, toolbar } from "./office-forms.js";
+import { ago, badge, card, emptyState, link, locationCell, when } from "./office-parts.js";
 import { t } from "./text.js";
+
+/** A connected store's `knownThrough` trails by up to 15 seconds, so only a longer delay is a backlog. */
+const BACKLOG_MIN = 60_000;
+
+/** @param {unknown} text */
+const note = (text) => h("span", { class: "muted small" }, text);
+
+/** @param {any} store */
+function connection({ connected, frozen, silent, lastSeen }) {
+  if (connected === null) return badge("plain", t("storesNoTill"));
+  if (connected && !frozen && !silent) return badge("good", t("storesConnected"));
+  return h("div", { class: "named" },
+    frozen ? badge("bad", t("storesFrozen")) : badge("warn", t(silent ? "storesSilent" : "storesOffline")),
+    lastSeen && note(t("storesLastSeen", { time: ago(lastSeen) })));
+}
+
+/** @param {any} store */
+function backlog({ connected, knownThrough, behindMs }) {
+  if (connected === null) return t("storesUpToDate");
+  if (!knownThrough) return t("officeNeverReported");
+  return connected && behindMs < BACKLOG_MIN ? t("storesUpToDate") : t("storesBehind", { time: when(knownThrough) });
+}
+
+/** @param {any} store */
+function attention({ location, frozen, silent, openConflicts, quarantined }) {
+  const steps = [
+    openConflicts > 0 && link(url("/office/conflicts", { location }), t("storesConflicts", { count: openConflicts })),
+    frozen ? note(t("storesFrozenAdvice")) : silent && note(t("storesSilentAdvice")),
+    quarantined > 0 && note(t("storesQuarantined", { count: quarantined })),
+  ].filter(Boolean);
+  return steps.length ? h("div", { class: "named" }, steps) : null;
+}
+
+/** @param {any} store */
+const name = ({ location, kind, state }) => h("div", { class: "named" }, locationCell(location),
+  state === "CLOSED" ? note(t("storesClosed")) : kind === "WAREHOUSE" && note(t("storesWarehouse")));
 
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_stores"));
+  view.title(t("officeScreen_stores"), { lead: t("storesIntro") });
+  view.add(card(null,
+    toolbar(filter(view, "filter", t("storesShow"), [["", t("storesAll")], ["silent", t("storesSilentOnly")]]), locationFilter(view)),
+    view.list({
+      path: "/v1/location-status", parameters: () => ({ filter: view.query.filter, location: view.query.location }), member: "locations",
+      label: t("officeScreen_stores"), key: (store) => store.location,
+      columns: [
+        { label: t("officeLocation"), cell: name },
+        { label: t("storesConnection"), cell: connection },
+        { label: t("storesBacklog"), cell: backlog },
+        { label: t("storesAttention"), cell: attention },
+      ],
+      empty: () => (view.query.filter ? emptyState(t("storesNoneSilent"), t("storesNoneSilentHint"))
+        : emptyState(t("storesNone"), t("storesNoneHint"), may("catalogue") && link("/office/files?kind=locations", t("storesNoneNext"), "button"))),
+    })));
 }
 
 """##
@@ -4220,14 +5510,346 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-transfers-new.js",
+text: ##"""
+// The form that creates a transfer.
+import { segment, uuid } from "./api.js";
+import { h, say } from "./dom.js";
+import { allLocations, myLocations, read } from "./office-data.js";
+import { dialog, field, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
+import { LINES_MAX, productName, referenceInput, titleOf } from "./office-lines.js";
+import { button, table } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { write } from "./office-write.js";
+import { number, t } from "./text.js";
+
+/** @typedef {{ sku: string, title: string, units: HTMLInputElement, stock: HTMLElement }} Line */
+
+/** Returns an id that people can read aloud, such as T-270104-3FA9C1. */
+const newID = () => `T-${new Date().toISOString().slice(2, 10).replaceAll("-", "")}-${uuid().slice(0, 6).toUpperCase()}`;
+
+/**
+ * @param {string} name
+ * @param {import("./office-data.js").Place[]} places
+ * @param {string} [value]
+ */
+function placeSelect(name, places, value) {
+  const options = locationOptions(places.filter(({ state }) => state !== "CLOSED"));
+  return select(name, options.length === 1 ? options : [["", t("transferChoose")], ...options], { required: true, value });
+}
+
+/** @param {{ from?: string, to?: string, sku?: string }} given The values with which the form starts. */
+export function newTransfer(given) {
+  const transfer = newID();
+  const from = placeSelect("from", myLocations(), given.from);
+  const to = placeSelect("to", allLocations(), given.to);
+  /** @type {Map<string, Line>} */
+  const lines = new Map();
+  const listed = h("div");
+
+  /** @param {Line} line */
+  async function showStock({ sku, stock }) {
+    const location = from.value;
+    say(stock, "–");
+    // The number is only advice, because the ledger checks the stock when the goods are shipped.
+    const page = location && await read("/v1/levels", { location, sku }).catch(() => null);
+    if (page && location === from.value) say(stock, number(page.levels[0]?.sellable ?? 0));
+  }
+
+  /** @param {Line} line */
+  function remove(line) {
+    lines.delete(line.sku);
+    draw();
+    picker.querySelector("input").focus();
+  }
+
+  function draw() {
+    listed.replaceChildren(lines.size ? table({
+      label: t("transferProducts"), rows: [...lines.values()], key: (line) => line.sku,
+      columns: [
+        { label: t("officeProduct"), cell: productName },
+        { label: t("transferAtSource"), kind: "number", cell: (line) => line.stock },
+        { label: t("transferUnits"), kind: "number", cell: (line) => line.units },
+        { label: t("officeActions"), kind: "actions",
+          cell: (line) => button(t("officeRemove"), () => remove(line), { kind: "quiet", "aria-label": t("transferRemoveProduct", { title: titleOf(line) }) }) },
+      ],
+    }) : h("p", { class: "muted" }, t("transferNoLines")));
+  }
+
+  /**
+   * Adds a product, or one more unit of it, as a second scan should.
+   * @param {{ sku: string, title: string }} item
+   */
+  function add({ sku, title }) {
+    const known = lines.get(sku);
+    if (known) {
+      known.units.value = String(Number(known.units.value) + 1);
+      return;
+    }
+    const label = t("linesField", { column: t("transferUnits"), title: title || sku });
+    const line = { sku, title, units: quantityInput("", { value: 1, "aria-label": label }), stock: h("span") };
+    lines.set(sku, line);
+    showStock(line);
+    draw();
+  }
+
+  const picker = productPicker(add, t("transferAddProduct"));
+  from.addEventListener("change", () => lines.forEach(showStock));
+  draw();
+  if (given.sku) read(`/v1/items/${segment(given.sku)}`).then(add, () => {});
+  dialog({
+    title: t("transferNew"), lead: t("transferCreateHint"), isWide: true, submit: t("transferCreate"),
+    body: [h("div", { class: "row" }, field(t("transferFrom"), from), field(t("transferTo"), to)), picker, listed,
+      field(t("transferDocumentOptional"), referenceInput("document"), t("transferDocumentHint"))],
+    action: async (values) => {
+      if (values.from === values.to) throw new Invalid(t("transferSamePlace"), to);
+      if (!lines.size) throw new Invalid(t("transferNeedsLines"), picker.querySelector("input"));
+      if (lines.size > LINES_MAX) throw new Invalid(t("linesTooMany", { count: LINES_MAX }));
+      await write("/v1/transfers", {
+        transfer, from: values.from, to: values.to, document: values.document || undefined,
+        lines: [...lines.values()].map(({ sku, units }) => ({ sku, quantity: Number(units.value) })),
+      });
+      go(`/office/transfers/${transfer}`);
+      return t("transferCreated");
+    },
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-transfers-words.js",
+text: ##"""
+// The words of the back office's screen "Transfers".
+import { addWords } from "./office-words.js";
+
+addWords({
+  transfersShow: ["Show", "Mostrar"],
+  transfers_open: ["Open transfers", "Transferências abertas"],
+  transfers_overdue: ["Overdue transfers", "Transferências atrasadas"],
+  transfers_closed: ["Finished transfers", "Transferências encerradas"],
+  transfers_all: ["All transfers", "Todas as transferências"],
+  transfersNone: ["No transfers here", "Nenhuma transferência aqui"],
+  transfersNoneHint: [
+    "A transfer moves goods from one store or warehouse to another.",
+    "Uma transferência leva mercadorias de uma loja ou depósito para outro."],
+  transferNew: ["New transfer", "Nova transferência"],
+  transferName: ["Transfer", "Transferência"],
+  transferTitle: ["Transfer {id}", "Transferência {id}"],
+  transferMissing: ["We can’t find this transfer", "Não encontramos esta transferência"],
+  transferMissingHint: ["Check the address, or find the transfer in the list.", "Confira o endereço ou procure a transferência na lista."],
+  transferFrom: ["From", "Origem"],
+  transferTo: ["To", "Destino"],
+  transferUnits: ["Units", "Unidades"],
+  transferCreatedAt: ["Created", "Criada em"],
+  transferChangedAt: ["Last change", "Última alteração"],
+  transferDocument: ["Reference", "Referência"],
+  transferDocumentOptional: ["Reference (optional)", "Referência (opcional)"],
+  transferDocumentHint: [
+    "For example, the number of a delivery note. Use no spaces or accents.",
+    "Por exemplo, o número da nota. Não use espaços nem acentos."],
+  transfer_DRAFT: ["Not shipped yet", "Ainda não enviada"],
+  transfer_IN_TRANSIT: ["On its way", "A caminho"],
+  transferPartlyShipped: ["Partly shipped", "Enviada em parte"],
+  transfer_CLOSED: ["Completed", "Concluída"],
+  transfer_CANCELLED: ["Cancelled", "Cancelada"],
+  transferOverdue: ["Overdue", "Atrasada"],
+  transferProducts: ["Products", "Produtos"],
+  transferRequested: ["Requested", "Solicitadas"],
+  transferShipped: ["Shipped", "Enviadas"],
+  transferInTransit: ["On its way", "A caminho"],
+  transferReceived: ["Received", "Recebidas"],
+  transferDamaged: ["Damaged", "Avariadas"],
+  transferLost: ["Lost", "Extraviadas"],
+  transferChoose: ["Choose…", "Escolha…"],
+  transferSamePlace: ["Choose two different locations.", "Escolha dois locais diferentes."],
+  transferAddProduct: ["Add a product", "Adicionar um produto"],
+  transferAtSource: ["In stock there", "Estoque na origem"],
+  transferRemoveProduct: ["Remove {title}", "Remover {title}"],
+  transferNoLines: ["Search for the products that you want to move.", "Busque os produtos que você quer transferir."],
+  transferNeedsLines: ["Add at least one product.", "Adicione pelo menos um produto."],
+  transferCreate: ["Create transfer", "Criar transferência"],
+  transferCreateHint: ["No stock moves until you ship the transfer.", "O estoque só muda quando você envia a transferência."],
+  transferCreated: ["Transfer created.", "Transferência criada."],
+  transferShip: ["Ship", "Enviar"],
+  transferShipText: [
+    "These units leave the stock of {store}. You can ship the rest later.",
+    "Estas unidades saem do estoque de {store}. Você pode enviar o restante depois."],
+  transferLeftToShip: ["Left to ship", "Falta enviar"],
+  transferShipDone: ["Goods shipped.", "Mercadorias enviadas."],
+  transferReceive: ["Receive", "Receber"],
+  transferReceiveText: [
+    "Enter what has arrived at {store}. Units that you leave out stay on their way.",
+    "Informe o que chegou em {store}. As unidades que você não informar continuam a caminho."],
+  transferGood: ["Good", "Em bom estado"],
+  transferReceiveDone: ["Goods received.", "Mercadorias recebidas."],
+  transferCancel: ["Cancel transfer", "Cancelar transferência"],
+  transferCancelText: [
+    "Nothing more can be shipped or received. This can’t be undone.",
+    "Nada mais poderá ser enviado nem recebido. Não é possível desfazer."],
+  transferCancelReturns: [
+    { one: "The {count} unit that is on its way goes back into the stock of {store}.",
+      other: "The {count} units that are on their way go back into the stock of {store}." },
+    { one: "A {count} unidade a caminho volta para o estoque de {store}.", other: "As {count} unidades a caminho voltam para o estoque de {store}." }],
+  transferCancelDone: ["Transfer cancelled.", "Transferência cancelada."],
+  transferShipTitle: ["Ship transfer {id}", "Enviar a transferência {id}"],
+  transferReceiveTitle: ["Receive transfer {id}", "Receber a transferência {id}"],
+  transferCancelTitle: ["Cancel transfer {id}", "Cancelar a transferência {id}"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-transfers.js",
 text: ##"""
-// The back office's screen "Transfers".
+// The back office's screen "Transfers": the list, and one transfer with its shipment, arrival and cancellation.
+import "./office-transfers-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { isMine, locationName, may, read } from "./office-data.js";
+import { dialog, filter, locationFilter, toolbar } from "./office-forms.js";
+import { sum, unitsTable } from "./office-lines.js";
+import { badge, button, card, emptyState, facts, link, locationCell, productCell, table, when } from "./office-parts.js";
+import { newTransfer } from "./office-transfers-new.js";
+import { write } from "./office-write.js";
 import { t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
+/** @typedef {import("./office-view.js").View} View */
+
+const FILTERS = ["overdue", "closed", "all"];
+
+/** @param {any} line */
+const unshipped = (line) => line.requested - line.shipped;
+/** @param {any} line */
+const inTransit = (line) => line.inTransit;
+
+/** @param {any} transfer */
+function status({ state, lines, overdue }) {
+  const label = state === "IN_TRANSIT" && !sum(lines, inTransit) ? "transferPartlyShipped" : `transfer_${state}`;
+  return h("div", { class: "actions" },
+    badge(state === "IN_TRANSIT" ? "info" : state === "CLOSED" ? "good" : "plain", t(label)), overdue && badge("warn", t("transferOverdue")));
+}
+
+/** @param {any} transfer */
+function ship({ transfer, from, lines }) {
+  const units = unitsTable({ lines, limitLabel: t("transferLeftToShip"), limit: unshipped, columns: { quantity: t("transferUnits") } });
+  dialog({
+    title: t("transferShipTitle", { id: transfer }), lead: t("transferShipText", { store: locationName(from) }), isWide: true,
+    body: units.node, submit: t("transferShip"),
+    action: async () => {
+      await write(`/v1/transfers/${segment(transfer)}/ship`, { lines: units.entered().map(({ sku, quantity }) => ({ sku, quantity })) });
+      return t("transferShipDone");
+    },
+  });
+}
+
+/** @param {any} transfer */
+function receive({ transfer, to, lines }) {
+  const columns = { ok: t("transferGood"), rejected: t("transferDamaged"), lost: t("transferLost") };
+  const units = unitsTable({ lines, limitLabel: t("transferInTransit"), limit: inTransit, columns });
+  dialog({
+    title: t("transferReceiveTitle", { id: transfer }), lead: t("transferReceiveText", { store: locationName(to) }), isWide: true,
+    body: units.node, submit: t("transferReceive"),
+    action: async () => {
+      await write(`/v1/transfers/${segment(transfer)}/arrive`, { lines: units.entered().map(({ sku, ok, rejected, lost }) => ({ sku, ok, rejected, lost })) });
+      return t("transferReceiveDone");
+    },
+  });
+}
+
+/** @param {any} transfer */
+function cancel({ transfer, from, lines }) {
+  const count = sum(lines, inTransit);
+  dialog({
+    title: t("transferCancelTitle", { id: transfer }), lead: t("transferCancelText"), isDangerous: true,
+    body: count > 0 && h("p", {}, t("transferCancelReturns", { count, store: locationName(from) })), submit: t("transferCancel"),
+    action: async () => {
+      await write(`/v1/transfers/${segment(transfer)}/cancel`, {});
+      return t("transferCancelDone");
+    },
+  });
+}
+
+/**
+ * Returns the buttons for the caller's side of an open transfer: the source ships and cancels, and the destination receives.
+ * @param {any} transfer
+ */
+function actions(transfer) {
+  if (!may("stock") || !["DRAFT", "IN_TRANSIT"].includes(transfer.state)) return null;
+  const receives = isMine(transfer.to) && sum(transfer.lines, inTransit) > 0;
+  return [
+    receives && button(t("transferReceive"), () => receive(transfer), { kind: "primary" }),
+    isMine(transfer.from) && sum(transfer.lines, unshipped) > 0 && button(t("transferShip"), () => ship(transfer), { kind: receives ? "" : "primary" }),
+    isMine(transfer.from) && button(t("transferCancel"), () => cancel(transfer)),
+  ];
+}
+
+/** @param {any} transfer */
+const details = (transfer) => [
+  card(null, facts([
+    [t("officeStatus"), status(transfer)],
+    [t("transferFrom"), locationCell(transfer.from)],
+    [t("transferTo"), locationCell(transfer.to)],
+    [t("transferCreatedAt"), when(transfer.createdAt)],
+    [t("transferChangedAt"), when(transfer.changedAt)],
+    transfer.document && [t("transferDocument"), transfer.document],
+  ])),
+  card({ title: t("transferProducts"), actions: actions(transfer) }, table({
+    label: t("transferProducts"), rows: transfer.lines, key: (line) => line.sku,
+    columns: [
+      { label: t("officeProduct"), cell: (line) => productCell(line) },
+      { label: t("transferRequested"), kind: "number", cell: (line) => line.requested },
+      { label: t("transferShipped"), kind: "number", cell: (line) => line.shipped },
+      { label: t("transferInTransit"), kind: "number", cell: inTransit },
+      { label: t("transferReceived"), kind: "number", cell: (line) => line.received },
+      { label: t("transferDamaged"), kind: "number", cell: (line) => line.rejected },
+      { label: t("transferLost"), kind: "number", cell: (line) => line.lost },
+    ],
+  })),
+];
+
+/**
+ * @param {View} view
+ * @param {string} id
+ */
+function showTransfer(view, id) {
+  view.title(t("transferTitle", { id }), { back: ["/office/transfers", t("officeScreen_transfers")] });
+  view.add(view.live(async () => (await read("/v1/transfers", { transfer: id })).transfers[0] ?? null,
+    (transfer) => (transfer ? details(transfer) : card(null, emptyState(t("transferMissing"), t("transferMissingHint"))))));
+}
+
+/** @param {View} view */
+function showList(view) {
+  /** @param {string} kind */
+  const create = (kind) => may("stock") && button(t("transferNew"), () => newTransfer({ from: view.query.location }), { kind });
+  view.title(t("officeScreen_transfers"), { actions: create("primary") });
+  view.add(card(null,
+    toolbar(filter(view, "filter", t("transfersShow"), [["", t("transfers_open")], ...FILTERS.map((name) => [name, t(`transfers_${name}`)])]), locationFilter(view)),
+    view.list({
+      path: "/v1/transfers", parameters: () => ({ state: view.query.filter, location: view.query.location }), member: "transfers",
+      label: t("officeScreen_transfers"), key: (row) => row.transfer,
+      columns: [
+        { label: t("transferName"), cell: (row) => h("div", { class: "named" },
+          link(`/office/transfers/${segment(row.transfer)}`, row.transfer), row.document && h("span", { class: "muted small" }, row.document)) },
+        { label: t("transferFrom"), cell: (row) => locationName(row.from) },
+        { label: t("transferTo"), cell: (row) => locationName(row.to) },
+        { label: t("officeStatus"), cell: status },
+        { label: t("transferChangedAt"), cell: (row) => when(row.changedAt) },
+        { label: t("transferUnits"), kind: "number", cell: (row) => sum(row.lines, (line) => line.requested) },
+      ],
+      empty: () => emptyState(t("transfersNone"), t("transfersNoneHint"), create("")),
+    })));
+  const { new: opensForm, sku, to } = view.query;
+  if (!opensForm || !may("stock")) return;
+  // Going back to this address must not open the form again.
+  view.setQuery({ new: "", sku: "", to: "" });
+  newTransfer({ sku, to });
+}
+
+/** @param {View} view */
 export function show(view) {
-  view.title(t("officeScreen_transfers"));
+  if (view.path.length) showTransfer(view, view.path[0]);
+  else showList(view);
 }
 
 """##
@@ -4441,8 +6063,9 @@ export class View {
    * @param {(page: any) => unknown} [list.above] Draws what belongs above the table.
    * @param {boolean} [list.exports]
    * @param {number} [list.pageSize]
+   * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let address = "";
@@ -4470,7 +6093,7 @@ export class View {
           (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
             button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),
             button(t("officeNext"), () => turnTo([...tokens.slice(0, depth), page.nextPageToken]), { disabled: !page.nextPageToken })))];
-    });
+    }, { isLive });
     return region;
   }
 }
@@ -4613,11 +6236,12 @@ export class UnknownOutcome extends Failure {
  * @param {string} path
  * @param {unknown} body
  * @param {string} [label] Names the write in the message about an unknown outcome.
+ * @param {string} [savedKey] The idempotency key, if the caller keeps it across reloads of the page.
  * @returns {Promise<any>}
  */
-export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent) {
+export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent, savedKey = null) {
   const request = JSON.stringify([path, body]);
-  const key = unknown.get(request)?.key ?? uuid();
+  const key = unknown.get(request)?.key ?? savedKey ?? uuid();
   let mayBeApplied = unknown.has(request);
   try {
     for (let attempt = 1; ; attempt += 1) {
@@ -4735,6 +6359,7 @@ text: ##"""
 <link rel="stylesheet" href="/assets/base.css">
 <link rel="stylesheet" href="/assets/office.css">
 <link rel="stylesheet" href="/assets/office-parts.css">
+<link rel="stylesheet" href="/assets/office-documents.css">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/dom.js">
 <link rel="modulepreload" href="/assets/reasons.js">

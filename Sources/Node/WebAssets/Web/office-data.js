@@ -63,6 +63,25 @@ export function url(path, parameters = {}) {
  */
 export const read = async (path, parameters) => (await get(url(path, parameters), READ_TIMEOUT)).data;
 
+/**
+ * Reads pages of a list until it has `limit` rows or the list ends.
+ * @param {string} path
+ * @param {string} member The key of the rows in the route's answer.
+ * @param {Parameters} parameters
+ * @param {number} limit
+ * @returns {Promise<{ rows: any[], hasMore: boolean }>}
+ */
+export async function readRows(path, member, parameters, limit) {
+  const rows = [];
+  let token = "";
+  do {
+    const page = await read(path, { ...parameters, page_size: Math.min(limit, 500), page_token: token });
+    rows.push(...page[member]);
+    token = page.nextPageToken;
+  } while (token && rows.length < limit);
+  return { rows, hasMore: Boolean(token) };
+}
+
 /** @type {Set<() => unknown>} The callbacks that reload the data on the screen. */
 export const reloaders = new Set();
 

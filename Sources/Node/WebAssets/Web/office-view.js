@@ -204,8 +204,9 @@ export class View {
    * @param {(page: any) => unknown} [list.above] Draws what belongs above the table.
    * @param {boolean} [list.exports]
    * @param {number} [list.pageSize]
+   * @param {boolean} [list.isLive] A list with input fields must not be redrawn while the user types.
    */
-  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE }) {
+  list({ path, parameters = () => ({}), member, label, columns, key, empty, above, exports = true, pageSize = PAGE_SIZE, isLive = true }) {
     /** @type {string[]} The tokens that led to the current page. */
     let tokens = [];
     let address = "";
@@ -233,7 +234,7 @@ export class View {
           (depth > 0 || Boolean(page.nextPageToken)) && h("div", { class: "actions" },
             button(t("officePrevious"), () => turnTo(tokens.slice(0, depth - 1)), { disabled: !depth }),
             button(t("officeNext"), () => turnTo([...tokens.slice(0, depth), page.nextPageToken]), { disabled: !page.nextPageToken })))];
-    });
+    }, { isLive });
     return region;
   }
 }

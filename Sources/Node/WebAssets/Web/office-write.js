@@ -23,11 +23,12 @@ export class UnknownOutcome extends Failure {
  * @param {string} path
  * @param {unknown} body
  * @param {string} [label] Names the write in the message about an unknown outcome.
+ * @param {string} [savedKey] The idempotency key, if the caller keeps it across reloads of the page.
  * @returns {Promise<any>}
  */
-export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent) {
+export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent, savedKey = null) {
   const request = JSON.stringify([path, body]);
-  const key = unknown.get(request)?.key ?? uuid();
+  const key = unknown.get(request)?.key ?? savedKey ?? uuid();
   let mayBeApplied = unknown.has(request);
   try {
     for (let attempt = 1; ; attempt += 1) {
