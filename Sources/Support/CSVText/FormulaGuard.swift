@@ -21,7 +21,7 @@ package enum FormulaGuard {
         let isNumber =
             !rest.isEmpty
             && rest.allSatisfy {
-                UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 || DecimalSign($0) != nil
+                UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 || ".,".utf8.contains($0)
             }
         return isNumber || cell.utf8.first == apostrophe ? cell : Self.cell(cell)
     }
