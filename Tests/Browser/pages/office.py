@@ -58,7 +58,7 @@ class Office:
     def stock_up(self):
         """Creates LOCATIONS and PRODUCTS."""
         for location, name in LOCATIONS.items():
-            self.post("/v1/locations:upsert", {"id": location, "name": name, "kind": "WAREHOUSE" if location == "depot" else "STORE"})
+            self.post("/v1/locations:upsert", {"location": location, "name": name, "kind": "WAREHOUSE" if location == "depot" else "STORE"})
         for sku, (title, price, units) in PRODUCTS.items():
             self.post("/v1/items:upsert", {"sku": sku, "title": title, "price": {"amount": price, "currency": "EUR"}})
             for location, quantity in units.items():

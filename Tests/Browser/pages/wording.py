@@ -22,16 +22,16 @@ PHONE = {"width": 320, "height": 720}
 def all_texts(shop):
     """Returns the texts of all pages, by language and key."""
     with shop.visitor() as visitor:
-        return visitor.go("/ops").evaluate("""async () => {
+        return visitor.go("/ops").evaluate("""async (office) => {
           const { words } = await import("/assets/words.js");
           // The till replaces some texts of the other pages, so those are copied first.
           const shared = structuredClone(words);
-          for (const name of ["opswords", "importwords", "tillwords", "reasons"]) await import(`/assets/${name}.js`);
+          for (const name of ["opswords", "importwords", "tillwords", "reasons", ...office]) await import(`/assets/${name}.js`);
           for (const language in words) {
             for (const [key, text] of Object.entries(shared[language])) words[language][`shared ${key}`] = text;
           }
           return words;
-        }""")
+        }""", [path.stem for path in SOURCES.glob("Node/WebAssets/Web/office*words.js")])
 
 
 def forms(text):

@@ -3307,6 +3307,45 @@ export function table(caption, columns, rows, right = []) {
 """##
         ),
         EmbeddedFile(
+name: "office-catalogue.css",
+text: ##"""
+/* What only the screens Today, Products and Stock need. */
+.today { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 27rem), 1fr)); gap: 1rem; align-items: start; }
+.task { display: grid; gap: .4rem; padding-top: .9rem; border-top: 1px solid var(--line); }
+.task-head { display: flex; align-items: center; justify-content: space-between; gap: .75rem; }
+.task-head h3 { display: flex; align-items: center; gap: .5rem; font-size: .95rem; }
+.task-head .button, .task-head .badge { flex: none; }
+.task ul { list-style: none; margin: 0; padding: 0; }
+.task li { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: 0 1rem; padding: .15rem 0; overflow-wrap: anywhere; }
+.task li a { min-height: 24px; min-width: 24px; text-decoration: none; }
+.task li a:hover { text-decoration: underline; }
+.product-name { display: flex; align-items: center; gap: .7rem; }
+.office .picture { flex: none; display: grid; place-items: center; width: 38px; height: 38px; overflow: hidden; border-radius: 8px; background: var(--raised); color: var(--muted); font: 600 1.05rem var(--serif); text-transform: uppercase; }
+.office .picture img { width: 100%; height: 100%; min-height: 0; object-fit: cover; }
+.with-picture { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .75rem; align-items: start; }
+.office .with-picture .picture { width: 5.5rem; height: 5.5rem; font-size: 2rem; }
+.selection { display: flex; flex-wrap: wrap; align-items: center; gap: .25rem 1rem; }
+.editor { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: 1rem; align-items: start; }
+.group { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem; justify-items: start; min-width: 0; margin: 0; padding: 0; border: 0; }
+.group legend { padding: 0; margin-bottom: .2rem; }
+.pairs { display: grid; gap: .5rem; width: 100%; }
+.pair { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) auto; gap: .5rem; align-items: center; }
+.pair.delivery { grid-template-columns: minmax(0, 1fr) 6rem auto; overflow-wrap: anywhere; }
+.changes { margin: .4rem 0 0; padding-left: 1.2rem; }
+.sellable { display: inline-flex; flex-wrap: nowrap; align-items: center; gap: .5rem; }
+.stacked .sellable { flex-direction: row-reverse; flex-wrap: wrap-reverse; justify-content: flex-end; gap: 0 .4rem; }
+.stacked .share { display: none; }
+@media (max-width: 1150px) {
+  .editor { grid-template-columns: minmax(0, 1fr); }
+}
+.toolbar > .field.moment { flex: 0 1 15.5rem; }
+@media (max-width: 560px) {
+  .toolbar > .field.moment { flex: 1 1 100%; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-chart.js",
 text: ##"""
 // Charts of the back office. The pointer and the arrow keys read single values.
@@ -5343,14 +5382,745 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
-name: "office-products.js",
+name: "office-products-bulk.js",
 text: ##"""
-// The back office's screen "Products".
+// Selecting products in the list, and changing them all in one batch.
+import { segment } from "./api.js";
+import { h, say } from "./dom.js";
+import { read } from "./office-data.js";
+import { checkbox, dialog, field, input, Invalid, select } from "./office-forms.js";
+import { button, failureText, table, toast } from "./office-parts.js";
+import { priceEditor } from "./office-products-fields.js";
+import { write } from "./office-write.js";
+import { money, t } from "./text.js";
+
+/**
+ * @typedef {object} Change
+ * @property {HTMLElement} node
+ * @property {(item: any) => object | null} of Returns the members to replace, or null to skip the item; may throw `Invalid`.
+ * @property {(item: any) => string} describe
+ */
+
+/** The most writes that `/v1/batches` takes. */
+const BATCH_MAX = 100;
+
+/**
+ * @param {string} [currency]
+ * @returns {Record<string, Change>}
+ */
+function changes(currency) {
+  const percent = input("", { type: "number", step: "any" });
+  const price = priceEditor(currency);
+  const [name, value] = [input(""), input("")];
+  /** @param {any} item */
+  const priceText = (item) => money(item.price) || "–";
+  /** @param {string} state */
+  const stateChange = (state) => ({
+    node: h("p", { class: "muted" }, t(state === "ACTIVE" ? "productsRestoreHint" : "productsArchiveHint")),
+    of: (/** @type {any} */ item) => (item.state === state ? null : { state }),
+    describe: (/** @type {any} */ item) => t(item.state === "ACTIVE" ? "productsActive" : "productsArchived"),
+  });
+  return {
+    percent: {
+      node: field(t("productsPercent"), percent, t("productsPercentHint")),
+      of(item) {
+        if (!(percent.valueAsNumber > -100 && percent.valueAsNumber <= 1000)) throw new Invalid(t("productsBadPercent"), percent);
+        // In hundredths of a percent, so that half a cent is exactly half and rounds up.
+        const factor = 10_000 + Math.round(percent.valueAsNumber * 100);
+        return item.price && { price: { ...item.price, amount: Math.round((item.price.amount * factor) / 10_000) } };
+      },
+      describe: priceText,
+    },
+    price: {
+      node: price.node,
+      of() {
+        if (!price.get()) throw new Invalid(t("productsNeedsPrice"), price.node.querySelector("input"));
+        return { price: price.get() };
+      },
+      describe: priceText,
+    },
+    attribute: {
+      node: h("div", { class: "row" }, field(t("productsAttributeName"), name), field(t("productsAttributeValue"), value, t("productsEmptyRemoves"))),
+      of(item) {
+        if (!name.value.trim()) throw new Invalid(t("productsBadAttribute"), name);
+        const others = Object.entries(item.attributes).filter(([other]) => other !== name.value.trim());
+        return { attributes: Object.fromEntries(value.value.trim() ? [...others, [name.value.trim(), value.value.trim()]] : others) };
+      },
+      describe: (item) => new Map(Object.entries(item.attributes)).get(name.value.trim()) ?? "–",
+    },
+    archive: stateChange("ARCHIVED"),
+    restore: stateChange("ACTIVE"),
+  };
+}
+
+/**
+ * Opens the dialog that previews a change of these items, and applies it to all of them or to none.
+ * @param {any[]} items
+ * @param {() => void} onDone
+ */
+function changeAll(items, onDone) {
+  const all = changes(items.find(({ price }) => price)?.price.currency);
+  const kind = select("", Object.keys(all).map((name) => [name, t(`productsBulk_${name}`)]));
+  const preview = h("div");
+  const draw = () => {
+    const change = all[kind.value];
+    for (const { node } of Object.values(all)) node.hidden = node !== change.node;
+    /** @param {any} item */
+    const after = (item) => {
+      try {
+        return change.describe({ ...item, ...change.of(item) });
+      } catch {
+        return "…";
+      }
+    };
+    preview.replaceChildren(table({ label: t("productsPreview"), rows: items, key: (item) => item.sku, columns: [
+      { label: t("officeProduct"), cell: (item) => item.title || item.sku },
+      { label: t("productsBefore"), cell: change.describe }, { label: t("productsAfter"), cell: after }] }));
+  };
+  const action = async () => {
+    const edits = items.map((item) => ({ item, members: all[kind.value].of(item) })).filter(({ members }) => members);
+    if (!edits.length) throw new Invalid(t("productsNothingToChange"));
+    try {
+      await write("/v1/batches", { writes: edits.map(({ item, members }) => (
+        { path: "/v1/items:upsert", body: { sku: item.sku, ...members, only: Object.keys(members), expectedVersion: item.version } })) });
+    } catch (failure) {
+      const culprit = edits[failure.problem?.write]?.item;
+      if (!culprit) throw failure;
+      const title = culprit.title || culprit.sku;
+      if (failure.reason !== "VERSION_MISMATCH") throw new Invalid(`${title}: ${failureText(failure)}`);
+      items[items.indexOf(culprit)] = await read(`/v1/items/${segment(culprit.sku)}`, { consistency: "linearizable" });
+      draw();
+      throw new Invalid(t("productsBulkOutdated", { title }));
+    }
+    onDone();
+    return t("productsBulkDone", { count: edits.length });
+  };
+  draw();
+  dialog({
+    title: t("productsBulkTitle", { count: items.length }), isWide: true, submit: t("productsBulkApply"), action,
+    body: h("div", { class: "stack", oninput: draw }, field(t("productsChange"), kind), Object.values(all).map(({ node }) => node), preview),
+  });
+}
+
+/** Returns the parts of a selection, which lasts across pages and searches: the table's column, and the bar above it. */
+export function selection() {
+  /** @type {Map<string, any>} */
+  const chosen = new Map();
+  /** @type {any[]} */
+  let page = [];
+  const refresh = () => {
+    for (const box of document.querySelectorAll("input")) {
+      if (box.dataset.sku) box.checked = chosen.has(box.dataset.sku);
+    }
+    whole.firstChild.checked = page.length > 0 && page.every(({ sku }) => chosen.has(sku));
+    bar.hidden = !page.length && !chosen.size;
+    change.disabled = !chosen.size;
+    clear.hidden = !chosen.size;
+    say(change, chosen.size ? t("productsBulkTitle", { count: chosen.size }) : t("productsBulkNone"));
+  };
+  /**
+   * @param {any[]} items
+   * @param {boolean} isChosen
+   */
+  const choose = (items, isChosen) => {
+    for (const item of items) {
+      if (!isChosen) chosen.delete(item.sku);
+      else if (chosen.size < BATCH_MAX) chosen.set(item.sku, item);
+      else if (!chosen.has(item.sku)) toast(t("productsBulkLimit", { count: BATCH_MAX }));
+    }
+    refresh();
+  };
+  const chooseNone = () => choose([...chosen.values()], false);
+  const whole = checkbox(t("productsSelectPage"), { onchange: () => choose(page, whole.firstChild.checked) });
+  const change = button("", () => changeAll([...chosen.values()], chooseNone));
+  const clear = button(t("productsSelectNone"), chooseNone, { kind: "quiet" });
+  const bar = h("div", { class: "selection" }, whole, h("div", { class: "actions" }, change, clear));
+  refresh();
+  return {
+    bar,
+    /** @type {import("./office-parts.js").Column} */
+    column: { label: t("productsSelect"), kind: "check", cell: (item) => h("input", {
+      type: "checkbox", checked: chosen.has(item.sku), "data-sku": item.sku, "aria-label": `${t("productsSelect")} ${item.title || item.sku}`,
+      onchange: () => choose([item], !chosen.has(item.sku)) }) },
+    /** @param {any[]} items The products that the list shows now. */
+    showing(items) {
+      page = items;
+      for (const item of items) {
+        if (chosen.has(item.sku)) chosen.set(item.sku, item);
+      }
+      refresh();
+    },
+  };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products-edit.js",
+text: ##"""
+// One product's page. A save sends only the changed members, with the version on which they are based.
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { may, read } from "./office-data.js";
+import { dialog, field, form, input, Invalid } from "./office-forms.js";
+import { badge, button, card, facts, link, notice } from "./office-parts.js";
+import { productEditors } from "./office-products-fields.js";
+import { storePrices } from "./office-products-prices.js";
+import { go } from "./office-view.js";
+import { write } from "./office-write.js";
 import { t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
+/** @typedef {import("./office-view.js").View} View */
+
+/** @returns {[string, string]} */
+const backToList = () => ["/office/products", t("officeScreen_products")];
+
+/** The editors of a product, and the version of it on which the user's changes are based. */
+class Draft {
+  /** @type {Record<string, string | null>} What each editor held before the user changed it. */
+  #untouched = {};
+
+  /**
+   * @param {any} item
+   * @param {string} [currency]
+   */
+  constructor(item, currency) {
+    this.editors = productEditors(currency);
+    this.item = item;
+    this.adopt(item, []);
+  }
+
+  get nodes() { return Object.values(this.editors).map(({ node }) => node); }
+
+  /** Returns the names of the members that the user has changed. */
+  get changed() { return Object.keys(this.editors).filter((name) => this.#text(name) !== this.#untouched[name]); }
+
+  /** @param {string} name */
+  #text(name) {
+    try {
+      return JSON.stringify(this.editors[name].get());
+    } catch {
+      return null;
+    }
+  }
+
+  /** @param {string[]} names */
+  values(names) { return Object.fromEntries(names.map((name) => [name, this.editors[name].get()])); }
+
+  /**
+   * Bases the draft on another version, whose values replace all but the `kept` members.
+   * @param {any} item
+   * @param {string[]} kept
+   */
+  adopt(item, kept) {
+    const stored = productEditors();
+    for (const [name, editor] of Object.entries(this.editors)) {
+      stored[name].set(item[name]);
+      this.#untouched[name] = JSON.stringify(stored[name].get());
+      // An editor that is right already is left alone, so that it keeps the focus.
+      if (!kept.includes(name) && (item === this.item || this.#text(name) !== this.#untouched[name])) editor.set(item[name]);
+    }
+    this.item = item;
+  }
+
+  /**
+   * Lists the members in which a newer version differs from the draft's base.
+   * @param {any} item
+   */
+  differences(item) {
+    return Object.entries(this.editors).filter(([name]) => JSON.stringify(item[name]) !== JSON.stringify(this.item[name]))
+      .map(([name, editor]) => `${t(`productsMember_${name}`)}: ${editor.describe(item[name]) || "–"}`);
+  }
+}
+
+/** @param {View} view */
+async function showNew(view) {
+  view.title(t("productsAdd"), { back: backToList() });
+  const { items } = await read("/v1/items", { page_size: 20 });
+  const draft = new Draft({}, items.find((/** @type {any} */ item) => item.price)?.price.currency);
+  const sku = input("sku", { required: true, autocapitalize: "none", spellcheck: "false" });
+  view.hasUnsavedChanges = () => draft.changed.length > 0;
+  const [title, ...rest] = draft.nodes;
+  view.add(h("div", { class: "editor" }, card(null, form({
+    body: [title, field(t("productsCode"), sku, t("productsCodeHint")), rest], submit: t("productsAdd"),
+    action: async (values) => {
+      try {
+        await write("/v1/items:upsert", { sku: values.sku, ...draft.values(draft.changed), expectedVersion: 0 });
+      } catch (failure) {
+        if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
+        if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
+        throw failure;
+      }
+      if (!view.isClosed) go(`/office/products/${segment(values.sku)}`);
+      return t("productsAdded");
+    },
+  }))));
+}
+
+/**
+ * Asks before it archives a product, or restores an archived one.
+ * @param {any} item
+ */
+function toggleArchived({ sku, title, state, version }) {
+  const verb = state === "ARCHIVED" ? "Restore" : "Archive";
+  dialog({
+    title: t(`products${verb}Title`, { title: title || sku }), lead: t(`products${verb}Hint`), submit: t(`products${verb}`),
+    action: async () => {
+      await write("/v1/items:upsert", { sku, state: state === "ARCHIVED" ? "ACTIVE" : "ARCHIVED", only: ["state"], expectedVersion: version });
+      return t("officeSaved");
+    },
+  });
+}
+
+/**
+ * Saves a draft. If someone else saved first, it shows their changes, and the user's next save is based on those.
+ * @param {Draft} draft
+ * @param {() => Promise<any>} load
+ */
+async function save(draft, load) {
+  const only = draft.changed;
+  if (!only.length) return t("productsUnchanged");
+  const changes = draft.values(only);
+  try {
+    const { version } = await write("/v1/items:upsert", { sku: draft.item.sku, ...changes, only, expectedVersion: draft.item.version });
+    draft.adopt({ ...draft.item, ...changes, version }, only);
+    return t("officeSaved");
+  } catch (failure) {
+    if (failure.reason !== "VERSION_MISMATCH") throw failure;
+    const current = await load();
+    const differences = draft.differences(current).join("; ") || t("officeStatus");
+    draft.adopt(current, draft.changed);
+    throw new Invalid(t("productsNotSaved", { differences }));
+  }
+}
+
+/**
+ * @param {View} view
+ * @param {string} [sku] Without one, the page adds a product.
+ */
+export async function showEditor(view, sku) {
+  if (sku === undefined) return showNew(view);
+  view.title(sku, { back: backToList() });
+  const path = `/v1/items/${segment(sku)}`;
+  const draft = new Draft(await read(path));
+  let isSaving = false;
+  view.hasUnsavedChanges = () => draft.changed.length > 0;
+  const news = view.live(async () => ({ item: await read(path), base: draft.item.version }), ({ item }) => {
+    view.title(item.title || sku, {
+      back: backToList(), lead: [sku, " ", item.state === "ARCHIVED" && badge("plain", t("productsArchived"))],
+      actions: [link(`/office/stock/product/${segment(sku)}`, t("productsSeeStock"), "button"),
+        may("catalogue") && button(t(item.state === "ARCHIVED" ? "productsRestore" : "productsArchive"), () => toggleArchived(item))],
+    });
+    if (isSaving || item.version <= draft.item.version) return null;
+    const differences = draft.differences(item);
+    if (draft.changed.length && differences.length) {
+      return h("div", { role: "status" }, notice("warn", [t("productsChangedMeanwhile"), h("ul", { class: "changes" }, differences.map((text) => h("li", {}, text)))]));
+    }
+    draft.adopt(item, draft.changed);
+    return null;
+  });
+  const action = async () => {
+    isSaving = true;
+    try {
+      return await save(draft, () => read(path, { consistency: "linearizable" }));
+    } finally {
+      isSaving = false;
+      view.reload();
+    }
+  };
+  const details = may("catalogue")
+    ? form({ body: draft.nodes, submit: t("officeSave"), action })
+    : view.live(() => read(path), (item) => facts(Object.entries(draft.editors).map(([name, editor]) => [t(`productsMember_${name}`), editor.describe(item[name]) || "–"])));
+  view.add(news, h("div", { class: "editor" }, card(t("productsDetails"), details), storePrices(view, sku, () => draft.item.price)));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products-fields.js",
+text: ##"""
+// The fields in which a product's members are edited.
+import { h } from "./dom.js";
+import { field, input, Invalid } from "./office-forms.js";
+import { button } from "./office-parts.js";
+import { hasPicture, picture } from "./picture.js";
+import { decimalsOf, money, number, t } from "./text.js";
+
+/**
+ * @typedef {{ amount: number, currency: string }} Money
+ * @typedef {object} Editor
+ * @property {HTMLElement} node
+ * @property {() => any} get Returns the member's value for the API, or throws `Invalid`.
+ * @property {(value: any) => void} set Takes the member's value from the API; an absent member is undefined.
+ * @property {(value: any) => string} describe
+ */
+
+/**
+ * @param {string} [currency] The currency that is offered while there is no price.
+ * @returns {Editor}
+ */
+export function priceEditor(currency = "") {
+  const amount = input("", { inputmode: "decimal" });
+  const code = input("", { maxlength: 3, autocapitalize: "characters", value: currency });
+  return {
+    node: h("div", { class: "row" }, field(t("productsPrice"), amount), field(t("productsCurrency"), code)),
+    get() {
+      if (!amount.value.trim()) return null;
+      const currency = code.value.trim().toUpperCase();
+      if (!/^[A-Z]{3}$/.test(currency)) throw new Invalid(t("productsBadCurrency"), code);
+      const decimals = decimalsOf(currency);
+      // "1.000" has too many decimals for euros, so a thousands separator is rejected and never misread.
+      const [, whole, part = ""] = /^(\d{1,12})(?:[.,](\d*))?$/.exec(amount.value.trim()) ?? [];
+      if (!whole || part.length > decimals) throw new Invalid(t("productsBadPrice", { example: plainAmount({ amount: 1250, currency }) }), amount);
+      return { amount: Number(whole + part.padEnd(decimals, "0")), currency };
+    },
+    set(price) {
+      amount.value = price ? plainAmount(price) : "";
+      code.value = price?.currency ?? currency;
+    },
+    describe: (price) => money(price),
+  };
+}
+
+/** @param {Money} price */
+function plainAmount({ amount, currency }) {
+  const decimals = decimalsOf(currency);
+  return number(amount / 10 ** decimals, { minimumFractionDigits: decimals, useGrouping: false, numberingSystem: "latn" });
+}
+
+/** @returns {Editor} */
+function titleEditor() {
+  const control = input("", { required: true });
+  return {
+    node: field(t("productsTitle"), control),
+    get: () => control.value.trim(),
+    set(title) { control.value = title ?? ""; },
+    describe: (title) => title,
+  };
+}
+
+/**
+ * @param {string} label
+ * @param {string} hint
+ * @returns {Editor}
+ */
+function codesEditor(label, hint) {
+  // In a text area, the Enter that ends a scanned code starts a new line instead of saving the form.
+  const control = h("textarea", { rows: 2, spellcheck: "false" });
+  return {
+    node: field(label, control, hint),
+    get: () => control.value.split("\n").map((/** @type {string} */ code) => code.trim()).filter(Boolean),
+    set(codes = []) { control.value = codes.join("\n"); },
+    describe: (codes = []) => codes.join(", "),
+  };
+}
+
+/** @returns {Editor} */
+function imageEditor() {
+  const preview = h("div");
+  const control = input("", { type: "url", onchange: () => draw() });
+  const block = field(t("productsImage"), control, t("productsImageHint"));
+  const draw = () => {
+    const item = { image: control.value.trim(), sku: "" };
+    preview.replaceChildren(picture(item));
+    block.lastChild.textContent = t(item.image && !hasPicture(item) ? "productsImageBlocked" : "productsImageHint");
+  };
+  return {
+    node: h("div", { class: "with-picture" }, block, preview),
+    get: () => control.value.trim(),
+    set(image) {
+      control.value = image ?? "";
+      draw();
+    },
+    describe: (image) => image,
+  };
+}
+
+/** @returns {Editor} */
+function attributesEditor() {
+  const rows = h("div", { class: "pairs" });
+  /** @param {string[]} attribute */
+  const append = ([name, value]) => {
+    // A single-line field would drop the line breaks of a description.
+    const text = h("textarea", { rows: value.length > 40 || value.includes("\n") ? 3 : 1, "aria-label": t("productsAttributeValue"), placeholder: t("productsAttributeValue") }, value);
+    const row = h("div", { class: "pair" },
+      input("", { value: name, "aria-label": t("productsAttributeName"), placeholder: t("productsAttributeName") }), text,
+      button("✕", () => {
+        row.remove();
+        add.focus();
+      }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${name}`.trim() }));
+    rows.append(row);
+    return row;
+  };
+  const add = button(t("productsAddAttribute"), () => append(["", ""]).firstChild.focus());
+  return {
+    node: h("fieldset", { class: "group" }, h("legend", {}, t("productsAttributes")), h("p", { class: "muted small" }, t("productsAttributesHint")), rows, add),
+    get() {
+      const attributes = new Map();
+      for (const { children: [name, value] } of rows.children) {
+        if (!name.value.trim() && !value.value) continue;
+        if (!name.value.trim() || attributes.has(name.value.trim())) throw new Invalid(t("productsBadAttribute"), name);
+        attributes.set(name.value.trim(), value.value);
+      }
+      return Object.fromEntries(attributes);
+    },
+    set(attributes = {}) {
+      rows.replaceChildren();
+      Object.entries(attributes).forEach(append);
+    },
+    describe: (attributes = {}) => Object.entries(attributes).map(([name, value]) => `${name}: ${value}`).join(", "),
+  };
+}
+
+/**
+ * Returns an editor for each member of an item, in the order of the form.
+ * @param {string} [currency]
+ * @returns {Record<string, Editor>}
+ */
+export const productEditors = (currency) => ({
+  title: titleEditor(),
+  price: priceEditor(currency),
+  barcodes: codesEditor(t("productsMember_barcodes"), t("productsBarcodesHint")),
+  cases: codesEditor(t("productsMember_cases"), t("productsCasesHint")),
+  image: imageEditor(),
+  attributes: attributesEditor(),
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products-prices.js",
+text: ##"""
+// The prices that single stores have for a product, in place of its usual price.
+import { h } from "./dom.js";
+import { locationName, may, myLocations, readRows, url } from "./office-data.js";
+import { dialog, field, Invalid, locationOptions, select } from "./office-forms.js";
+import { button, card, exportLink, table } from "./office-parts.js";
+import { priceEditor } from "./office-products-fields.js";
+import { write } from "./office-write.js";
+import { money, t } from "./text.js";
+
+/**
+ * @param {import("./office-view.js").View} view
+ * @param {string} sku
+ * @param {() => { currency: string } | null} usualPrice
+ */
+export function storePrices(view, sku, usualPrice) {
+  /** @type {any[]} */
+  let shown = [];
+  const load = async (consistency = "") => (await readRows("/v1/offers", "offers", { sku, consistency }, Infinity)).rows;
+
+  /** @param {string} [location] */
+  const edit = (location) => {
+    // The dialog keeps the versions that it opened with, so it can't overwrite a change that the user hasn't seen.
+    let offers = shown;
+    const offer = () => offers.find((one) => one.location === place.value);
+    const price = priceEditor(usualPrice()?.currency);
+    const place = select("location", locationOptions(), { value: location, onchange: () => price.set(offer()?.price) });
+    price.set(offer()?.price);
+    dialog({
+      title: t("productsSetStorePrice"), lead: t("productsStorePriceHint"), submit: t("officeSave"),
+      body: [field(t("officeLocation"), place), price.node],
+      action: async () => {
+        try {
+          await write("/v1/prices", { location: place.value, sku, price: price.get(), expectedVersion: offer()?.version ?? 0 });
+        } catch (failure) {
+          if (failure.reason !== "VERSION_MISMATCH") throw failure;
+          offers = await load("linearizable");
+          throw new Invalid(t("productsNotSaved", { differences: `${t("productsPrice")}: ${money(offer()?.price) || "–"}` }));
+        }
+        return t("officeSaved");
+      },
+    });
+  };
+
+  const mayEdit = may("stock") && myLocations().length > 0;
+  return card({ title: t("productsStorePrices"), actions: mayEdit && button(t("productsSetStorePrice"), () => edit()) },
+    view.live(load, (offers) => {
+      shown = offers;
+      const rows = offers.filter(({ price }) => price);
+      if (!rows.length) return h("p", { class: "muted" }, t("productsNoStorePrices"));
+      return [table({
+        label: t("productsStorePrices"), rows, key: (row) => row.location,
+        columns: [
+          { label: t("officeLocation"), cell: (row) => locationName(row.location) },
+          { label: t("productsPrice"), kind: "number", cell: (row) => money(row.price) },
+          mayEdit && { label: t("officeActions"), kind: "actions", cell: (row) => button(t("productsChange"), () => edit(row.location), { kind: "quiet" }) },
+        ],
+      }), h("div", { class: "pager" }, exportLink(url("/v1/offers", { sku })))];
+    }));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products-words.js",
+text: ##"""
+// The words of the screen "Products".
+import { addWords } from "./office-words.js";
+
+addWords({
+  productsAdd: ["Add product", "Adicionar produto"],
+  productsAdded: ["Product added.", "Produto adicionado."],
+  productsImport: ["Import", "Importar"],
+  productsSearch: ["Search by name, code or barcode", "Buscar por nome, código ou código de barras"],
+  productsCategory: ["Category", "Categoria"],
+  productsAllCategories: ["All categories", "Todas as categorias"],
+  productsActive: ["Active", "Ativo"],
+  productsArchived: ["Archived", "Arquivado"],
+  productsAll: ["All", "Todos"],
+  productsSellable: ["For sale", "À venda"],
+  productsIncoming: ["On the way", "A caminho"],
+  productsNone: ["No products yet", "Ainda não há produtos"],
+  productsNoneHint: ["Add them one by one, or import a spreadsheet.", "Adicione um por um ou importe uma planilha."],
+  productsNoMatch: ["No product matches", "Nenhum produto encontrado"],
+  productsNoMatchHint: ["Try fewer words, or another filter.", "Tente menos palavras ou outro filtro."],
+  productsShowAll: ["Show all products", "Ver todos os produtos"],
+  productsDetails: ["Details", "Detalhes"],
+  productsSeeStock: ["See stock", "Ver estoque"],
+  productsTitle: ["Name", "Nome"],
+  productsCode: ["Product code", "Código do produto"],
+  productsCodeHint: ["Your own unique code for the product. It can’t be changed later.", "Seu código único para o produto. Não pode ser alterado depois."],
+  productsCodeTaken: ["A product with the code “{sku}” already exists. Choose another code.", "Já existe um produto com o código “{sku}”. Escolha outro código."],
+  productsBadCode: [
+    "This code can’t be used. Choose a short one, made of letters, digits and hyphens.",
+    "Este código não pode ser usado. Escolha um curto, com letras, números e hifens."],
+  productsPrice: ["Price", "Preço"],
+  productsCurrency: ["Currency", "Moeda"],
+  productsBadCurrency: ["Enter the currency as three letters, such as EUR or BRL.", "Informe a moeda com três letras, como BRL ou EUR."],
+  productsBadPrice: ["Enter the price without a thousands separator, such as {example}.", "Informe o preço sem separador de milhar, como {example}."],
+  productsNeedsPrice: ["Enter the new price.", "Informe o novo preço."],
+  productsMember_title: ["Name", "Nome"],
+  productsMember_price: ["Price", "Preço"],
+  productsMember_barcodes: ["Barcodes", "Códigos de barras"],
+  productsMember_cases: ["Barcodes of packs", "Códigos de barras de caixas"],
+  productsMember_image: ["Picture", "Imagem"],
+  productsMember_attributes: ["Attributes", "Atributos"],
+  productsBarcodesHint: ["Scan or type one on each line.", "Leia ou digite um por linha."],
+  productsCasesHint: ["One on each line, with its units: 15601234567899=12", "Um por linha, com as unidades: 15601234567899=12"],
+  productsImage: ["Picture’s web address", "Endereço da imagem"],
+  productsImageHint: ["The storefront shows this picture.", "A loja virtual mostra esta imagem."],
+  productsImageBlocked: [
+    "Pictures from this site aren’t shown until your administrator allows it in the storefront’s settings.",
+    "Imagens deste site só aparecem depois que o administrador o liberar nas configurações da loja virtual."],
+  productsAttributes: ["Attributes", "Atributos"],
+  productsAttributesHint: ["Such as category, colour or size. Customers can filter by them.", "Como categoria, cor ou tamanho. Os clientes podem filtrar por eles."],
+  productsAttributeName: ["Attribute", "Atributo"],
+  productsAttributeValue: ["Value", "Valor"],
+  productsAddAttribute: ["Add attribute", "Adicionar atributo"],
+  productsBadAttribute: ["Give each attribute a name of its own.", "Dê a cada atributo um nome próprio."],
+  productsUnchanged: ["There are no changes to save.", "Não há alterações para salvar."],
+  productsChangedMeanwhile: ["Someone else has changed this product while you were editing it:", "Outra pessoa alterou este produto enquanto você o editava:"],
+  productsNotSaved: [
+    "Not saved, because someone else changed this first ({differences}). Your changes are still here. Save again to apply them on top.",
+    "Não foi salvo, porque outra pessoa alterou isto antes ({differences}). Suas alterações continuam aqui. Salve de novo para aplicá-las por cima."],
+  productsArchive: ["Archive", "Arquivar"],
+  productsArchiveTitle: ["Archive {title}?", "Arquivar {title}?"],
+  productsArchiveHint: [
+    "An archived product can’t be sold. Its stock and history stay, and you can restore it.",
+    "Um produto arquivado não pode ser vendido. O estoque e o histórico ficam, e você pode restaurá-lo."],
+  productsRestore: ["Restore", "Restaurar"],
+  productsRestoreTitle: ["Restore {title}?", "Restaurar {title}?"],
+  productsRestoreHint: ["A restored product can be sold again.", "Um produto restaurado pode ser vendido de novo."],
+  productsStorePrices: ["Prices by store", "Preços por loja"],
+  productsNoStorePrices: ["Every store sells at the usual price.", "Todas as lojas vendem pelo preço normal."],
+  productsSetStorePrice: ["Set a store’s price", "Definir preço de loja"],
+  productsStorePriceHint: ["Leave the price empty to use the usual price again.", "Deixe o preço vazio para voltar ao preço normal."],
+  productsChange: ["Change", "Alterar"],
+  productsSelect: ["Select", "Selecionar"],
+  productsSelectPage: ["Select this page", "Selecionar esta página"],
+  productsSelectNone: ["Clear selection", "Limpar seleção"],
+  productsBulkNone: ["Change selected", "Alterar seleção"],
+  productsBulkTitle: [{ one: "Change {count} product", other: "Change {count} products" }, { one: "Alterar {count} produto", other: "Alterar {count} produtos" }],
+  productsBulkDone: [{ one: "{count} product changed.", other: "{count} products changed." }, { one: "{count} produto alterado.", other: "{count} produtos alterados." }],
+  productsBulkLimit: [
+    "You can change {count} products at once. For more, export the list, edit it and import it.",
+    "Você pode alterar {count} produtos de uma vez. Para mais, exporte a lista, edite e importe."],
+  productsBulkApply: ["Apply to all", "Aplicar a todos"],
+  productsBulkOutdated: [
+    "Nothing was saved, because someone else has just changed {title}. The preview now includes that change. Check it, and apply again.",
+    "Nada foi salvo, porque outra pessoa acabou de alterar {title}. A prévia já inclui essa alteração. Confira e aplique de novo."],
+  productsBulk_percent: ["Raise or lower the price", "Aumentar ou reduzir o preço"],
+  productsBulk_price: ["Set the price", "Definir o preço"],
+  productsBulk_attribute: ["Set an attribute", "Definir um atributo"],
+  productsBulk_archive: ["Archive", "Arquivar"],
+  productsBulk_restore: ["Restore", "Restaurar"],
+  productsPercent: ["Percent", "Porcentagem"],
+  productsPercentHint: ["10 raises prices by a tenth, and -10 lowers them. Stores’ own prices stay.", "10 aumenta os preços em um décimo, e -10 os reduz. Os preços por loja não mudam."],
+  productsBadPercent: ["Enter a percentage above -100, and up to 1000.", "Informe uma porcentagem acima de -100 e até 1000."],
+  productsEmptyRemoves: ["Leave it empty to remove the attribute.", "Deixe vazio para remover o atributo."],
+  productsNothingToChange: ["This changes none of the selected products.", "Isso não altera nenhum dos produtos selecionados."],
+  productsPreview: ["Preview", "Prévia"],
+  productsBefore: ["Now", "Agora"],
+  productsAfter: ["After", "Depois"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-products.js",
+text: ##"""
+// The screen "Products": the catalogue as a list, from which one product or many are changed.
+import "./office-products-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { may, read } from "./office-data.js";
+import { filter, searchFilter, toolbar } from "./office-forms.js";
+import { badge, card, emptyState, link, productCell } from "./office-parts.js";
+import { selection } from "./office-products-bulk.js";
+import { showEditor } from "./office-products-edit.js";
+import { picture } from "./picture.js";
+import { settings } from "./settings.js";
+import { money, t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+/**
+ * Returns a drop-down of the catalogue's categories, or nothing if it has none.
+ * @param {View} view
+ */
+async function categoryFilter(view) {
+  // The list is useful without this filter, so a failure only hides it.
+  const { facets = {} } = await read("/v1/items", { facets: true, page_size: 1 }).catch(() => ({}));
+  /** @type {string[]} */
+  const values = facets[settings.category] ?? [];
+  return values.length > 0 && filter(view, "attribute", t("productsCategory"),
+    [["", t("productsAllCategories")], ...values.map((value) => [`${settings.category}:${value}`, value])]);
+}
+
+/** @param {View} view */
+async function showList(view) {
+  const mayEdit = may("catalogue");
+  const add = () => mayEdit && link("/office/products?new=1", t("productsAdd"), "button primary");
+  const bring = () => mayEdit && link("/office/files?kind=items", t("productsImport"), "button");
+  view.title(t("officeScreen_products"), { actions: [bring(), add()] });
+  const chosen = mayEdit ? selection() : null;
+  const list = view.list({
+    path: "/v1/products", member: "products", label: t("officeScreen_products"), key: (product) => product.sku,
+    parameters: () => ({ q: view.query.q, state: view.query.state, attribute: view.query.attribute, sort: view.query.sort ?? "title" }),
+    above: (page) => chosen?.showing(page.products),
+    columns: [
+      chosen?.column,
+      { label: t("officeProduct"), cell: (product) => h("div", { class: "product-name" }, picture(product),
+        productCell(product, `/office/products/${segment(product.sku)}`), product.state === "ARCHIVED" && badge("plain", t("productsArchived"))) },
+      { label: t("productsPrice"), kind: "number", cell: (product) => money(product.price) || "–" },
+      { label: t("productsSellable"), kind: "number", cell: (product) => product.sellable },
+      { label: t("productsIncoming"), kind: "number", cell: (product) => product.incoming },
+    ],
+    empty: () => (view.query.q || view.query.state || view.query.attribute
+      ? emptyState(t("productsNoMatch"), t("productsNoMatchHint"), link("/office/products", t("productsShowAll"), "button"))
+      : emptyState(t("productsNone"), t("productsNoneHint"), add())),
+  });
+  view.add(card(null,
+    toolbar(searchFilter(view, t("productsSearch")), await categoryFilter(view),
+      filter(view, "state", t("officeStatus"), [["", t("productsActive")], ["archived", t("productsArchived")], ["all", t("productsAll")]]),
+      filter(view, "sort", t("sortBy"), [["", t("productsTitle")], ["newest", t("sortNewest")], ["price", t("sortCheapest")], ["price_descending", t("sortDearest")]])),
+    chosen?.bar, list));
+}
+
+/** @param {View} view */
 export function show(view) {
-  view.title(t("officeScreen_products"));
+  return view.path.length || (view.query.new && may("catalogue")) ? showEditor(view, view.path[0]) : showList(view);
 }
 
 """##
@@ -5369,14 +6139,532 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
-name: "office-stock.js",
+name: "office-stock-actions.js",
 text: ##"""
-// The back office's screen "Stock".
+// The dialogs that change stock: a delivery of many products, and the corrections of one level.
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { locationName, read } from "./office-data.js";
+import { checkbox, dialog, field, input, Invalid, locationOptions, productPicker, quantityInput, select } from "./office-forms.js";
+import { button, figures } from "./office-parts.js";
+import { write } from "./office-write.js";
 import { t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
-export function show(view) {
-  view.title(t("officeScreen_stock"));
+/**
+ * @typedef {object} Action
+ * @property {unknown[]} body
+ * @property {(values: Record<string, string>) => Promise<unknown>} send
+ */
+
+const DAMAGE_REASONS = ["broken", "spoiled", "faulty"];
+/** How often a change of the policy is sent, if sales keep changing the level's version. */
+const POLICY_ATTEMPTS = 5;
+
+/** @param {string[]} reasons */
+const reasonField = (reasons) => field(t("officeReason"),
+  select("reason", [["", t("stockChooseReason")], ...reasons.map((reason) => [reason, t(`stockReason_${reason}`)])], { required: true }));
+
+const documentField = () => field(t("stockDocument"), input("document", { pattern: "[!-~]*", maxlength: 64, title: t("stockDocumentHint") }), t("stockDocumentHint"));
+
+/** Returns a write that asks for confirmation if the ledger finds its quantity unusual, and the check box for that. */
+function confirmable() {
+  const node = checkbox(t("stockReally"), {});
+  node.hidden = true;
+  /**
+   * @param {string} path
+   * @param {object} body
+   */
+  const send = (path, body) => write(path, { ...body, really: node.firstChild.checked }).catch((failure) => {
+    if (failure.reason !== "QUANTITY_UNUSUAL") throw failure;
+    node.hidden = false;
+    throw new Invalid(t("stockUnusual"), node.firstChild);
+  });
+  return { node, send };
+}
+
+/**
+ * Opens the dialog for a delivery.
+ * @param {string} [location]
+ * @param {any} [firstItem]
+ */
+export function receiveGoods(location, firstItem) {
+  /** @type {Map<string, HTMLInputElement>} */
+  const quantities = new Map();
+  const rows = h("div", { class: "pairs" });
+  const unusual = confirmable();
+  /** @param {any} item */
+  const add = ({ sku, title }) => {
+    if (quantities.has(sku)) return quantities.get(sku).stepUp();
+    quantities.set(sku, quantityInput("", { value: 1, "aria-label": `${t("officeQuantity")}: ${title || sku}` }));
+    const row = h("div", { class: "pair delivery" }, h("div", { class: "named" }, title || sku, h("span", { class: "muted small" }, sku)), quantities.get(sku),
+      button("✕", () => {
+        quantities.delete(sku);
+        row.remove();
+        picker.querySelector("input").focus();
+      }, { kind: "quiet", "aria-label": `${t("officeRemove")} ${title || sku}` }));
+    rows.append(row);
+  };
+  const picker = productPicker(add);
+  if (firstItem) add(firstItem);
+  const places = locationOptions();
+  dialog({
+    title: t("stockReceiveGoods"), submit: t("stockAction_receive"),
+    body: [field(t("officeLocation"), select("location", places.length > 1 ? [["", t("stockChooseLocation")], ...places] : places, { value: location, required: true })),
+      picker, rows, documentField(), unusual.node],
+    action: async (values) => {
+      const lines = [...quantities].map(([sku, control]) => ({ sku, quantity: control.valueAsNumber }));
+      if (!lines.length) throw new Invalid(t("stockNeedsProduct"), picker.querySelector("input"));
+      await unusual.send("/v1/receipts", { location: values.location, lines, document: values.document || undefined });
+      return t("stockReceived", { count: lines.reduce((sum, { quantity }) => sum + quantity, 0), location: locationName(values.location) });
+    },
+  });
+}
+
+/**
+ * Returns the action that sets safety stock. Every sale changes a level's version, so a mismatch is an error only if
+ * the policy itself has changed.
+ * @param {any} level
+ * @returns {Action}
+ */
+function policyAction(level) {
+  const { sku, location } = level;
+  let known = level;
+  return {
+    body: [h("div", { class: "row" },
+      field(t("stockBucket_safetyStock"), quantityInput("safetyStock", { min: 0, value: level.safetyStock }), t("stockAbout_safetyStock")),
+      field(t("stockBackorders"), quantityInput("backorderLimit", { min: 0, value: level.backorderLimit }), t("stockBackordersHint")))],
+    async send(values) {
+      for (let attempt = 1; ; attempt += 1) {
+        try {
+          return await write("/v1/stock-policies", {
+            location, sku, safetyStock: Number(values.safetyStock), backorderLimit: Number(values.backorderLimit), expectedVersion: known.version });
+        } catch (failure) {
+          if (failure.reason !== "VERSION_MISMATCH" || attempt === POLICY_ATTEMPTS) throw failure;
+          const before = known;
+          known = await read(`/v1/stock/${segment(location)}/${segment(sku)}`, { consistency: "linearizable" });
+          if (known.safetyStock !== before.safetyStock || known.backorderLimit !== before.backorderLimit) throw new Invalid(t("stockPolicyChanged", known));
+        }
+      }
+    },
+  };
+}
+
+/**
+ * Returns what can be done to a level; each entry builds its fields when it is chosen.
+ * @param {any} level
+ * @returns {Record<string, () => Action>}
+ */
+function levelActions(level) {
+  const { sku, location } = level;
+  /**
+   * @param {Record<string, string>} values
+   * @param {number} [sign]
+   */
+  const body = ({ quantity, reason, document }, sign = 1) => ({ location, lines: [{ sku, quantity: sign * Number(quantity) }], reason, document: document || undefined });
+  /** @param {number} [max] */
+  const quantityField = (max) => field(t("officeQuantity"), quantityInput("quantity", max ? { max } : {}));
+  /**
+   * @param {string} path
+   * @param {number} sign
+   * @param {string[]} [reasons]
+   * @returns {() => Action}
+   */
+  const booking = (path, sign, reasons) => () => {
+    const unusual = confirmable();
+    return { body: [quantityField(), reasons && reasonField(reasons), documentField(), unusual.node], send: (values) => unusual.send(path, body(values, sign)) };
+  };
+  return {
+    receive: booking("/v1/receipts", 1),
+    add: booking("/v1/adjustments", 1, ["found", "correction"]),
+    remove: booking("/v1/adjustments", -1, ["lost", "stolen", "own-use", "correction"]),
+    damage: () => ({ body: [quantityField(), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/damage", body(values)) }),
+    // The ledger writes off only damaged units, so others are marked as damaged in the same batch.
+    writeOff: () => ({
+      body: [quantityField(), reasonField(DAMAGE_REASONS)],
+      send: (values) => write("/v1/batches", { writes: ["/v1/damage", "/v1/write-offs"].map((path) => ({ path, body: body(values) })) }),
+    }),
+    ...(level.unavailable > 0 && {
+      writeOffDamaged: () => ({ body: [quantityField(level.unavailable), reasonField(DAMAGE_REASONS)], send: (values) => write("/v1/write-offs", body(values)) }),
+      repair: () => ({ body: [quantityField(level.unavailable)], send: (values) => write("/v1/damage", body({ ...values, reason: "repaired" }, -1)) }),
+    }),
+    policy: () => policyAction(level),
+  };
+}
+
+/**
+ * Opens the dialog that changes one product's stock at one location.
+ * @param {any} level A row of `/v1/levels`.
+ */
+export function updateLevel(level) {
+  const actions = levelActions(level);
+  const fields = h("div", { class: "stack" });
+  /** @type {Action} */
+  let chosen;
+  const choose = () => {
+    chosen = actions[kind.value]();
+    fields.replaceChildren(...h("div", {}, h("p", { class: "muted small" }, t(`stockActionHint_${kind.value}`)), chosen.body).childNodes);
+  };
+  const kind = select("", Object.keys(actions).map((name) => [name, t(`stockAction_${name}`)]), { onchange: choose });
+  choose();
+  dialog({
+    title: `${level.title || level.sku} · ${locationName(level.location)}`, submit: t("officeSave"),
+    body: [figures(["sellable", "onHand", "unavailable"].map((bucket) => [t(`stockBucket_${bucket}`), level[bucket]])), field(t("stockWhat"), kind), fields],
+    action: async (values) => {
+      await chosen.send(values);
+      return t("stockUpdated");
+    },
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-stock-tables.js",
+text: ##"""
+// The tables of stock levels and of movements, and the explanation of their columns.
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { locationName, may } from "./office-data.js";
+import { badge, button, emptyState, facts, freshness, link, locationCell, productCell, when } from "./office-parts.js";
+import { updateLevel } from "./office-stock-actions.js";
+import { hasText, named, number, t } from "./text.js";
+
+const BUCKETS = ["onHand", "reserved", "unavailable", "incoming", "allotted", "safetyStock"];
+
+/** Returns the explanation of every bucket, which opens on request. */
+export const legend = () => h("details", {}, h("summary", {}, t("stockLegend")),
+  facts(["sellable", ...BUCKETS, "freshness"].map((bucket) => [t(`stockBucket_${bucket}`), t(`stockAbout_${bucket}`)])));
+
+/** @param {any} level */
+const sellableCell = ({ sellable, status, archived }) => h("span", { class: "sellable" },
+  archived ? badge("plain", t("stockArchived")) : status !== "IN_STOCK" && badge(status === "LOW_STOCK" ? "warn" : "bad", t(status === "LOW_STOCK" ? "stockLow" : "stockSoldOut")),
+  h("strong", {}, number(sellable)));
+
+/**
+ * @param {{ hasProduct: boolean, hasLocation: boolean, isPast: boolean }} layout
+ * @returns {import("./office-parts.js").Column[]}
+ */
+export function levelColumns({ hasProduct, hasLocation, isPast }) {
+  // A table of the whole chain needs the width for two names, so it has fewer buckets and marks only offline stores.
+  const isChain = hasProduct && hasLocation;
+  return [
+    hasProduct && { label: t("officeProduct"), cell: (level) => productCell(level) },
+    hasLocation && { label: t("officeLocation"), cell: (level) => h("div", { class: "named" }, locationCell(level.location),
+      !isPast && (!isChain || level.connected === false) && freshness(level)) },
+    { label: t("stockBucket_sellable"), kind: "number", cell: sellableCell },
+    ...BUCKETS.slice(0, isChain ? 4 : BUCKETS.length).map((bucket) => /** @type {import("./office-parts.js").Column} */ ({
+      label: t(`stockBucket_${bucket}`), kind: "number", cell: (level) => level[bucket] || h("span", { class: "muted" }, "0") })),
+    !isPast && may("stock") && { label: t("officeActions"), kind: "actions", cell: (level) => button(t("stockUpdate"), () => updateLevel(level)) },
+  ];
+}
+
+/** @param {number} change */
+const signed = (change) => number(change, { signDisplay: "exceptZero" });
+
+/** @param {any} movement */
+function causeCell({ kind, reason, document, transfer, sale }) {
+  const label = named(`stockKind_${kind}`, "stockKindOther");
+  // Other programs' reasons are shown as they are, and the ledger's own codes not at all.
+  const why = hasText(`stockReason_${reason}`) ? t(`stockReason_${reason}`) : !/^[A-Z_]+$/.test(reason) && reason;
+  const note = [why, document ?? sale].filter(Boolean).join(" · ");
+  return h("div", { class: "named" }, transfer ? link(`/office/transfers/${segment(transfer)}`, label) : label, note ? h("span", { class: "muted small" }, note) : null);
+}
+
+/** @param {any} movement */
+function changeCell(movement) {
+  const others = BUCKETS.filter((bucket) => bucket !== "onHand" && movement[bucket]);
+  return [movement.onHand !== 0 && h("strong", {}, signed(movement.onHand)),
+    others.map((bucket) => h("div", { class: "muted small" }, `${t(`stockBucket_${bucket}`)} ${signed(movement[bucket])}`))];
+}
+
+/**
+ * Returns the live list of movements, newest first.
+ * @param {import("./office-view.js").View} view
+ * @param {string} [sku]
+ */
+export const movementList = (view, sku) => view.list({
+  path: "/v1/stock-movements", member: "movements", label: t("stockMovements"), pageSize: sku ? 15 : 50,
+  key: (movement) => `${movement.position} ${movement.sku}@${movement.location}`,
+  parameters: () => ({ sku, location: view.query.location, until: view.query.as_of, bucket: view.query.moves ? "" : "on_hand" }),
+  columns: [
+    { label: t("stockCause"), cell: causeCell },
+    !sku && { label: t("officeProduct"), cell: (movement) => productCell(movement) },
+    { label: t("officeWhen"), cell: ({ time, actor }) => h("div", { class: "named" }, when(time), actor ? h("span", { class: "muted small" }, actor) : null) },
+    { label: t("officeLocation"), cell: (movement) => locationName(movement.location) },
+    { label: t("stockChange"), kind: "number", cell: changeCell },
+    { label: t("stockOnHandAfter"), kind: "number", cell: (movement) => movement.onHandAfter },
+  ],
+  empty: () => emptyState(t("stockNoMovements"), t("stockNoMovementsHint")),
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-stock-words.js",
+text: ##"""
+// The words of the screen "Stock".
+import { addWords } from "./office-words.js";
+
+addWords({
+  stockLevels: ["Levels", "Saldos"],
+  stockMovements: ["Movements", "Movimentações"],
+  stockByLocation: ["By location", "Por local"],
+  stockHistory: ["Units for sale over time", "Unidades à venda ao longo do tempo"],
+  stockPeriod: ["Period", "Período"],
+  stockDays: [{ one: "{count} day", other: "{count} days" }, { one: "{count} dia", other: "{count} dias" }],
+  stockShow: ["Show", "Mostrar"],
+  stockFilter_: ["Everything", "Tudo"],
+  stockFilter_low: ["Running low", "Estoque baixo"],
+  stockFilter_sold_out: ["Sold out", "Esgotado"],
+  stockFilter_negative: ["Below zero", "Abaixo de zero"],
+  stockFilter_in_stock: ["In stock", "Em estoque"],
+  stockGoodsOnly: ["Goods in and out", "Entradas e saídas"],
+  stockAllMoves: ["All changes", "Todas as alterações"],
+  stockAsOf: ["As it was on", "Como estava em"],
+  stockPast: ["This is the stock as it was recorded on {time}.", "Este é o estoque como estava registrado em {time}."],
+  stockBackToNow: ["Back to now", "Voltar para agora"],
+  stockLow: ["Low", "Baixo"],
+  stockSoldOut: ["Sold out", "Esgotado"],
+  stockArchived: ["Archived", "Arquivado"],
+  stockNone: ["No stock recorded", "Nenhum estoque registrado"],
+  stockNoneHint: ["Receive a delivery, or import your stock from a spreadsheet.", "Receba uma entrega ou importe o estoque de uma planilha."],
+  stockNoneOfProduct: ["The product appears here with its first delivery.", "O produto aparece aqui com a primeira entrega."],
+  stockNoMatch: ["No stock matches these filters", "Nenhum saldo corresponde a estes filtros"],
+  stockShowAll: ["Show everything", "Mostrar tudo"],
+  stockImport: ["Import stock", "Importar estoque"],
+  stockSeeProduct: ["See product", "Ver produto"],
+  stockTransfer: ["Transfer", "Transferir"],
+  stockLegend: ["What the columns mean", "O que significam as colunas"],
+  stockBucket_sellable: ["For sale", "À venda"],
+  stockBucket_onHand: ["On hand", "Físico"],
+  stockBucket_reserved: ["Reserved", "Reservado"],
+  stockBucket_unavailable: ["Damaged", "Avariado"],
+  stockBucket_incoming: ["On the way", "A caminho"],
+  stockBucket_allotted: ["For the till", "Para o caixa"],
+  stockBucket_safetyStock: ["Safety stock", "Estoque de segurança"],
+  stockBucket_freshness: ["Live or offline", "Ao vivo ou sem conexão"],
+  stockAbout_sellable: ["On hand, minus reserved and damaged units.", "O físico, menos as unidades reservadas e avariadas."],
+  stockAbout_onHand: ["Every unit that is physically there.", "Todas as unidades que estão no local."],
+  stockAbout_reserved: ["Promised to orders, or held in customers’ carts.", "Prometido a pedidos ou guardado em carrinhos de clientes."],
+  stockAbout_unavailable: ["Still there, but not fit for sale.", "Ainda está no local, mas não pode ser vendido."],
+  stockAbout_incoming: ["Shipped from another location, and not yet received.", "Enviado de outro local e ainda não recebido."],
+  stockAbout_allotted: [
+    "The part of the units for sale that the store’s till can sell even without a connection.",
+    "A parte das unidades à venda que o caixa da loja pode vender mesmo sem conexão."],
+  stockAbout_safetyStock: ["Units that are kept for the shop floor, and not offered online.", "Unidades guardadas para a loja física e não oferecidas online."],
+  stockAbout_freshness: [
+    "An offline store keeps selling. Its numbers here lack the sales since the time shown.",
+    "Uma loja sem conexão continua vendendo. Os números dela não incluem as vendas desde o horário indicado."],
+  stockCause: ["What happened", "O que aconteceu"],
+  stockChange: ["Change", "Variação"],
+  stockOnHandAfter: ["On hand after", "Físico depois"],
+  stockNoMovements: ["No movements", "Nenhuma movimentação"],
+  stockNoMovementsHint: ["Deliveries, sales and corrections appear here.", "Entregas, vendas e correções aparecem aqui."],
+  stockKind_RECEIVE: ["Delivery", "Entrega recebida"],
+  stockKind_SELL: ["Sale", "Venda"],
+  stockKind_ADJUST: ["Adjustment", "Ajuste"],
+  stockKind_COUNT: ["Count", "Contagem"],
+  stockKind_RETURN: ["Return", "Devolução"],
+  stockKind_WRITE_OFF: ["Write-off", "Baixa"],
+  stockKind_MARK_UNAVAILABLE: ["Damaged units changed", "Avarias alteradas"],
+  stockKind_RESERVE: ["Reserved", "Reserva"],
+  stockKind_CONFIRM: ["Order placed", "Pedido feito"],
+  stockKind_FULFILL: ["Order handed over", "Pedido entregue"],
+  stockKind_RELEASE: ["Reservation cancelled", "Reserva cancelada"],
+  stockKind_EXPIRE: ["Reservation expired", "Reserva expirada"],
+  stockKind_SHIP_TRANSFER: ["Transfer shipped", "Transferência enviada"],
+  stockKind_RECEIVE_TRANSFER: ["Transfer received", "Transferência recebida"],
+  stockKind_CANCEL_TRANSFER: ["Transfer cancelled", "Transferência cancelada"],
+  stockKind_GRANT_ALLOTMENT: ["Set aside for the till", "Separado para o caixa"],
+  stockKind_RETURN_ALLOTMENT: ["Given back by the till", "Devolvido pelo caixa"],
+  stockKind_REVOKE_ALLOTMENT: ["Taken back from the till", "Retirado do caixa"],
+  stockKind_RESOLVE_CONFLICT: ["Conflict resolved", "Conflito resolvido"],
+  stockKindOther: ["Other change", "Outra alteração"],
+  stockReceiveGoods: ["Receive goods", "Receber mercadoria"],
+  stockReceived: [
+    { one: "{count} unit received at {location}.", other: "{count} units received at {location}." },
+    { one: "{count} unidade recebida em {location}.", other: "{count} unidades recebidas em {location}." }],
+  stockNeedsProduct: ["Add at least one product.", "Adicione pelo menos um produto."],
+  stockChooseLocation: ["Choose a location", "Escolha um local"],
+  stockDocument: ["Reference (optional)", "Referência (opcional)"],
+  stockDocumentHint: ["Such as a delivery note’s number, without spaces or accents.", "Como o número da nota, sem espaços nem acentos."],
+  stockUnusual: [
+    "This quantity is unusually large for the location, so nothing was saved. Correct it, or confirm that it is right.",
+    "Esta quantidade é alta demais para o local, então nada foi salvo. Corrija ou confirme que está certa."],
+  stockReally: ["The quantity is right", "A quantidade está certa"],
+  stockUpdate: ["Update", "Alterar"],
+  stockUpdated: ["Stock updated.", "Estoque atualizado."],
+  stockWhat: ["What do you want to do?", "O que você quer fazer?"],
+  stockAction_receive: ["Receive", "Receber"],
+  stockAction_add: ["Adjust: add units", "Ajustar: somar unidades"],
+  stockAction_remove: ["Adjust: remove units", "Ajustar: retirar unidades"],
+  stockAction_damage: ["Mark as damaged", "Marcar como avariado"],
+  stockAction_writeOff: ["Write off units for sale", "Dar baixa em unidades à venda"],
+  stockAction_writeOffDamaged: ["Write off damaged units", "Dar baixa em unidades avariadas"],
+  stockAction_repair: ["Put damaged units back on sale", "Recolocar avariados à venda"],
+  stockAction_policy: ["Set safety stock", "Definir estoque de segurança"],
+  stockActionHint_receive: ["Adds the units of a supplier’s delivery.", "Soma as unidades da entrega de um fornecedor."],
+  stockActionHint_add: ["There are more units than recorded.", "Há mais unidades do que o registrado."],
+  stockActionHint_remove: ["There are fewer units than recorded.", "Há menos unidades do que o registrado."],
+  stockActionHint_damage: ["The units stay on hand, but can’t be sold.", "As unidades continuam no local, mas não podem ser vendidas."],
+  stockActionHint_writeOff: ["The units leave your stock for good.", "As unidades saem do estoque de vez."],
+  stockActionHint_writeOffDamaged: ["Units that were marked as damaged leave your stock for good.", "Unidades marcadas como avariadas saem do estoque de vez."],
+  stockActionHint_repair: ["The units can be sold again.", "As unidades podem ser vendidas de novo."],
+  stockActionHint_policy: ["Controls how many units are offered online.", "Controla quantas unidades são oferecidas online."],
+  stockBackorders: ["Backorder limit", "Limite de encomendas"],
+  stockBackordersHint: ["Units that customers may order beyond the stock.", "Unidades que os clientes podem pedir além do estoque."],
+  stockPolicyChanged: [
+    "Not saved, because someone else has just set the safety stock to {safetyStock} and the backorder limit to {backorderLimit}. Save again to replace them.",
+    "Não foi salvo, porque outra pessoa acabou de definir o estoque de segurança como {safetyStock} e o limite de encomendas como {backorderLimit}. Salve de novo para substituir."],
+  stockChooseReason: ["Choose a reason", "Escolha um motivo"],
+  stockReason_found: ["Found", "Encontrado"],
+  stockReason_correction: ["Correction of a mistake", "Correção de um erro"],
+  stockReason_lost: ["Lost", "Extraviado"],
+  stockReason_stolen: ["Stolen", "Furtado"],
+  "stockReason_own-use": ["Used in the shop", "Uso interno"],
+  stockReason_broken: ["Broken", "Quebrado"],
+  stockReason_spoiled: ["Spoiled or out of date", "Estragado ou vencido"],
+  stockReason_faulty: ["Faulty", "Com defeito"],
+  stockReason_repaired: ["Fit for sale again", "Em condições de venda"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-stock.js",
+text: ##"""
+// The screen "Stock": the levels of a store or of the chain, one product across stores, and the movements behind them.
+import "./office-stock-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { chart } from "./office-chart.js";
+import { may, myLocations, read, readRows, url } from "./office-data.js";
+import { field, filter, input, locationFilter, searchFilter, toolbar } from "./office-forms.js";
+import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./office-parts.js";
+import { receiveGoods } from "./office-stock-actions.js";
+import { legend, levelColumns, movementList } from "./office-stock-tables.js";
+import { t } from "./text.js";
+
+/** @typedef {import("./office-view.js").View} View */
+
+const DAY = 86_400_000;
+
+/**
+ * Returns the field that chooses a past moment, in the reader's time zone.
+ * @param {View} view
+ */
+function momentFilter(view) {
+  /** @param {Date} date */
+  const local = (date) => (Number.isNaN(date.getTime()) ? "" : new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19));
+  const control = input("as_of", { type: "datetime-local", step: 1, value: local(new Date(view.query.as_of)), onchange: () => {
+    const date = new Date(control.value);
+    // While a year is being typed it is 2, 20 and 202; a future moment is the present.
+    if (!(date.getFullYear() < 1970)) view.setQuery({ as_of: date.getTime() < Date.now() ? date.toISOString() : "" });
+  } });
+  const node = field(t("stockAsOf"), control);
+  node.classList.add("moment");
+  return node;
+}
+
+/** @param {View} view */
+const pastNotice = (view) => Boolean(view.query.as_of) && notice("info", t("stockPast", { time: when(view.query.as_of) }),
+  link(url(location.pathname, { ...view.query, as_of: "" }), t("stockBackToNow"), "button"));
+
+/**
+ * @param {View} view
+ * @param {any} [item]
+ */
+const receiveButton = (view, item) => may("stock") && myLocations().length > 0
+  && button(t("stockReceiveGoods"), () => receiveGoods(view.query.location, item), { kind: "primary" });
+
+/** @param {View} view */
+function showHeading(view) {
+  view.title(t("officeScreen_stock"), { actions: receiveButton(view) });
+  view.add(tabs(t("officeScreen_stock"), [
+    { href: "/office/stock", label: t("stockLevels"), isCurrent: !view.path.length },
+    { href: "/office/stock/movements", label: t("stockMovements"), isCurrent: view.path.length > 0 }]));
+}
+
+/** @param {View} view */
+function showLevels(view) {
+  showHeading(view);
+  const isOneLocation = () => Boolean(view.query.location) || myLocations().length === 1;
+  view.add(card(null,
+    toolbar(searchFilter(view, t("officeFindProduct")), locationFilter(view),
+      filter(view, "filter", t("stockShow"), ["", "low", "sold_out", "negative", "in_stock"].map((name) => [name, t(`stockFilter_${name}`)])), momentFilter(view)),
+    view.list({
+      path: "/v1/levels", member: "levels", label: t("stockLevels"), key: (level) => `${level.sku}@${level.location}`,
+      parameters: () => ({ q: view.query.q, location: view.query.location, filter: view.query.filter, as_of: view.query.as_of }),
+      above: ({ levels: [first] }) => pastNotice(view) || (isOneLocation() && first && h("p", {}, `${first.locationName || first.location} `, freshness(first))),
+      columns: () => levelColumns({ hasProduct: true, hasLocation: !isOneLocation(), isPast: Boolean(view.query.as_of) }),
+      empty: () => (view.query.q || view.query.filter || view.query.as_of
+        ? emptyState(t("stockNoMatch"), "", link(url("/office/stock", { location: view.query.location }), t("stockShowAll"), "button"))
+        : emptyState(t("stockNone"), t("stockNoneHint"), may("imports") && link("/office/files?kind=stock", t("stockImport"), "button"))),
+    }), legend()));
+}
+
+/**
+ * Returns the chart of the units for sale over time.
+ * @param {View} view
+ * @param {string} sku
+ */
+function history(view, sku) {
+  let cached = { key: "", points: /** @type {any[]} */ ([]) };
+  const load = async () => {
+    const { location, as_of: until, days = "30" } = view.query;
+    // A history costs many look-ups, so it is read again only when this product has moved.
+    const { movements } = await read("/v1/stock-movements", { sku, location, until, page_size: 1 });
+    const key = JSON.stringify([view.query, movements[0]?.position]);
+    if (key === cached.key) return cached.points;
+    const from = new Date((Date.parse(until) || Date.now()) - (Number.parseInt(days, 10) % 10_000 || 30) * DAY).toISOString();
+    const { points } = await read("/v1/level-history", { sku, location, from, until, points: 120 });
+    cached = { key, points };
+    return points;
+  };
+  return view.live(load, (/** @type {any[]} */ points) => chart({
+    label: t("stockHistory"), kind: "steps", points: points.map(({ time, sellable }) => ({ time: Date.parse(time), label: when(time), value: sellable })) }));
+}
+
+/**
+ * @param {View} view
+ * @param {string} sku
+ */
+async function showProduct(view, sku) {
+  /** @type {[string, string]} */
+  const back = ["/office/stock", t("officeScreen_stock")];
+  view.title(sku, { back });
+  const item = await read(`/v1/items/${segment(sku)}`);
+  view.title(item.title || sku, { back, lead: sku, actions: [
+    link(`/office/products/${segment(sku)}`, t("stockSeeProduct"), "button"),
+    may("stock") && link(url("/office/transfers", { new: 1, sku }), t("stockTransfer"), "button"), receiveButton(view, item)] });
+  const parameters = () => ({ sku, location: view.query.location, as_of: view.query.as_of });
+  const levels = view.live(() => readRows("/v1/levels", "levels", parameters(), Infinity), ({ rows }) => [
+    pastNotice(view),
+    figures(["sellable", "onHand", "reserved", "incoming"].map((bucket) => [t(`stockBucket_${bucket}`), rows.reduce((sum, row) => sum + row[bucket], 0)])),
+    rows.length
+      ? [table({ label: t("stockByLocation"), rows, key: (level) => level.location, columns: levelColumns({ hasProduct: false, hasLocation: true, isPast: Boolean(view.query.as_of) }) }),
+        h("div", { class: "pager" }, exportLink(url("/v1/levels", parameters())))]
+      : emptyState(t("stockNone"), t("stockNoneOfProduct")),
+  ]);
+  view.add(
+    toolbar(locationFilter(view), momentFilter(view)),
+    card(t("stockByLocation"), levels, legend()),
+    card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
+      history(view, sku)),
+    card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));
+}
+
+/** @param {View} view */
+const movementFilter = (view) => filter(view, "moves", t("stockShow"), [["", t("stockGoodsOnly")], ["all", t("stockAllMoves")]]);
+
+/** @param {View} view */
+export async function show(view) {
+  if (view.query.as_of && Number.isNaN(Date.parse(view.query.as_of))) view.setQuery({ as_of: "" });
+  const [part, sku] = view.path;
+  if (part === "product" && sku) return showProduct(view, sku);
+  if (!part) return showLevels(view);
+  showHeading(view);
+  view.add(card(null, toolbar(locationFilter(view), movementFilter(view), momentFilter(view)), movementList(view)));
 }
 
 """##
@@ -5497,14 +6785,162 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-today-words.js",
+text: ##"""
+// The words of the screen "Today".
+import { addWords } from "./office-words.js";
+
+addWords({
+  todayAttention: ["Needs attention", "Precisa de atenção"],
+  todayAllClear: ["Nothing needs your attention", "Nada precisa da sua atenção"],
+  todayAllClearHint: [
+    "Conflicts, silent stores, waiting orders, late transfers and sold-out products appear here.",
+    "Conflitos, lojas sem conexão, pedidos em espera, transferências atrasadas e produtos esgotados aparecem aqui."],
+  todayTask_conflicts: ["Conflicts", "Conflitos"],
+  todayTask_silentStores: ["Silent stores", "Lojas sem conexão"],
+  todayTask_orders: ["Orders waiting", "Pedidos em espera"],
+  todayTask_overdueTransfers: ["Overdue transfers", "Transferências atrasadas"],
+  todayTask_soldOut: ["Sold out", "Esgotados"],
+  todayWhy_conflicts: ["A store’s records disagree with the chain’s.", "Os registros de uma loja divergem dos da rede."],
+  todayWhy_silentStores: [
+    "Their latest sales are missing here. Ask the store to check its connection.",
+    "As últimas vendas delas ainda não chegaram. Peça à loja que confira a conexão."],
+  todayWhy_orders: ["Pick the goods, then ship them or hand them over.", "Separe os produtos e depois envie ou entregue."],
+  todayWhy_overdueTransfers: ["Nothing has happened for three days. Ship, receive or cancel them.", "Nada aconteceu em três dias. Envie, receba ou cancele."],
+  todayWhy_soldOut: ["Receive a delivery, or transfer units from another location.", "Receba uma entrega ou transfira unidades de outro local."],
+  todayStep_conflicts: ["Resolve", "Resolver"],
+  todayStep_silentStores: ["Check", "Conferir"],
+  todayStep_orders: ["Prepare", "Preparar"],
+  todayStep_overdueTransfers: ["Follow up", "Acompanhar"],
+  todayStep_soldOut: ["Restock", "Repor"],
+  todayConflict: ["Conflict", "Conflito"],
+  todayConflict_OVERSOLD: ["Sold and also promised", "Vendido e também prometido"],
+  todayConflict_NEGATIVE_ON_HAND: ["Stock below zero", "Estoque abaixo de zero"],
+  todayConflict_UNKNOWN_ITEM: ["Unknown product sold", "Venda de produto desconhecido"],
+  todayConflict_UNMATCHED: ["Record without a match", "Registro sem correspondência"],
+  todayConflict_EDIT: ["Price changed twice", "Preço alterado duas vezes"],
+  todayConflict_FORK: ["Two computers for one store", "Dois computadores para uma loja"],
+  todayLastSeen: ["last seen {time}", "último contato {time}"],
+  todayIncoming: ["{count} on the way", "{count} a caminho"],
+  todaySales: ["Today’s sales", "Vendas de hoje"],
+  todaySalesHint: ["Live, by each store’s own clock.", "Ao vivo, pelo horário de cada loja."],
+  todayTakings: ["Net sales", "Vendas líquidas"],
+  todaySalesCount: ["Receipts", "Vendas"],
+  todayUnits: ["Units", "Unidades"],
+  todayPreparing: ["Adding up the sales … {progress}%", "Somando as vendas … {progress}%"],
+  todayWaiting: [
+    { one: "{count} store hasn’t reported all of today’s sales.", other: "{count} stores haven’t reported all of today’s sales." },
+    { one: "{count} loja ainda não enviou todas as vendas de hoje.", other: "{count} lojas ainda não enviaram todas as vendas de hoje." }],
+  todayMoreStores: [
+    { one: "The totals include {count} more store. The reports list all of them.", other: "The totals include {count} more stores. The reports list all of them." },
+    { one: "Os totais incluem mais {count} loja. Os relatórios mostram todas.", other: "Os totais incluem mais {count} lojas. Os relatórios mostram todas." }],
+  todayUnpriced: [
+    { one: "{count} unit was sold without a recorded price, and isn’t in the amounts.", other: "{count} units were sold without a recorded price, and aren’t in the amounts." },
+    { one: "{count} unidade foi vendida sem preço registrado e não entra nos valores.", other: "{count} unidades foram vendidas sem preço registrado e não entram nos valores." }],
+  todayWelcome: ["Welcome to your back office", "Boas-vindas à sua retaguarda"],
+  todayWelcomeHint: [
+    "Start with your stores and warehouses. Then add products, and receive their stock.",
+    "Comece pelas lojas e pelos depósitos. Depois cadastre os produtos e dê entrada no estoque."],
+  todayImportStores: ["Import stores", "Importar lojas"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-today.js",
 text: ##"""
-// The back office's screen "Today".
-import { t } from "./text.js";
+// The screen "Today": what needs attention, each with its next step, and today's sales by store.
+import "./office-today-words.js";
+import { segment } from "./api.js";
+import { h } from "./dom.js";
+import { shareBar } from "./office-chart.js";
+import { allLocations, locationName, may, read, url } from "./office-data.js";
+import { ago, badge, card, emptyState, figures, link, locationCell, notice, table } from "./office-parts.js";
+import { dateFormat, money, named, number, t } from "./text.js";
+
+/** The number of stores whose sales are listed; the reports have all of them. */
+const STORES_SHOWN = 12;
+
+/**
+ * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
+ * @type {{ name: string, tone: import("./office-parts.js").Tone, href: string, row: (row: any) => string[] }[]}
+ */
+const TASKS = [
+  { name: "conflicts", tone: "bad", href: "/office/conflicts", row: (conflict) => [
+    url("/office/conflicts", { location: conflict.location }),
+    [named(`todayConflict_${conflict.kind}`, "todayConflict"), conflict.title || conflict.sku].filter(Boolean).join(": "), locationName(conflict.location)] },
+  { name: "silentStores", tone: "warn", href: "/office/stores", row: (store) => [
+    "/office/stores", locationName(store.location), store.lastSeen ? t("todayLastSeen", { time: ago(store.lastSeen) }) : t("officeNeverReported")] },
+  { name: "orders", tone: "info", href: "/office/orders", row: (order) => [
+    `/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), ago(order.createdAt)] },
+  { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
+    `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
+  { name: "soldOut", tone: "warn", href: "/office/stock?filter=sold_out", row: (level) => [
+    `/office/stock/product/${segment(level.sku)}`, level.title || level.sku,
+    [locationName(level.location), level.incoming > 0 && t("todayIncoming", { count: level.incoming })].filter(Boolean).join(" · ")] },
+];
+
+/** @param {any} attention */
+function drawTasks(attention) {
+  const open = TASKS.filter(({ name }) => attention[name].count > 0 || attention[name].more);
+  if (!open.length) return emptyState(t("todayAllClear"), t("todayAllClearHint"));
+  return open.map(({ name, tone, href, row }) => {
+    const { count, more, first } = attention[name];
+    return h("section", { class: "task", "data-key": name },
+      h("div", { class: "task-head" },
+        h("h3", {}, badge(tone, `${number(count)}${more ? "+" : ""}`), t(`todayTask_${name}`)), link(href, t(`todayStep_${name}`), "button")),
+      h("p", { class: "muted small" }, t(`todayWhy_${name}`)),
+      h("ul", {}, first.map(row).map((/** @type {string[]} */ [target, text, note]) => h("li", {}, link(target, text), h("span", { class: "muted small" }, note)))));
+  });
+}
+
+/** @param {{ money: { currency: string, net: number }[] }} sales */
+const takings = (sales) => sales.money.map(({ currency, net }) => money({ amount: net, currency })).join(" + ") || "–";
+
+/** @param {any} report */
+function drawSales({ progress, total, rows, waitingFor }) {
+  if (progress < 100) return h("p", { class: "muted loading" }, t("todayPreparing", { progress }));
+  const stores = rows
+    .filter((/** @type {any} */ row) => row.sales || row.returnedUnits || allLocations().some(({ id, kind }) => id === row.location && kind === "STORE"))
+    .sort((/** @type {any} */ one, /** @type {any} */ other) => other.units - one.units);
+  return [
+    figures([[t("todayTakings"), takings(total)], [t("todaySalesCount"), total.sales], [t("todayUnits"), total.units]]),
+    waitingFor.length > 0 && notice("warn", t("todayWaiting", { count: waitingFor.length })),
+    stores.length > 0 && table({
+      label: t("todaySales"), rows: stores.slice(0, STORES_SHOWN), key: (row) => row.location,
+      columns: [
+        { label: t("officeLocation"), cell: (row) => [locationCell(row.location), " ", row.incomplete && badge("warn", t("officeIncomplete")), shareBar(row.units, stores[0].units)] },
+        { label: t("todayUnits"), kind: "number", cell: (row) => row.units },
+        { label: t("todayTakings"), kind: "number", cell: takings },
+      ],
+    }),
+    stores.length > STORES_SHOWN && h("p", { class: "muted small" }, t("todayMoreStores", { count: stores.length - STORES_SHOWN })),
+    total.unpricedUnits > 0 && h("p", { class: "muted small" }, t("todayUnpriced", { count: total.unpricedUnits })),
+  ];
+}
 
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_today"));
+  view.title(t("officeScreen_today"), { lead: dateFormat({ dateStyle: "full" }).format(new Date()) });
+  if (!allLocations().length) {
+    view.add(card(null, emptyState(t("todayWelcome"), t("todayWelcomeHint"),
+      may("catalogue") && [link("/office/files?kind=locations", t("todayImportStores"), "button primary"), link("/office/products", t("officeScreen_products"), "button")])));
+    return;
+  }
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  const loadSales = async () => {
+    const { progress, total, rows, waitingFor } = await read("/v1/reports/today");
+    clearTimeout(timer);
+    // While the node reads its journal, the report changes although the ledger doesn't.
+    if (progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), 500);
+    return { progress, total, rows, waitingFor };
+  };
+  view.onClose(() => clearTimeout(timer));
+  view.add(h("div", { class: "today" },
+    card(t("todayAttention"), view.live(() => read("/v1/attention"), drawTasks)),
+    card({ title: t("todaySales"), lead: t("todaySalesHint"), actions: link("/office/reports", t("officeScreen_reports"), "button quiet") },
+      view.live(loadSales, drawSales))));
 }
 
 """##
@@ -6360,6 +7796,7 @@ text: ##"""
 <link rel="stylesheet" href="/assets/office.css">
 <link rel="stylesheet" href="/assets/office-parts.css">
 <link rel="stylesheet" href="/assets/office-documents.css">
+<link rel="stylesheet" href="/assets/office-catalogue.css">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/dom.js">
 <link rel="modulepreload" href="/assets/reasons.js">
@@ -8864,11 +10301,13 @@ const DECIMALS = new Map([
   [4, "CLF UYW"],
 ].flatMap(([decimals, currencies]) => currencies.split(" ").map((currency) => [currency, decimals])));
 
+export const decimalsOf = (currency) => DECIMALS.get(currency) ?? 2;
+
 /** A price in minor units of its currency. */
 export function money(price, quantity = 1) {
   if (!price) return "";
   const { currency } = price;
-  const decimals = DECIMALS.get(currency) ?? 2;
+  const decimals = decimalsOf(currency);
   try {
     const shown = format(Intl.NumberFormat, { style: "currency", currency }).resolvedOptions().maximumFractionDigits;
     return format(Intl.NumberFormat, {

@@ -53,11 +53,13 @@ const DECIMALS = new Map([
   [4, "CLF UYW"],
 ].flatMap(([decimals, currencies]) => currencies.split(" ").map((currency) => [currency, decimals])));
 
+export const decimalsOf = (currency) => DECIMALS.get(currency) ?? 2;
+
 /** A price in minor units of its currency. */
 export function money(price, quantity = 1) {
   if (!price) return "";
   const { currency } = price;
-  const decimals = DECIMALS.get(currency) ?? 2;
+  const decimals = decimalsOf(currency);
   try {
     const shown = format(Intl.NumberFormat, { style: "currency", currency }).resolvedOptions().maximumFractionDigits;
     return format(Intl.NumberFormat, {
