@@ -2534,7 +2534,7 @@ const withCause = (key, message) => [t(key), presentable(message)].filter(Boolea
  * @param {string} message
  * @returns {string}
  */
-function question(message) {
+export function question(message) {
   const [, name, column] = /--map "([^"]+)=([a-z_]+)"/.exec(message) ?? [];
   if (column) return t(column === "receive" ? "importAskQuantity" : "importAskColumn", { name, column });
   const [, key] = [...QUESTIONS].find(([flag]) => message.includes(flag)) ?? [];
@@ -2597,7 +2597,7 @@ import { hasText, number, t } from "./text.js";
 
 const SHOWN = 100;
 
-const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
+export const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
 
 function counts(report) {
   const { lines } = report;
@@ -4212,6 +4212,40 @@ export async function watchLedger(report) {
 """##
         ),
         EmbeddedFile(
+name: "office-desk.css",
+text: ##"""
+/* The screens "Reports", "People" and "Files". */
+.report-filters .picker { position: relative; }
+.report-filters .matches:not(:empty) { position: absolute; z-index: 5; inset: 100% 0 auto; background: var(--surface); border: 1px solid var(--line); border-radius: 8px; box-shadow: var(--shadow); }
+.ranking { display: grid; grid-template-columns: fit-content(40%) minmax(3rem, 1fr) auto; gap: .5rem 1rem; margin: 0; padding: 0; list-style: none; }
+.ranking li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: center; line-height: 1.3; }
+.ranking li > :first-child { overflow-wrap: anywhere; }
+.ranking .share { height: .9rem; }
+.ranking .number { text-align: right; font-weight: 600; }
+
+.choices { min-width: 0; max-height: 16rem; overflow-y: auto; margin: 0; padding: 0 4px; border: 0; overflow-wrap: anywhere; }
+.choices legend { margin-left: -4px; padding: 0; }
+.office .dialog .token { font-family: var(--mono); word-break: break-all; resize: none; }
+.token-status { min-height: 1.3rem; }
+
+.dropzone { position: relative; display: grid; gap: .25rem; padding: 2.25rem 1rem; border: 2px dashed var(--field); border-radius: 12px; text-align: center; cursor: pointer; }
+.dropzone strong { color: var(--accent); }
+.dropzone:is(:hover, [data-over]) { border-color: var(--accent); background: var(--accent-soft); }
+.dropzone:has(:focus-visible) { outline: 3px solid var(--accent); outline-offset: 2px; }
+.downloads { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 13rem), 1fr)); column-gap: 1.5rem; margin: 0; padding: 0; list-style: none; }
+.downloads a { display: flex; align-items: center; justify-content: space-between; gap: .5rem; min-height: 44px; border-top: 1px solid var(--line); font-weight: 600; text-decoration: none; }
+.downloads a::after { content: "↓" / ""; }
+.downloads a:hover { background: var(--accent-soft); }
+.office progress { width: 100%; height: 1.1rem; accent-color: var(--accent); }
+.samples { display: flex; flex-wrap: wrap; gap: .25rem; margin: 0; padding: 0; list-style: none; }
+.samples li { padding: .05rem .45rem; border-radius: 6px; background: var(--raised); font-size: .83rem; }
+.office .mapping:not(.stacked) select { min-width: 15rem; }
+.mapping.stacked tbody tr > td { grid-column: 1 / -1; }
+.import-options { max-width: 34rem; gap: .75rem; }
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-documents.css",
 text: ##"""
 /* The screens Transfers, Counts, Orders, Stores and Conflicts. */
@@ -4225,14 +4259,543 @@ text: ##"""
 """##
         ),
         EmbeddedFile(
+name: "office-files-columns.js",
+text: ##"""
+// The form that says how an uploaded file is read: a field for each of its columns, and the import's options.
+import { h } from "./dom.js";
+import { checkbox, field, form, input, Invalid, select } from "./office-forms.js";
+import { card, table } from "./office-parts.js";
+import { hasText, t } from "./text.js";
+
+/**
+ * @typedef {object} Preview
+ * @property {{ name: string, required: boolean }[]} fields
+ * @property {string | null} prefix With this prefix, any name is a field.
+ * @property {{ name: string, field: string | null }[]} columns
+ * @property {string[][]} rows
+ */
+
+const SAMPLES = 3;
+const SAMPLE_LENGTH = 60;
+const QUANTITIES = ["receive", "counted", "adjust"];
+/** Each of these fields of a stock file needs its partner, and is allowed only with it. */
+const PARTNERS = [["adjust", "reason"], ["counted", "book"]];
+
+/** @param {string} name */
+const fieldLabel = (name) => (hasText(`filesField_${name}`) ? t(`filesField_${name}`) : name);
+
+/**
+ * Returns what the user must change in a choice of fields, or null if the file can be checked with it.
+ * @param {string} kind
+ * @param {Preview["fields"]} fields
+ * @param {(string | null)[]} chosen
+ */
+export function columnProblem(kind, fields, chosen) {
+  const missing = fields.find(({ name, required }) => required && !chosen.includes(name));
+  if (missing) return t("filesFieldMissing", { field: fieldLabel(missing.name) });
+  if (kind !== "stock") return null;
+  if (QUANTITIES.filter((name) => chosen.includes(name)).length !== 1) return t("filesQuantityMissing");
+  const broken = PARTNERS.find(([one, other]) => chosen.includes(one) !== chosen.includes(other));
+  return broken ? t("filesPartners", { one: fieldLabel(broken[0]), other: fieldLabel(broken[1]) }) : null;
+}
+
+/**
+ * Returns a column's name as it can stand in a line `name=field`. The import ignores its spaces and punctuation.
+ * @param {string} name
+ */
+const mappable = (name) => name.replace(/[\s=]+/g, " ").trim();
+
+/**
+ * Returns the table of the file's columns, and their drop-downs.
+ * @param {Preview} preview
+ */
+function columnTable({ fields, prefix, columns, rows }) {
+  const controls = columns.map((column) => {
+    const attribute = prefix && (column.field?.startsWith(prefix) ? column.field : prefix + mappable(column.name));
+    const options = [["", t("filesIgnore")], ...fields.map(({ name }) => [name, fieldLabel(name)])];
+    if (attribute) options.push([attribute, t("filesAttribute", { name: attribute.slice(prefix.length) })]);
+    const control = select("", options, {
+      // A field that isn't offered is one that exports include and imports ignore.
+      value: column.field, disabled: !mappable(column.name), "aria-label": t("filesFieldOf", { column: column.name || t("filesUnnamed") }),
+      onchange: () => {
+        for (const other of controls) {
+          if (other !== control && other.value === control.value) other.value = "";
+        }
+      },
+    });
+    return control;
+  });
+  /** @param {number} index */
+  const samples = (index) => h("ul", { class: "samples" }, rows.map((row) => row[index]).filter(Boolean).slice(0, SAMPLES)
+    .map((text) => h("li", {}, text.length > SAMPLE_LENGTH ? `${text.slice(0, SAMPLE_LENGTH)}…` : text)));
+  const node = table({
+    label: t("filesColumns"), rows: [...columns.keys()], key: (index) => `column-${index}`,
+    columns: [
+      { label: t("filesColumn"), cell: (index) => columns[index].name || t("filesUnnamed") },
+      { label: t("filesSamples"), cell: samples },
+      { label: t("filesImportAs"), cell: (index) => controls[index] },
+    ],
+  });
+  node.classList.add("mapping");
+  return { node, controls };
+}
+
+/** @param {any} job */
+function optionFields({ kind, name, wishes, message, report }) {
+  /**
+   * @param {string} option
+   * @param {string} key
+   */
+  const text = (option, key) => field(t(key), input(option, { value: wishes[option], maxlength: 200 }));
+  /**
+   * @param {string} option
+   * @param {string} key
+   */
+  const flag = (option, key) => checkbox(t(key), { name: option, value: "true", checked: wishes[option] === "true" });
+  const isHistoryShort = wishes.acceptShortHistory || message?.includes("--accept-short-history") || report?.lines?.refusedByReason.HISTORY_DROPPED;
+  return h("div", { class: "stack import-options" },
+    field(t("importDecimal"), select("decimal", [["", t("importDecimalAuto")], ["point", t("importPoint")], ["comma", t("importComma")]],
+      { value: wishes.decimal })),
+    (kind === "items" || kind === "offers") && text("currency", "importCurrency"),
+    /\.xlsx$/i.test(name) && text("sheet", "importSheet"),
+    kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
+    Boolean(isHistoryShort) && flag("acceptShortHistory", "importShortHistory"),
+    kind === "items" && flag("newCodes", "importNewCodes"));
+}
+
+/**
+ * Returns the form, and a function that says whether it differs from what the last check used.
+ * @param {any} job
+ * @param {Preview | null} preview
+ * @param {(options: Record<string, string>) => Promise<void>} check
+ */
+export function readingForm(job, preview, check) {
+  const columns = preview && columnTable(preview);
+  const chosen = () => columns?.controls.map((control) => control.value) ?? [];
+  const checked = chosen();
+  const isMatched = !preview || !columnProblem(job.kind, preview.fields, checked);
+  /** @param {Record<string, string>} options */
+  const action = (options) => {
+    // Another sheet has other columns, so the choices for this one don't apply to it.
+    if (!preview || (options.sheet ?? "") !== (job.wishes.sheet ?? "")) return check(options);
+    const problem = columnProblem(job.kind, preview.fields, chosen());
+    if (problem) throw new Invalid(problem);
+    // Columns that the user left alone stay with the import's own matching. Of two lines for a column, the later applies.
+    const lines = chosen().flatMap((name, index) => (name === checked[index] ? [] : [`${mappable(preview.columns[index].name)}=${name}`]));
+    return check({ ...options, columns: [job.wishes.columns, ...lines].filter(Boolean).join("\n") });
+  };
+  const options = h("details", { open: job.phase === "asks" && isMatched }, h("summary", {}, t("importDecide")), optionFields(job));
+  const node = form({ body: [columns?.node, options], submit: t("importAgain"), action });
+  if (job.phase === "checked") node.querySelector(".primary").classList.remove("primary");
+  const snapshot = () => JSON.stringify([chosen(), [...options.querySelectorAll("input, select")].map((one) => [one.value, one.checked])]);
+  const initial = snapshot();
+  return { node: card(preview && { title: t("filesColumns"), lead: t("filesColumnsLead") }, node), isChanged: () => snapshot() !== initial };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-files-import.js",
+text: ##"""
+// One uploaded file on the screen "Files": its progress, its refused lines, what it would change, and the button that imports it.
+import { ask, segment } from "./api.js";
+import { announce, h } from "./dom.js";
+import { changeName, changeText, question } from "./importnotes.js";
+import { rejection } from "./importstate.js";
+import { loadLocations, locationName, read, url } from "./office-data.js";
+import { columnProblem, readingForm } from "./office-files-columns.js";
+import { form, Invalid } from "./office-forms.js";
+import { badge, card, failureText, figures, link, notice, table } from "./office-parts.js";
+import { presentable } from "./reasons.js";
+import { hasText, named, t } from "./text.js";
+
+/** @typedef {import("./office-parts.js").Tone} Tone */
+
+const POLL_INTERVAL = 400;
+const TIMEOUT = 8000;
+const CHANGES_SHOWN = 100;
+/** @type {Record<string, Tone>} */
+const TONES = { checking: "info", importing: "info", checked: "warn", asks: "bad", stopped: "bad", imported: "good" };
+/** @type {Record<string, string>} The screen on which each kind of file shows its effect. */
+const SCREENS = { stock: "stock", items: "products", offers: "products", locations: "stores", reservations: "stock" };
+
+/** @param {string} phase */
+const isRunning = (phase) => phase === "checking" || phase === "importing";
+
+/** @param {string} phase */
+export const phaseBadge = (phase) => badge(TONES[phase] ?? "plain", named(`importPhase_${phase}`));
+
+/** @param {any} failure */
+export const importFailure = (failure) => (hasText(`importFailed_${failure.reason}`) ? t(`importFailed_${failure.reason}`) : failureText(failure));
+
+/** @param {any} job */
+const progress = (job) => card(null,
+  h("progress", { max: 1, value: job.bytesTotal > 0 ? Math.min(1, job.bytes / job.bytesTotal) : null, "aria-label": t(`importPhase_${job.phase}`) }),
+  h("p", { class: "muted" }, `${t("importLines", { count: job.lines ?? 0 })} · ${t("importCloseLaptop")}`));
+
+/**
+ * Returns why a check or an import stopped, in the reader's language.
+ * @param {any} job
+ * @param {import("./office-files-columns.js").Preview | null} preview
+ */
+function problem({ phase, kind, message = "" }, preview) {
+  if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
+  if (phase !== "asks") return null;
+  const mismatch = preview && columnProblem(kind, preview.fields, preview.columns.map(({ field }) => field));
+  return mismatch ?? (message.includes("--map") ? t("filesMatchColumns") : question(message));
+}
+
+/** @param {any} report */
+function lineCounts({ lines, dryRun }) {
+  /** @type {[string, number][]} */
+  const others = [["importThere", lines.alreadyThere], ["importPassedOver", lines.passedOver], ["importRefused", lines.refused],
+    ["importUnanswered", lines.unanswered]];
+  return figures([["importRead", lines.read], [dryRun ? "importWould" : "importDid", lines.imported], ...others.filter(([, count]) => count > 0)]
+    .map(([key, count]) => [t(key), count]));
+}
+
+/**
+ * Returns what the check or the import found, and the next step.
+ * @param {any} job
+ * @param {string | null} complaint
+ * @param {unknown} nextStep
+ */
+function outcome({ phase, message, report }, complaint, nextStep) {
+  const originals = [report?.understood, report?.cameBefore, complaint && message].filter(Boolean);
+  const details = `data:text/plain;charset=utf-8,${encodeURIComponent(`${originals.join("\n")}\n`)}`;
+  const remarks = [
+    phase !== "imported" && presentable(report?.understood),
+    originals.some((text) => text.includes("--sheet NAME")) && t("importOtherSheets"),
+    phase !== "imported" && report?.cameBefore && t("importCameBefore"),
+  ];
+  return card(null,
+    complaint ? notice("bad", complaint) : null,
+    report?.lines ? lineCounts(report) : null,
+    remarks.filter(Boolean).map((text) => h("p", { class: "muted" }, text)),
+    nextStep,
+    originals.length > 0 && h("p", { class: "small" }, h("a", { href: details, download: "import.txt" }, t("importDetails"))));
+}
+
+/**
+ * @param {string} path
+ * @param {{ refusals: { line: number, reason: string, message: string }[], more: boolean }} answer
+ */
+const refusedLines = (path, { refusals, more }) => card(
+  { title: t("filesRefused"), lead: t("filesRefusedLead"),
+    actions: h("a", { class: "button", href: `${path}/refused.csv`, download: "refused.csv" }, t("filesRefusedDownload")) },
+  table({
+    label: t("filesRefused"), rows: refusals, key: ({ line }) => `line-${line}`,
+    columns: [
+      { label: t("filesLine"), cell: ({ line }) => t("filesLineNumber", { line: String(line) }) },
+      { label: t("officeReason"), cell: ({ reason, message }) => h("div", { class: "named" },
+        rejection(reason), presentable(message) && h("span", { class: "muted small" }, message)) },
+    ],
+  }),
+  more && h("p", { class: "muted small" }, t("importFirst", { count: refusals.length })));
+
+/**
+ * @param {string} label
+ * @param {any[]} rows
+ * @param {import("./office-parts.js").Column[]} columns
+ */
+const effectsCard = (label, rows, columns) => rows.length > 0 && card(label, table({ label, rows: rows.slice(0, CHANGES_SHOWN), columns }),
+  rows.length > CHANGES_SHOWN && h("p", { class: "muted small" }, t("importFirst", { count: CHANGES_SHOWN })));
+
+/** @param {{ changes: any[], movements: any[] }} effects */
+const effects = ({ changes, movements }) => [
+  effectsCard(t("importChanges"), changes, [
+    { label: t("filesRecord"), cell: changeName },
+    { label: t("filesChange"), cell: (change) => (change.new ? badge("info", t("importNew")) : change.details.map(changeText).join("; ")) }]),
+  effectsCard(t("importMovements"), movements, [
+    { label: t("officeProduct"), cell: (move) => move.sku },
+    { label: t("officeLocation"), cell: (move) => locationName(move.location) },
+    { label: t("importBefore"), kind: "number", cell: (move) => move.before },
+    { label: t("importAfter"), kind: "number", cell: (move) => move.after }]),
+];
+
+/**
+ * @param {import("./office-view.js").View} view
+ * @param {string} id
+ */
+export function showImport(view, id) {
+  const path = `/v1/imports/${segment(id)}`;
+  /** @type {[string, string]} */
+  const back = ["/office/files", t("officeScreen_files")];
+  let phase = "";
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  view.onClose(() => clearTimeout(timer));
+
+  const load = async () => {
+    clearTimeout(timer);
+    try {
+      const job = await read(path);
+      const isOpen = job.phase === "checked" || job.phase === "asks";
+      const [preview, refused] = await Promise.all([
+        // A file that can't be read has no preview, and the job's message says why.
+        isOpen ? read(`${path}/preview`).catch((failure) => (failure.isUncertain ? Promise.reject(failure) : null)) : null,
+        job.report?.lines?.refused > 0 ? read(`${path}/refusals`) : null,
+        job.phase === "imported" && job.kind === "locations" && loadLocations()]);
+      if (phase && phase !== job.phase) announce(`${job.name}: ${t(`importPhase_${job.phase}`)}`);
+      phase = job.phase;
+      return { job, preview, refused };
+    } finally {
+      // Polling goes on after a failure, because a node that restarts resumes the job.
+      if (isRunning(phase) && !view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
+    }
+  };
+
+  /**
+   * Starts a check or the import. A job runs only once, so after a lost answer its state says what happened.
+   * @param {string} address
+   */
+  const start = async (address) => {
+    try {
+      await ask(address, { method: "POST" }, TIMEOUT);
+    } catch (failure) {
+      throw new Invalid(failure.isUncertain ? t("filesUnknown") : importFailure(failure));
+    } finally {
+      await view.reload();
+    }
+  };
+
+  /** @param {{ job: any, preview: any, refused: any }} data */
+  const draw = ({ job, preview, refused }) => {
+    view.title(job.name, { back, lead: [named(`importKind_${job.kind}`), " ", h("span", { "data-phase": job.phase }, phaseBadge(job.phase))] });
+    if (isRunning(job.phase)) return progress(job);
+    const count = job.report?.lines?.imported ?? 0;
+    /** @param {string} submit */
+    const importForm = (submit) => form({ body: null, submit, action: async () => {
+      // The import would use the options of the last check, not those on the screen.
+      if (reading?.isChanged()) throw new Invalid(t("filesCheckFirst"));
+      await start(`${path}/run`);
+    } });
+    const reading = job.phase === "checked" || job.phase === "asks" ? readingForm(job, preview, (options) => start(url(`${path}/check`, options))) : null;
+    const nextStep = [
+      job.phase === "checked" && (count > 0 ? importForm(t("importDo", { count })) : h("p", {}, t("importNothing"))),
+      job.phase === "stopped" && importForm(t("importGoOn")),
+      job.phase === "imported" && h("div", { class: "actions" },
+        link(`/office/${SCREENS[job.kind]}`, t(`filesSee_${SCREENS[job.kind]}`), "button primary"), link(back[0], t("filesAnother"), "button")),
+    ];
+    return [
+      outcome(job, problem(job, preview), nextStep),
+      refused?.refusals.length > 0 && refusedLines(path, refused),
+      reading?.node,
+      job.phase === "checked" && job.report?.effects ? effects(job.report.effects) : null,
+    ];
+  };
+
+  view.title(t("importTitle"), { back });
+  view.add(view.live(load, draw, { isLive: false }));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-files-words.js",
+text: ##"""
+// The words of the screen "Files", beside those that it shares with the import page.
+import "./importwords.js";
+import { addWords } from "./office-words.js";
+
+addWords({
+  filesKind_stock: [
+    "One line for each product and location, with the quantity received, counted or adjusted.",
+    "Uma linha por produto e local, com a quantidade recebida, contada ou ajustada."],
+  filesKind_items: [
+    "One line for each product. Existing products change only in the columns that the file has.",
+    "Uma linha por produto. Os produtos existentes só mudam nas colunas que o arquivo tiver."],
+  filesKind_offers: ["One line for each product and location that has its own price.", "Uma linha para cada produto e local com preço próprio."],
+  filesKind_locations: ["One line for each store or warehouse.", "Uma linha por loja ou depósito."],
+  filesKind_reservations: ["One line for each product of a reservation.", "Uma linha para cada produto de uma reserva."],
+  filesTemplate: ["Download a template", "Baixar um modelo"],
+  filesFormats: ["An Excel workbook (.xlsx) or a text table (.csv)", "Uma pasta de trabalho do Excel (.xlsx) ou uma tabela em texto (.csv)"],
+  filesExports: ["Export a list", "Exportar uma lista"],
+  filesExportsLead: [
+    "Each file has all rows, and opens in a spreadsheet. To export fewer, filter a list on its own screen.",
+    "Cada arquivo traz todas as linhas e abre em uma planilha. Para exportar menos, filtre a lista na tela dela."],
+  filesExport_products: ["Products", "Produtos"],
+  filesExport_offers: ["Store prices", "Preços por loja"],
+  filesExport_levels: ["Stock levels", "Níveis de estoque"],
+  filesExport_movements: ["Stock movements", "Movimentações de estoque"],
+  filesExport_orders: ["Open orders", "Pedidos em aberto"],
+  filesExport_pastOrders: ["Closed orders", "Pedidos encerrados"],
+  filesExport_transfers: ["Transfers", "Transferências"],
+  filesExport_stores: ["Stores and warehouses", "Lojas e depósitos"],
+  filesExport_conflicts: ["Open conflicts", "Conflitos em aberto"],
+  filesExport_audit: ["Changes of access", "Alterações de acesso"],
+  filesFile: ["File", "Arquivo"],
+  filesContent: ["Content", "Conteúdo"],
+  filesOwner: ["Uploaded by", "Enviado por"],
+  filesUnknown: [
+    "No answer arrived, so we don’t know whether this has started. Trying again is safe: no line is imported twice.",
+    "A resposta não chegou, então não sabemos se isto começou. Pode tentar de novo: nenhuma linha é importada duas vezes."],
+  filesCheckFirst: [
+    "You have changed the columns or options below. Press “Check again” first.",
+    "Você alterou as colunas ou as opções abaixo. Clique antes em “Conferir de novo”."],
+  filesSee_stock: ["See the stock", "Ver o estoque"],
+  filesSee_products: ["See the products", "Ver os produtos"],
+  filesSee_stores: ["See the stores", "Ver as lojas"],
+  filesAnother: ["Import another file", "Importar outro arquivo"],
+  filesRefused: ["Rejected lines", "Linhas rejeitadas"],
+  filesRefusedLead: [
+    "These lines are left out. Correct them in the file and upload it again.", "Estas linhas ficam de fora. Corrija-as no arquivo e envie-o de novo."],
+  filesRefusedDownload: ["Download these lines", "Baixar estas linhas"],
+  filesLine: ["Line", "Linha"],
+  filesLineNumber: ["Line {line}", "Linha {line}"],
+  filesRecord: ["Code", "Código"],
+  filesChange: ["Change", "Alteração"],
+  filesColumns: ["Columns", "Colunas"],
+  filesColumnsLead: ["Choose what each column of the file means.", "Escolha o que cada coluna do arquivo significa."],
+  filesColumn: ["Column in the file", "Coluna no arquivo"],
+  filesSamples: ["First values", "Primeiros valores"],
+  filesImportAs: ["Import as", "Importar como"],
+  filesFieldOf: ["Import “{column}” as", "Importar “{column}” como"],
+  filesUnnamed: ["Column without a name", "Coluna sem nome"],
+  filesIgnore: ["Don’t import", "Não importar"],
+  filesAttribute: ["Attribute: {name}", "Atributo: {name}"],
+  filesMatchColumns: [
+    "Some columns weren’t recognized. Choose their meaning below, or correct the file’s first line.",
+    "Algumas colunas não foram reconhecidas. Escolha o significado delas abaixo ou corrija a primeira linha do arquivo."],
+  filesFieldMissing: [
+    "No column is imported as “{field}”. Choose the column that has it, then check again.",
+    "Nenhuma coluna é importada como “{field}”. Escolha a coluna que traz esse dado e confira de novo."],
+  filesQuantityMissing: [
+    "Choose what the quantities mean: exactly one column must be the quantity received, counted or adjusted. Then check again.",
+    "Escolha o que as quantidades significam: exatamente uma coluna deve ser a quantidade recebida, contada ou ajustada. Depois, confira de novo."],
+  filesPartners: [
+    "“{one}” and “{other}” go together. The file needs both columns, or neither.",
+    "“{one}” e “{other}” andam juntas. O arquivo precisa ter as duas colunas, ou nenhuma."],
+  filesField_sku: ["Product code", "Código do produto"],
+  filesField_title: ["Product name", "Nome do produto"],
+  filesField_price: ["Price", "Preço"],
+  filesField_currency: ["Currency", "Moeda"],
+  filesField_state: ["Status", "Situação"],
+  filesField_barcodes: ["Barcodes", "Códigos de barras"],
+  filesField_image: ["Picture’s address", "Endereço da imagem"],
+  filesField_cases: ["Case barcodes", "Códigos de caixa"],
+  filesField_id: ["Location code", "Código do local"],
+  filesField_location: ["Location code", "Código do local"],
+  filesField_name: ["Name", "Nome"],
+  filesField_kind: ["Store or warehouse", "Loja ou depósito"],
+  filesField_priority: ["Priority", "Prioridade"],
+  filesField_sells_online: ["Sells online", "Vende on-line"],
+  filesField_quantity_bound: ["Quantity limit", "Limite de quantidade"],
+  filesField_address: ["Address", "Endereço"],
+  filesField_coordinates: ["Coordinates", "Coordenadas"],
+  filesField_time_zone: ["Time zone", "Fuso horário"],
+  filesField_opening_hours: ["Opening hours", "Horário de funcionamento"],
+  filesField_receive: ["Quantity received", "Quantidade recebida"],
+  filesField_counted: ["Quantity counted", "Quantidade contada"],
+  filesField_adjust: ["Quantity adjusted (+ or −)", "Quantidade ajustada (+ ou −)"],
+  filesField_book: ["Stock when the count began", "Estoque no início da contagem"],
+  filesField_book_version: ["Version when the count began", "Versão no início da contagem"],
+  filesField_really: ["Unusual quantity confirmed", "Quantidade incomum confirmada"],
+  filesField_reason: ["Reason for the adjustment", "Motivo do ajuste"],
+  filesField_document: ["Document number", "Número do documento"],
+  filesField_reservation: ["Reservation", "Reserva"],
+  filesField_owner: ["Reserved for", "Reservado para"],
+  filesField_quantity: ["Quantity", "Quantidade"],
+  filesField_ttl: ["Duration", "Duração"],
+  filesField_expires: ["Expiry time", "Vencimento"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-files.js",
 text: ##"""
-// The back office's screen "Files".
-import { t } from "./text.js";
+// The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
+import "./office-files-words.js";
+import { ask, segment } from "./api.js";
+import { h } from "./dom.js";
+import { may, read, url } from "./office-data.js";
+import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
+import { field, locationFilter, select, toolbar } from "./office-forms.js";
+import { card, link, notice, table, when } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { named, t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
+/** @typedef {import("./office-view.js").View} View */
+
+const UPLOAD_TIMEOUT = 600_000;
+/** The kinds of file, each with the permission that its lines need. */
+const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"]];
+const EXPORTS = [
+  ["products", "/v1/products?state=all"], ["offers", "/v1/offers"], ["levels", "/v1/levels"], ["movements", "/v1/stock-movements"],
+  ["orders", "/v1/orders"], ["pastOrders", "/v1/orders?state=closed"], ["transfers", "/v1/transfers?state=all"],
+  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"],
+];
+
+/** @param {View} view */
+function upload(view) {
+  const kinds = KINDS.filter(([, permission]) => may(permission)).map(([name]) => [name, t(`importKind_${name}`)]);
+  const kind = select("kind", kinds, { value: view.query.kind });
+  const kindField = field(t("importWhat"), kind, t(`filesKind_${kind.value}`));
+  const template = h("a", { class: "button", download: true }, t("filesTemplate"));
+  const describe = () => {
+    kindField.lastElementChild.textContent = t(`filesKind_${kind.value}`);
+    template.href = `/v1/import-templates/${kind.value}`;
+  };
+  kind.addEventListener("change", () => {
+    describe();
+    view.setQuery({ kind: kind.value });
+  });
+  describe();
+  const status = h("div", { class: "complaint", role: "alert" });
+  /** @param {File | undefined} file */
+  const send = async (file) => {
+    if (!file || chooser.disabled) return;
+    chooser.disabled = true;
+    status.replaceChildren(notice("info", t("importSending", { name: file.name })));
+    try {
+      const request = { method: "POST", body: file, headers: { "content-type": "application/octet-stream" } };
+      const { data } = await ask(url("/v1/imports", { kind: kind.value, name: file.name }), request, UPLOAD_TIMEOUT);
+      if (!view.isClosed) go(`/office/files/${segment(data.id)}`);
+    } catch (failure) {
+      status.replaceChildren(notice("bad", importFailure(failure)));
+    }
+    chooser.disabled = false;
+    chooser.value = "";
+  };
+  const chooser = h("input", { type: "file", class: "hidden", accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", onchange: () => send(chooser.files[0]) });
+  /** @param {DragEvent} event */
+  const drag = (event) => {
+    event.preventDefault();
+    zone.toggleAttribute("data-over", event.type === "dragover");
+    if (event.type === "drop") send(event.dataTransfer.files[0]);
+  };
+  const zone = h("label", { class: "dropzone", ondragover: drag, ondragleave: drag, ondrop: drag },
+    h("strong", {}, t("importChoose")), h("span", { class: "muted small" }, t("filesFormats")), chooser);
+  return card({ title: t("importTitle"), lead: t("importLead") }, kindField, h("div", { class: "actions" }, template), zone, status);
+}
+
+/** @param {View} view */
+const exportsCard = (view) => card({ title: t("filesExports"), lead: t("filesExportsLead") }, toolbar(locationFilter(view)),
+  view.live(async () => view.query.location, (location) => h("ul", { class: "downloads" },
+    EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { location, format: "csv" }), download: true }, t(`filesExport_${name}`)))),
+    may("audit") && h("li", {}, h("a", { href: "/v1/audit?topic=access&format=csv", download: true }, t("filesExport_audit")))), { isLive: false }));
+
+/** @param {{ imports: any[] }} answer */
+const recentFiles = ({ imports }) => imports.length > 0 && card(t("importEarlier"), table({
+  label: t("importEarlier"), rows: imports, key: (job) => job.id,
+  columns: [
+    { label: t("filesFile"), cell: (job) => link(`/office/files/${segment(job.id)}`, job.name) },
+    { label: t("filesContent"), cell: (job) => named(`importKind_${job.kind}`) },
+    { label: t("officeStatus"), cell: (job) => phaseBadge(job.phase) },
+    imports.some((job) => job.owner) && { label: t("filesOwner"), cell: (job) => job.owner ?? "–" },
+    { label: t("officeWhen"), cell: (job) => when(job.takenAt * 1000) },
+  ],
+}));
+
+/** @param {View} view */
 export function show(view) {
+  if (view.path.length) {
+    showImport(view, view.path[0]);
+    return;
+  }
   view.title(t("officeScreen_files"));
+  view.add(h("div", { class: "columns" }, upload(view), exportsCard(view)), view.live(() => read("/v1/imports"), recentFiles));
 }
 
 """##
@@ -5369,14 +5932,320 @@ export function toast(text) {
 """##
         ),
         EmbeddedFile(
+name: "office-people-audit.js",
+text: ##"""
+// The audit trail on the screen "People": who changed what, newest first.
+import "./opswords.js";
+import { field, filter, input, toolbar } from "./office-forms.js";
+import { badge, card, emptyState, when } from "./office-parts.js";
+import { named, t } from "./text.js";
+
+/**
+ * Returns what an entry did. The words for the kinds of entry are those of the operations page.
+ * @param {{ kind: string, reason: string | null }} entry
+ */
+function action({ kind, reason }) {
+  const code = kind.replace(/([a-z])([A-Z])/g, "$1_$2").toUpperCase();
+  if (code === "SET_ACCESS" && reason === "REVOKE") return t("peopleAuditRevoked");
+  if (code === "SET_ACCESS" && reason?.startsWith("GRANT_")) {
+    return t("peopleAuditGranted", { role: named(`officeRole_${reason.replace("GRANT_", "").toLowerCase()}`) });
+  }
+  const text = named(code, "otherKind");
+  return text[0].toUpperCase() + text.slice(1);
+}
+
+/** @param {import("./office-view.js").View} view */
+export function auditTrail(view) {
+  const actor = input("actor", {
+    type: "search", value: view.query.actor, maxlength: 64, placeholder: t("peopleAuditActorHint"), autocapitalize: "none",
+    onchange: () => view.setQuery({ actor: actor.value.trim() }),
+  });
+  return card(null,
+    toolbar(filter(view, "topic", t("peopleAuditTopic"), [["", t("peopleAuditAccess")], ["all", t("peopleAuditAll")]]), field(t("peopleAuditActor"), actor)),
+    view.list({
+      path: "/v1/audit", member: "entries", label: t("peopleAudit"), key: (entry) => String(entry.position),
+      parameters: () => ({ topic: view.query.topic ?? "access", actor: view.query.actor }),
+      columns: [
+        { label: t("officeWhen"), cell: (entry) => when(entry.time) },
+        { label: t("peopleAuditActor"), cell: (entry) => entry.actor || "–" },
+        { label: t("peopleAuditAction"), cell: (entry) => [action(entry), " ", entry.refused && badge("bad", t("peopleAuditRefused"))] },
+        { label: t("peopleAuditSubject"), cell: (entry) => entry.subject ?? "–" },
+      ],
+      empty: () => emptyState(t("peopleAuditEmpty"), t("peopleAuditEmptyHint")),
+    }));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-people-words.js",
+text: ##"""
+// The words of the screen "People".
+import { addWords } from "./office-words.js";
+
+addWords({
+  peopleLead: ["Who can sign in, and what each person may do.", "Quem pode entrar e o que cada pessoa pode fazer."],
+  peopleAccess: ["Access", "Acessos"],
+  peopleName: ["Name", "Nome"],
+  peopleNameHint: ["The history records changes under this name, such as ana.lima.", "O histórico registra as alterações com este nome, como ana.lima."],
+  peopleNameInvalid: ["Write the name without spaces or accents, such as ana.lima.", "Escreva o nome sem espaços nem acentos, como ana.lima."],
+  peopleNameTaken: [
+    "The name {name} is taken. Choose another, or change that person’s access in the list.",
+    "O nome {name} já está em uso. Escolha outro ou altere o acesso dessa pessoa na lista."],
+  peopleYou: ["{name} (you)", "{name} (você)"],
+  peopleVisitors: ["Visitors who haven’t signed in", "Visitantes não identificados"],
+  peopleRole: ["Role", "Perfil"],
+  peopleRole_store: [
+    "Runs stock, prices, transfers and orders, only at the locations that you choose.",
+    "Cuida de estoque, preços, transferências e pedidos, apenas nos locais que você escolher."],
+  peopleRole_manager: [
+    "Runs products, stock and orders at all locations. Can’t manage people or servers.",
+    "Cuida de produtos, estoque e pedidos em todos os locais. Não gerencia pessoas nem servidores."],
+  peopleRole_admin: ["Can do everything, including giving and revoking access.", "Pode fazer tudo, inclusive conceder e revogar acessos."],
+  peopleRole_operator: ["Sees everything and takes backups, but changes nothing.", "Vê tudo e faz backups, mas não altera nada."],
+  peopleRole_channel: [
+    "For a program such as a web shop: reads stock and takes orders. Has no back office.",
+    "Para um programa, como uma loja virtual: lê o estoque e recebe pedidos. Não tem acesso à retaguarda."],
+  peopleRole_reader: [
+    "For a program that only reads products and stock. Has no back office.",
+    "Para um programa que só lê produtos e estoque. Não tem acesso à retaguarda."],
+  peopleStores: ["Locations", "Locais"],
+  peopleMoreStores: ["{names} and {count} more", "{names} e mais {count}"],
+  peopleNoStores: ["There are no locations yet. Add a store first.", "Ainda não há locais. Cadastre uma loja primeiro."],
+  peopleChooseStore: ["Choose at least one location.", "Escolha pelo menos um local."],
+  peopleSignIn: ["Signs in with", "Entra com"],
+  peopleByToken: ["Token", "Token"],
+  peopleByCertificate: ["Certificate", "Certificado"],
+  peopleAdd: ["Give access", "Conceder acesso"],
+  peopleChange: ["Change", "Alterar"],
+  peopleChangeTitle: ["Change access: {name}", "Alterar acesso: {name}"],
+  peopleOwnAccess: [
+    "This is your own access. If you give it up, only another administrator can restore it.",
+    "Este é o seu próprio acesso. Se abrir mão dele, só outro administrador poderá restaurá-lo."],
+  peopleRenew: ["New token", "Novo token"],
+  peopleRenewTitle: ["New token for {name}", "Novo token para {name}"],
+  peopleRenewLead: [
+    "The latest token stays valid beside the new one. If a token was stolen, revoke the access and give it again instead.",
+    "O token mais recente continua válido junto com o novo. Se um token foi roubado, revogue o acesso e conceda-o de novo."],
+  peopleRenewSubmit: ["Create token", "Criar token"],
+  peopleRevoke: ["Revoke", "Revogar"],
+  peopleRevokeTitle: ["Revoke access: {name}", "Revogar acesso: {name}"],
+  peopleRevokeLead: [
+    "The access ends at once, on every device. The history keeps all past changes.",
+    "O acesso termina na hora, em todos os dispositivos. O histórico mantém as alterações já feitas."],
+  peopleRevokeSubmit: ["Revoke access", "Revogar acesso"],
+  peopleRevoked: ["Access revoked: {name}.", "Acesso revogado: {name}."],
+  peopleTokenTitle: ["Token for {name}", "Token de {name}"],
+  peopleTokenLead: [
+    "This token is shown only once. Copy it now, and pass it on as you would a password.",
+    "Este token só é mostrado uma vez. Copie-o agora e entregue-o com o mesmo cuidado que uma senha."],
+  peopleTokenHint: ["Staff sign in with it at {address}", "A equipe entra com ele em {address}"],
+  peopleCopy: ["Copy", "Copiar"],
+  peopleCopied: ["The token is copied.", "Token copiado."],
+  peopleCopyByHand: ["The token is selected. Copy it with the keyboard or the menu.", "O token está selecionado. Copie-o pelo teclado ou pelo menu."],
+  peopleNotEnforced: [
+    "This server doesn’t check roles, so anyone who reaches it can do everything. These roles apply once your administrator turns the check on.",
+    "Este servidor não verifica perfis, então qualquer pessoa que o acesse pode fazer tudo. Os perfis passam a valer quando o administrador ativar a verificação."],
+  peopleEmpty: ["Nobody has a role yet", "Ninguém tem perfil ainda"],
+  peopleEmptyHint: [
+    "Give each employee their own access, so that the history shows who did what.",
+    "Conceda um acesso a cada funcionário, para que o histórico mostre quem fez o quê."],
+  peopleAudit: ["Audit trail", "Auditoria"],
+  peopleAuditLead: ["Who changed what, newest first.", "Quem alterou o quê, do mais recente ao mais antigo."],
+  peopleAuditTopic: ["Show", "Mostrar"],
+  peopleAuditAccess: ["Changes of access", "Alterações de acesso"],
+  peopleAuditAll: ["All changes", "Todas as alterações"],
+  peopleAuditActor: ["Done by", "Feito por"],
+  peopleAuditActorHint: ["Exact name", "Nome exato"],
+  peopleAuditAction: ["Action", "Ação"],
+  peopleAuditSubject: ["Concerns", "Refere-se a"],
+  peopleAuditGranted: ["Access given: {role}", "Acesso concedido: {role}"],
+  peopleAuditRevoked: ["Access revoked", "Acesso revogado"],
+  peopleAuditRefused: ["Refused", "Recusado"],
+  peopleAuditEmpty: ["No changes found", "Nenhuma alteração encontrada"],
+  peopleAuditEmptyHint: ["Show all changes, or clear the name.", "Mostre todas as alterações ou apague o nome."],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-people.js",
 text: ##"""
-// The back office's screen "People".
-import { t } from "./text.js";
+// The back office's screen "People": who has which role, and the audit trail.
+import "./office-people-words.js";
+import { h } from "./dom.js";
+import { allLocations, locationName, may, read, session } from "./office-data.js";
+import { checkbox, dialog, field, input, Invalid, select } from "./office-forms.js";
+import { button, card, emptyState, notice, table, tabs } from "./office-parts.js";
+import { auditTrail } from "./office-people-audit.js";
+import { write } from "./office-write.js";
+import { named, t } from "./text.js";
+
+/** @typedef {{ name: string, role: string, locations: string[], tokens: number }} Grant */
+
+const ROLES = ["store", "manager", "admin", "operator", "channel", "reader"];
+/** The name whose role applies to callers who haven't signed in. It can have no token, and only these roles. */
+const VISITORS = "anonymous";
+const VISITOR_ROLES = ["channel", "reader"];
+const LOCATIONS_NAMED = 4;
+
+/** The page makes the token, so that repeating a request of unknown outcome grants the same one. */
+const newToken = () => `estoque-${Array.from(crypto.getRandomValues(new Uint8Array(32)), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
+
+/** @param {string} name */
+const displayName = (name) => (name === VISITORS ? t("peopleVisitors") : name);
+
+/** @param {string} name */
+const ownAccessWarning = (name) => name === session.caller.name && notice("warn", t("peopleOwnAccess"));
+
+/**
+ * @param {string} name
+ * @param {string} token
+ */
+function showToken(name, token) {
+  const control = h("textarea", { class: "token", readonly: true, rows: 3, spellcheck: "false", onfocus: () => control.select() }, token);
+  const status = h("p", { class: "small token-status", role: "status" });
+  const copy = async () => {
+    control.select();
+    // Over plain HTTP a browser offers no clipboard, but the token is now selected.
+    status.textContent = t(await navigator.clipboard?.writeText(token).then(() => "peopleCopied", () => null) ?? "peopleCopyByHand");
+  };
+  dialog({
+    title: t("peopleTokenTitle", { name }), lead: t("peopleTokenLead"),
+    body: [field(t("token"), control, t("peopleTokenHint", { address: `${location.origin}/office` })), status],
+    actions: button(t("peopleCopy"), copy, { kind: "primary" }),
+  });
+}
+
+/**
+ * Returns the fields for a role and its stores, and a function that reads them.
+ * @param {Grant} [grant]
+ */
+function roleFields(grant) {
+  const roles = grant?.name === VISITORS ? VISITOR_ROLES : ROLES;
+  const role = select("role", roles.map((one) => [one, t(`officeRole_${one}`)]), { value: grant?.role });
+  const roleField = field(t("peopleRole"), role, t(`peopleRole_${role.value}`));
+  // A grant may name a location that doesn't exist yet, and saving must not drop it.
+  const ids = new Set([...allLocations().map(({ id }) => id), ...grant?.locations ?? []]);
+  const stores = h("fieldset", { class: "choices" }, h("legend", {}, t("peopleStores")),
+    ids.size ? [...ids].map((id) => checkbox(locationName(id), { value: id, checked: grant?.locations.includes(id) })) : h("p", {}, t("peopleNoStores")));
+  const update = () => {
+    stores.hidden = role.value !== "store";
+    roleField.lastElementChild.textContent = t(`peopleRole_${role.value}`);
+  };
+  role.addEventListener("change", update);
+  update();
+  const values = () => {
+    if (role.value !== "store") return { role: role.value };
+    const locations = [...stores.querySelectorAll(":checked")].map((box) => box.value);
+    if (!locations.length) throw new Invalid(t("peopleChooseStore"), stores.querySelector("input") ?? role);
+    return { role: role.value, locations };
+  };
+  return { nodes: [roleField, stores], values };
+}
+
+/** @param {() => Grant[]} grants */
+function add(grants) {
+  const token = newToken();
+  const name = input("name", { required: true, maxlength: 64, autocapitalize: "none", spellcheck: "false" });
+  const role = roleFields();
+  let sent = "";
+  const node = dialog({
+    title: t("peopleAdd"), submit: t("peopleAdd"), body: [field(t("peopleName"), name, t("peopleNameHint")), role.nodes],
+    action: async (values) => {
+      if (!/^[!-~]+$/.test(values.name)) throw new Invalid(t("peopleNameInvalid"), name);
+      // Granting a name again would change that person's role. After an unknown outcome, the name may be our own grant.
+      const isTaken = values.name === VISITORS || grants().some((grant) => grant.name === values.name);
+      if (isTaken && values.name !== sent) throw new Invalid(t("peopleNameTaken", values), name);
+      const request = { name: values.name, ...role.values(), token };
+      sent = values.name;
+      await write("/v1/access:grant", request);
+      node.close();
+      showToken(values.name, token);
+    },
+  });
+}
+
+/** @param {Grant} grant */
+function change(grant) {
+  const role = roleFields(grant);
+  dialog({
+    title: t("peopleChangeTitle", { name: displayName(grant.name) }), submit: t("officeSave"), body: [ownAccessWarning(grant.name), role.nodes],
+    action: async () => {
+      await write("/v1/access:grant", { name: grant.name, ...role.values() });
+      if (grant.name === session.caller.name) location.reload();
+      return t("officeSaved");
+    },
+  });
+}
+
+/** @param {Grant} grant */
+function renewToken({ name, role, locations }) {
+  const token = newToken();
+  const node = dialog({
+    title: t("peopleRenewTitle", { name }), lead: t("peopleRenewLead"), submit: t("peopleRenewSubmit"),
+    action: async () => {
+      await write("/v1/access:grant", { name, role, ...(role === "store" && { locations }), token });
+      node.close();
+      showToken(name, token);
+    },
+  });
+}
+
+/** @param {Grant} grant */
+const revoke = ({ name }) => dialog({
+  title: t("peopleRevokeTitle", { name: displayName(name) }), lead: t("peopleRevokeLead"), submit: t("peopleRevokeSubmit"), isDangerous: true,
+  body: ownAccessWarning(name),
+  action: async () => {
+    await write("/v1/access:revoke", { name });
+    return t("peopleRevoked", { name: displayName(name) });
+  },
+});
+
+/** @param {Grant} grant */
+function storesCell({ role, locations }) {
+  if (role !== "store") return t("officeAllLocations");
+  const names = locations.slice(0, LOCATIONS_NAMED).map(locationName).join(", ");
+  return locations.length > LOCATIONS_NAMED ? t("peopleMoreStores", { names, count: locations.length - LOCATIONS_NAMED }) : names;
+}
+
+/** @param {Grant[]} grants */
+const grantsTable = (grants) => table({
+  label: t("peopleAccess"), rows: grants, key: (grant) => grant.name,
+  columns: [
+    { label: t("peopleName"), cell: ({ name }) => (name === session.caller.name ? t("peopleYou", { name }) : displayName(name)) },
+    { label: t("peopleRole"), cell: ({ role }) => named(`officeRole_${role}`) },
+    { label: t("peopleStores"), cell: storesCell },
+    { label: t("peopleSignIn"), cell: ({ name, tokens }) => (name === VISITORS ? "–" : t(tokens ? "peopleByToken" : "peopleByCertificate")) },
+    may("changeAccess") && {
+      label: t("officeActions"), kind: "actions",
+      cell: (grant) => h("div", { class: "actions" },
+        button(t("peopleChange"), () => change(grant)),
+        grant.name !== VISITORS && button(t("peopleRenew"), () => renewToken(grant)),
+        button(t("peopleRevoke"), () => revoke(grant))),
+    },
+  ],
+});
 
 /** @param {import("./office-view.js").View} view */
 export function show(view) {
-  view.title(t("officeScreen_people"));
+  const isAudit = view.path[0] === "audit";
+  /** @type {Grant[]} */
+  let latest = [];
+  view.title(t("officeScreen_people"), {
+    lead: t(isAudit ? "peopleAuditLead" : "peopleLead"),
+    actions: !isAudit && may("changeAccess") && button(t("peopleAdd"), () => add(() => latest), { kind: "primary" }),
+  });
+  view.add(tabs(t("officeScreen_people"), [
+    { href: "/office/people", label: t("peopleAccess"), isCurrent: !isAudit },
+    { href: "/office/people/audit", label: t("peopleAudit"), isCurrent: isAudit }]));
+  view.add(isAudit ? auditTrail(view) : view.live(() => read("/v1/access"), ({ enforced, grants }) => {
+    latest = grants;
+    return [
+      !enforced && notice("warn", t("peopleNotEnforced")),
+      card(null, grants.length ? grantsTable(grants) : emptyState(t("peopleEmpty"), t("peopleEmptyHint"))),
+    ];
+  }));
 }
 
 """##
@@ -6126,14 +6995,453 @@ export function show(view) {
 """##
         ),
         EmbeddedFile(
+name: "office-reports-kinds.js",
+text: ##"""
+// The five reports: for each, its route, its chart and its table.
+import { h } from "./dom.js";
+import { chart, shareBar } from "./office-chart.js";
+import { isMine, may, url } from "./office-data.js";
+import { field, filter, select, toolbar } from "./office-forms.js";
+import { badge, figures, link, locationCell, productCell, table, when } from "./office-parts.js";
+import { dateFormat, money, number, t } from "./text.js";
+
+/**
+ * @typedef {import("./office-view.js").View} View
+ * @typedef {import("./office-parts.js").Column} Column
+ * @typedef {{ title: string, summary: unknown, table: unknown }} Content
+ * @typedef {object} Report
+ * @property {string} name
+ * @property {string} path
+ * @property {boolean} hasPeriod
+ * @property {(query: Record<string, string>) => Record<string, string | undefined>} [parameters]
+ * @property {(view: View) => unknown} [filter]
+ * @property {(answer: any, view: View) => Content | null} draw Returns null if there is nothing to report.
+ */
+
+const RANKED = 10;
+const SECONDS_PER_DAY = 86_400;
+
+/**
+ * Formats a store's calendar day or month, which must not move with the browser's time zone.
+ * @param {string} text `2027-01-04` or `2027-01`.
+ * @param {Intl.DateTimeFormatOptions} options
+ */
+const calendar = (text, options) => dateFormat({ ...options, timeZone: "UTC" }).format(new Date(text));
+
+/** @param {string} day */
+const dayLabel = (day) => calendar(day, { weekday: "short", day: "numeric", month: "short" });
+
+/** @param {{ from: string, to: string }} period */
+const periodLabel = ({ from, to }) => dateFormat({ dateStyle: "medium", timeZone: "UTC" }).formatRange(new Date(from), new Date(to));
+
+/** @param {any} row */
+const levelKey = (row) => `${row.sku}@${row.location ?? ""}`;
+
+/** @param {any} row */
+const levelLabel = (row) => `${row.title || row.sku} · ${row.name || row.location}`;
+
+/**
+ * Returns a chart of the largest values, as horizontal bars with their names.
+ * @param {string} label
+ * @param {{ label: string, value: number }[]} points
+ * @param {(value: number) => string} format
+ */
+function ranking(label, points, format = number) {
+  const top = [...points].sort((one, other) => other.value - one.value).slice(0, RANKED);
+  return h("ol", { class: "ranking", "aria-label": label }, top.map((point) => h("li", {},
+    h("span", {}, point.label), shareBar(point.value, top[0].value), h("span", { class: "number" }, format(point.value)))));
+}
+
+/**
+ * Returns one amount of a row in each of its currencies, which are never added up.
+ * @param {any} row
+ * @param {"net" | "discounts" | "refunds"} name
+ */
+const amounts = (row, name) => (row.money.length
+  ? row.money.map((/** @type {any} */ one) => h("div", {}, money({ amount: one[name], currency: one.currency }))) : "–");
+
+/** @returns {Column} */
+const productColumn = () => ({ label: t("officeProduct"), cell: (row) => productCell(row) });
+
+/** @returns {Column} */
+const locationColumn = () => ({ label: t("officeLocation"), cell: (row) => (row.location ? locationCell(row.location) : t("reportsAnyStore")) });
+
+/**
+ * Returns a column with a link to a new transfer that brings the row's product to its location.
+ * @param {(row: any) => boolean} isWanted
+ * @returns {Column | false}
+ */
+const restockColumn = (isWanted) => may("stock") && {
+  label: t("officeActions"), kind: "actions",
+  cell: (row) => isWanted(row) && isMine(row.location)
+    && link(url("/office/transfers", { new: 1, sku: row.sku, to: row.location }), t("reportsRestock"), "button"),
+};
+
+/**
+ * Returns the name of a row of sales.
+ * @param {any} row
+ */
+function salesLabel({ day, month, name, location, title, sku }) {
+  if (month) return calendar(month, { month: "long", year: "numeric" });
+  return day ? dayLabel(day) : name || location || title || sku;
+}
+
+/**
+ * @param {any} answer
+ * @param {View} view
+ * @param {string} preferred The currency to chart, or "units". It applies if the period has sales in it.
+ * @returns {Content | null}
+ */
+function sales(answer, view, preferred) {
+  const { by, total, rows } = answer;
+  if (!total.sales && !total.units && !total.returnedUnits) return null;
+  /** @type {string[]} */
+  const currencies = total.money.map((/** @type {any} */ one) => one.currency);
+  const measures = [...currencies.map((currency) => [currency, t("reportsNetIn", { currency })]), ["units", t("reportsNetUnits")]];
+  const [measure, label] = measures.find(([value]) => value === preferred) ?? measures[0];
+  /** @param {number} amount */
+  const format = (amount) => (measure === "units" ? number(amount) : money({ amount, currency: measure }));
+  const points = rows.map((/** @type {any} */ row) => ({
+    label: salesLabel(row), isIncomplete: row.incomplete,
+    value: measure === "units" ? row.units - row.returnedUnits : row.money.find((/** @type {any} */ one) => one.currency === measure)?.net ?? 0,
+  }));
+  const isOverTime = by === "day" || by === "month";
+  const control = select("measure", measures, { value: measure, onchange: () => view.setQuery({ measure: control.value }) });
+  /** @param {any} row */
+  const name = (row) => (row.sku ? productCell(row) : [salesLabel(row), " ", row.incomplete && badge("warn", t("officeIncomplete"))]);
+  return {
+    title: periodLabel(answer),
+    summary: [
+      figures([[t("reportsNet"), amounts(total, "net")], [t("reportsSales"), total.sales], [t("reportsUnits"), total.units],
+        [t("reportsReturned"), total.returnedUnits]]),
+      total.unpricedUnits > 0 && h("p", { class: "muted small" }, t("reportsUnpriced", { count: total.unpricedUnits })),
+      measures.length > 1 && toolbar(field(t(by === "product" ? "reportsRankBy" : "reportsMeasure"), control)),
+      isOverTime ? chart({ label, points, format }) : ranking(label, points, format),
+    ],
+    table: table({
+      label: t("reportsName_sales"), rows: isOverTime ? [...rows].reverse() : rows, key: (row) => row.day ?? row.month ?? row.location ?? row.sku,
+      columns: [
+        { label: t(`reportsBy_${by}`), cell: name },
+        { label: t("reportsNet"), kind: "number", cell: (row) => amounts(row, "net") },
+        { label: t("reportsSales"), kind: "number", cell: (row) => row.sales },
+        { label: t("reportsUnits"), kind: "number", cell: (row) => row.units },
+        total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: (row) => row.returnedUnits },
+        ...(/** @type {const} */ (["discounts", "refunds"])).map((kind) => total.money.some((/** @type {any} */ one) => one[kind] !== 0)
+          && /** @type {Column} */ ({ label: t(`reportsMoney_${kind}`), kind: "number", cell: (row) => amounts(row, kind) })),
+      ],
+    }),
+  };
+}
+
+/** @type {Report["draw"]} */
+function idleStock({ rows, rowCount, units, days }) {
+  if (!rows.length) return null;
+  return {
+    title: t("reportsIdleTitle", { count: days }),
+    summary: [
+      figures([[t("reportsOnHand"), units], [t("reportsLevels"), rowCount]]),
+      ranking(t("reportsOnHand"), rows.map((/** @type {any} */ row) => ({ label: levelLabel(row), value: row.onHand }))),
+    ],
+    table: table({
+      label: t("reportsName_idle-stock"), rows, key: levelKey,
+      columns: [
+        productColumn(), locationColumn(),
+        { label: t("reportsLastSale"), cell: (row) => (row.lastSale ? when(row.lastSale) : t("reportsNever")) },
+        { label: t("reportsIdleDays"), kind: "number", cell: (row) => row.idleDays },
+        { label: t("reportsOnHand"), kind: "number", cell: (row) => row.onHand },
+        { label: t("reportsValue"), kind: "number", cell: (row) => money(row.value) || "–" },
+      ],
+    }),
+  };
+}
+
+/** @type {Report["draw"]} */
+function stockouts(answer) {
+  const { rows, rowCount } = answer;
+  if (!rows.length) return null;
+  /** @param {number} seconds */
+  const inDays = (seconds) => `${seconds < SECONDS_PER_DAY / 10 ? "< " : ""}${
+    number(Math.max(0.1, seconds / SECONDS_PER_DAY), { minimumFractionDigits: 1, maximumFractionDigits: 1 })}`;
+  return {
+    title: periodLabel(answer),
+    summary: [
+      figures([[t("reportsLevels"), rowCount], [t("reportsLongestOut"), inDays(rows[0].secondsOut)]]),
+      ranking(t("reportsDaysOut"), rows.map((/** @type {any} */ row) => ({ label: levelLabel(row), value: row.secondsOut })), inDays),
+    ],
+    table: table({
+      label: t("reportsName_stockouts"), rows, key: levelKey,
+      columns: [
+        productColumn(), locationColumn(),
+        { label: t("officeStatus"), cell: (row) => (row.stillOut ? badge("bad", t("reportsStillOut")) : badge("good", t("reportsBackInStock"))) },
+        { label: t("reportsDaysOut"), kind: "number", cell: (row) => inDays(row.secondsOut) },
+        { label: t("reportsTimesOut"), kind: "number", cell: (row) => row.times },
+        restockColumn((row) => row.stillOut),
+      ],
+    }),
+  };
+}
+
+/** @type {Report["draw"]} */
+function refusedDemand(answer) {
+  const { rows, total, days } = answer;
+  if (!rows.length) return null;
+  return {
+    title: periodLabel(answer),
+    summary: [
+      figures([[t("reportsMissing"), total.missingUnits], [t("reportsRequests"), total.requests]]),
+      chart({ label: t("reportsMissing"), points: days.map((/** @type {any} */ row) => ({ label: dayLabel(row.day), value: row.missingUnits })) }),
+    ],
+    table: table({
+      label: t("reportsName_refused-demand"), rows, key: levelKey,
+      columns: [
+        productColumn(), locationColumn(),
+        { label: t("reportsMissing"), kind: "number", cell: (row) => row.missingUnits },
+        { label: t("reportsRequests"), kind: "number", cell: (row) => row.requests },
+        restockColumn((row) => row.location !== null),
+      ],
+    }),
+  };
+}
+
+/**
+ * Products are ranked by the server, so their measure is a parameter, and is units unless the user has chosen a currency.
+ * @param {Record<string, string>} query
+ */
+const byProduct = ({ measure }) => ({ by: "product", rank: measure === "units" ? undefined : measure });
+
+/** @type {Report[]} */
+export const REPORTS = [
+  {
+    name: "sales", path: "/v1/reports/sales", hasPeriod: true,
+    parameters: (query) => (query.by === "product" ? byProduct(query) : { by: query.by }),
+    filter: (view) => filter(view, "by", t("reportsBy"), ["", "month", "store", "product"].map((by) => [by, t(`reportsBy_${by || "day"}`)])),
+    draw: (answer, view) => sales(answer, view, view.query.measure ?? (answer.by === "product" ? "units" : "")),
+  },
+  {
+    name: "best-sellers", path: "/v1/reports/sales", hasPeriod: true, parameters: byProduct,
+    draw: (answer, view) => sales(answer, view, view.query.measure ?? "units"),
+  },
+  { name: "idle-stock", path: "/v1/reports/idle-stock", hasPeriod: false, draw: idleStock },
+  { name: "stockouts", path: "/v1/reports/stockouts", hasPeriod: true, draw: stockouts },
+  { name: "refused-demand", path: "/v1/reports/refused-demand", hasPeriod: true, draw: refusedDemand },
+];
+
+"""##
+        ),
+        EmbeddedFile(
+name: "office-reports-words.js",
+text: ##"""
+// The words of the screen "Reports".
+import { addWords } from "./office-words.js";
+
+addWords({
+  reportsName_sales: ["Sales", "Vendas"],
+  "reportsName_best-sellers": ["Best sellers", "Mais vendidos"],
+  "reportsName_idle-stock": ["Not selling", "Estoque parado"],
+  reportsName_stockouts: ["Out of stock", "Rupturas"],
+  "reportsName_refused-demand": ["Missed demand", "Demanda não atendida"],
+  reportsLead_sales: [
+    "Sales after discounts and refunds. Each sale counts on its store’s own calendar day.",
+    "Vendas após descontos e reembolsos. Cada venda conta no dia do fuso horário da loja."],
+  "reportsLead_best-sellers": ["The products that sold most, after returns.", "Os produtos que mais venderam, descontadas as devoluções."],
+  "reportsLead_idle-stock": [
+    "Stock that hasn’t sold. Move it to another store, or lower its price.",
+    "Estoque que não vende. Transfira-o para outra loja ou baixe o preço."],
+  reportsLead_stockouts: ["How long each product had nothing left to sell.", "Por quanto tempo cada produto ficou sem estoque para vender."],
+  "reportsLead_refused-demand": [
+    "Sales and reservations that were refused for lack of stock.", "Vendas e reservas recusadas por falta de estoque."],
+  reportsEmpty_sales: ["No sales in this period", "Nenhuma venda neste período"],
+  "reportsEmpty_best-sellers": ["No sales in this period", "Nenhuma venda neste período"],
+  "reportsEmpty_idle-stock": ["No stock has been idle for that long", "Nenhum estoque está parado há tanto tempo"],
+  reportsEmpty_stockouts: ["Nothing ran out in this period", "Nada esgotou neste período"],
+  "reportsEmpty_refused-demand": ["Nothing was refused for lack of stock", "Nada foi recusado por falta de estoque"],
+  reportsEmptyHint: ["Change the filters above to look further.", "Altere os filtros acima para ampliar a busca."],
+  reportsChoose: ["Choose one of the reports above.", "Escolha um dos relatórios acima."],
+  reportsPeriod: ["Period", "Período"],
+  reportsToday: ["Today", "Hoje"],
+  reportsLastDays: ["Last {count} days", "Últimos {count} dias"],
+  reportsDays: ["{count} days", "{count} dias"],
+  reportsDates: ["Choose dates", "Escolher datas"],
+  reportsDate_from: ["From", "De"],
+  reportsDate_to: ["To", "Até"],
+  reportsDatesReversed: ["The first day is after the last. Correct one of the dates.", "O primeiro dia é posterior ao último. Corrija uma das datas."],
+  reportsIdleFor: ["No sale for", "Sem vender há"],
+  reportsBy: ["Group by", "Agrupar por"],
+  reportsBy_day: ["Day", "Dia"],
+  reportsBy_month: ["Month", "Mês"],
+  reportsBy_store: ["Store", "Loja"],
+  reportsBy_product: ["Product", "Produto"],
+  reportsMeasure: ["Chart", "Gráfico"],
+  reportsRankBy: ["Rank by", "Classificar por"],
+  reportsNetIn: ["Net sales in {currency}", "Receita líquida em {currency}"],
+  reportsNetUnits: ["Units less returns", "Unidades líquidas"],
+  reportsOneProduct: ["This report shows only the product {sku}.", "Este relatório mostra apenas o produto {sku}."],
+  reportsAllProducts: ["Show all products", "Mostrar todos os produtos"],
+  reportsPreparing: [
+    "The report is being prepared: {progress}% of the history is read. These figures are partial.",
+    "O relatório está sendo preparado: {progress}% do histórico foi lido. Estes números são parciais."],
+  reportsWaiting: [
+    "These figures are incomplete, because some stores haven’t reported all their sales: {stores}.",
+    "Estes números estão incompletos, porque algumas lojas ainda não enviaram todas as vendas: {stores}."],
+  reportsKnownThrough: ["{name} (known until {time})", "{name} (dados até {time})"],
+  reportsMoreStores: ["and {count} more", "e mais {count}"],
+  reportsSeeStores: ["See the stores", "Ver as lojas"],
+  reportsHistoryStart: ["History before {time} has been deleted, and isn’t included.", "O histórico anterior a {time} foi apagado e não está incluído."],
+  reportsFirstRows: [
+    "These are the first {shown} of {count} rows. The export has them all.", "Estas são as primeiras {shown} de {count} linhas. A exportação traz todas."],
+  reportsNet: ["Net sales", "Receita líquida"],
+  reportsSales: ["Sales", "Vendas"],
+  reportsUnits: ["Units sold", "Unidades vendidas"],
+  reportsReturned: ["Units returned", "Unidades devolvidas"],
+  reportsMoney_discounts: ["Discounts", "Descontos"],
+  reportsMoney_refunds: ["Refunds", "Reembolsos"],
+  reportsUnpriced: [
+    { one: "{count} unit was sold without a recorded price, and isn’t in the amounts.",
+      other: "{count} units were sold without a recorded price, and aren’t in the amounts." },
+    { one: "{count} unidade foi vendida sem preço registrado e não entra nos valores.",
+      other: "{count} unidades foram vendidas sem preço registrado e não entram nos valores." }],
+  reportsIdleTitle: ["No sale for {count} days or more", "Sem vendas há {count} dias ou mais"],
+  reportsOnHand: ["Units on hand", "Unidades em estoque"],
+  reportsLevels: ["Products, counted for each location", "Produtos, contados por local"],
+  reportsLastSale: ["Last sale", "Última venda"],
+  reportsNever: ["None", "Nenhuma"],
+  reportsIdleDays: ["Days without a sale", "Dias sem vender"],
+  reportsValue: ["Value at today’s price", "Valor ao preço atual"],
+  reportsDaysOut: ["Days out of stock", "Dias sem estoque"],
+  reportsLongestOut: ["Most days out of stock", "Máximo de dias sem estoque"],
+  reportsTimesOut: ["Times sold out", "Vezes que esgotou"],
+  reportsStillOut: ["Still sold out", "Ainda esgotado"],
+  reportsBackInStock: ["Back in stock", "Reposto"],
+  reportsRestock: ["Restock", "Repor"],
+  reportsMissing: ["Units missing", "Unidades em falta"],
+  reportsRequests: ["Refused requests", "Solicitações recusadas"],
+  reportsAnyStore: ["Online, any store", "On-line, qualquer loja"],
+});
+
+"""##
+        ),
+        EmbeddedFile(
 name: "office-reports.js",
 text: ##"""
-// The back office's screen "Reports".
+// The back office's screen "Reports": the choice of a report, its filters, and the notices that all reports share.
+import "./office-reports-words.js";
+import { h } from "./dom.js";
+import { read, url } from "./office-data.js";
+import { field, filter, input, locationFilter, productPicker, toolbar } from "./office-forms.js";
+import { button, card, emptyState, exportLink, link, notice, tabs, when } from "./office-parts.js";
+import { REPORTS } from "./office-reports-kinds.js";
 import { t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
+/** @typedef {import("./office-view.js").View} View */
+
+const DEFAULT_DAYS = "30";
+const ROWS_MAX = 100;
+const STORES_NAMED = 5;
+const POLL_INTERVAL = 1000;
+
+/** @param {number} daysAgo */
+function localDay(daysAgo) {
+  const date = new Date();
+  return new Date(Date.UTC(date.getFullYear(), date.getMonth(), date.getDate() - daysAgo)).toISOString().slice(0, 10);
+}
+
+/**
+ * Returns a drop-down of recent periods, and the two date fields that its last option reveals.
+ * @param {View} view
+ */
+function periodFilter(view) {
+  const dates = ["from", "to"].map((name) => input(name, { type: "date", value: view.query[name], min: "2000-01-01", max: "2999-12-31" }));
+  const fields = dates.map((control) => field(t(`reportsDate_${control.name}`), control));
+  const choice = filter(view, "days", t("reportsPeriod"), [
+    ["1", t("reportsToday")], ...["7", "", "90", "365"].map((days) => [days, t("reportsLastDays", { count: Number(days || DEFAULT_DAYS) })]),
+    ["dates", t("reportsDates")]]);
+  const reveal = () => {
+    for (const node of fields) node.hidden = view.query.days !== "dates";
+    dates[0].value ||= localDay(Number(DEFAULT_DAYS) - 1);
+    dates[1].value ||= localDay(0);
+  };
+  const apply = () => {
+    // A date field reports every digit of a year as a change.
+    if (dates.every((control) => control.value && control.validity.valid)) view.setQuery({ from: dates[0].value, to: dates[1].value });
+  };
+  for (const control of dates) control.addEventListener("change", apply);
+  choice.addEventListener("change", reveal);
+  reveal();
+  return [choice, fields];
+}
+
+/** @param {Record<string, string>} query */
+const period = ({ days, from, to }) => (days === "dates"
+  ? { from: from ?? localDay(Number(DEFAULT_DAYS) - 1), to: to ?? localDay(0) } : { days: days ?? DEFAULT_DAYS });
+
+/** @param {View} view */
+const idleFilter = (view) => filter(view, "idle", t("reportsIdleFor"),
+  ["7", "14", "", "90", "180"].map((days) => [days, t("reportsDays", { count: Number(days || DEFAULT_DAYS) })]));
+
+/**
+ * Returns the notices that say why a report's figures may be partial.
+ * @param {any} answer
+ */
+function caveats({ progress, waitingFor = [], historyStart, from }) {
+  const stores = waitingFor.slice(0, STORES_NAMED).map((/** @type {any} */ { name, location, knownThrough }) => (knownThrough
+    ? t("reportsKnownThrough", { name: name || location, time: when(knownThrough) }) : name || location));
+  if (waitingFor.length > STORES_NAMED) stores.push(t("reportsMoreStores", { count: waitingFor.length - STORES_NAMED }));
+  return [
+    progress < 100 && notice("info", t("reportsPreparing", { progress })),
+    stores.length > 0 && notice("warn", t("reportsWaiting", { stores: stores.join("; ") }), link("/office/stores", t("reportsSeeStores"), "button")),
+    Boolean(historyStart) && !(from > historyStart) && notice("plain", t("reportsHistoryStart", { time: when(historyStart) })),
+  ];
+}
+
+/** @param {View} view */
 export function show(view) {
-  view.title(t("officeScreen_reports"));
+  const [name = "sales"] = view.path;
+  const report = REPORTS.find((one) => one.name === name);
+  // The links are drawn again after each change of a filter, so that the filters apply to the next report too.
+  const links = () => {
+    const { days, from, to, location, sku } = view.query;
+    return tabs(t("officeScreen_reports"), REPORTS.map((one) => ({
+      href: url(`/office/reports/${one.name}`, { days, from, to, location, sku }), label: t(`reportsName_${one.name}`), isCurrent: one === report })));
+  };
+  view.title(t("officeScreen_reports"), { lead: report && t(`reportsLead_${name}`) });
+  view.add(view.live(async () => null, links, { isLive: false }));
+  if (!report) {
+    view.add(emptyState(t("officeNoScreen"), t("reportsChoose")));
+    return;
+  }
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  view.onClose(() => clearTimeout(timer));
+  const load = async () => {
+    clearTimeout(timer);
+    const { location, sku, idle = DEFAULT_DAYS } = view.query;
+    const days = report.hasPeriod ? period(view.query) : { days: idle };
+    if ("from" in days && days.from > days.to) return null;
+    const address = url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
+    const answer = await read(address, { page_size: ROWS_MAX });
+    if (answer.progress < 100 && !view.isClosed) timer = setTimeout(() => view.reload(), POLL_INTERVAL);
+    return { address, answer };
+  };
+  /** @param {{ address: string, answer: any } | null} data */
+  const draw = (data) => {
+    if (!data) return notice("bad", t("reportsDatesReversed"));
+    const { address, answer } = data;
+    const { sku } = view.query;
+    const isReady = answer.progress === 100;
+    const content = report.draw(answer, view);
+    return [
+      Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
+      caveats(answer),
+      content && card({ title: content.title, actions: isReady && exportLink(address) }, content.summary),
+      content && card(null, content.table, answer.rowCount > answer.rows.length
+        && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: answer.rows.length, count: answer.rowCount }))),
+      !content && isReady && card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint"))),
+    ];
+  };
+  view.add(
+    h("div", { class: "report-filters" }, toolbar(report.hasPeriod ? periodFilter(view) : idleFilter(view), locationFilter(view), report.filter?.(view),
+      productPicker((item) => view.setQuery({ sku: item.sku }), t("officeProduct")))),
+    view.live(load, draw, { isLive: false }));
 }
 
 """##
@@ -7797,6 +9105,7 @@ text: ##"""
 <link rel="stylesheet" href="/assets/office-parts.css">
 <link rel="stylesheet" href="/assets/office-documents.css">
 <link rel="stylesheet" href="/assets/office-catalogue.css">
+<link rel="stylesheet" href="/assets/office-desk.css">
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/dom.js">
 <link rel="modulepreload" href="/assets/reasons.js">

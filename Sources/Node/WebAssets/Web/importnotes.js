@@ -28,7 +28,7 @@ const withCause = (key, message) => [t(key), presentable(message)].filter(Boolea
  * @param {string} message
  * @returns {string}
  */
-function question(message) {
+export function question(message) {
   const [, name, column] = /--map "([^"]+)=([a-z_]+)"/.exec(message) ?? [];
   if (column) return t(column === "receive" ? "importAskQuantity" : "importAskColumn", { name, column });
   const [, key] = [...QUESTIONS].find(([flag]) => message.includes(flag)) ?? [];

@@ -6,7 +6,7 @@ import { hasText, number, t } from "./text.js";
 
 const SHOWN = 100;
 
-const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
+export const rejection = (reason) => (hasText(`importWhy_${reason}`) ? t(`importWhy_${reason}`) : reasonLabel(reason));
 
 function counts(report) {
   const { lines } = report;

@@ -1,7 +1,92 @@
-// The back office's screen "Files".
-import { t } from "./text.js";
+// The back office's screen "Files": uploads, templates, recent imports and the exports of all lists.
+import "./office-files-words.js";
+import { ask, segment } from "./api.js";
+import { h } from "./dom.js";
+import { may, read, url } from "./office-data.js";
+import { importFailure, phaseBadge, showImport } from "./office-files-import.js";
+import { field, locationFilter, select, toolbar } from "./office-forms.js";
+import { card, link, notice, table, when } from "./office-parts.js";
+import { go } from "./office-view.js";
+import { named, t } from "./text.js";
 
-/** @param {import("./office-view.js").View} view */
+/** @typedef {import("./office-view.js").View} View */
+
+const UPLOAD_TIMEOUT = 600_000;
+/** The kinds of file, each with the permission that its lines need. */
+const KINDS = [["stock", "stock"], ["items", "catalogue"], ["offers", "stock"], ["locations", "catalogue"], ["reservations", "stock"]];
+const EXPORTS = [
+  ["products", "/v1/products?state=all"], ["offers", "/v1/offers"], ["levels", "/v1/levels"], ["movements", "/v1/stock-movements"],
+  ["orders", "/v1/orders"], ["pastOrders", "/v1/orders?state=closed"], ["transfers", "/v1/transfers?state=all"],
+  ["stores", "/v1/location-status"], ["conflicts", "/v1/open-conflicts"],
+];
+
+/** @param {View} view */
+function upload(view) {
+  const kinds = KINDS.filter(([, permission]) => may(permission)).map(([name]) => [name, t(`importKind_${name}`)]);
+  const kind = select("kind", kinds, { value: view.query.kind });
+  const kindField = field(t("importWhat"), kind, t(`filesKind_${kind.value}`));
+  const template = h("a", { class: "button", download: true }, t("filesTemplate"));
+  const describe = () => {
+    kindField.lastElementChild.textContent = t(`filesKind_${kind.value}`);
+    template.href = `/v1/import-templates/${kind.value}`;
+  };
+  kind.addEventListener("change", () => {
+    describe();
+    view.setQuery({ kind: kind.value });
+  });
+  describe();
+  const status = h("div", { class: "complaint", role: "alert" });
+  /** @param {File | undefined} file */
+  const send = async (file) => {
+    if (!file || chooser.disabled) return;
+    chooser.disabled = true;
+    status.replaceChildren(notice("info", t("importSending", { name: file.name })));
+    try {
+      const request = { method: "POST", body: file, headers: { "content-type": "application/octet-stream" } };
+      const { data } = await ask(url("/v1/imports", { kind: kind.value, name: file.name }), request, UPLOAD_TIMEOUT);
+      if (!view.isClosed) go(`/office/files/${segment(data.id)}`);
+    } catch (failure) {
+      status.replaceChildren(notice("bad", importFailure(failure)));
+    }
+    chooser.disabled = false;
+    chooser.value = "";
+  };
+  const chooser = h("input", { type: "file", class: "hidden", accept: ".csv,.tsv,.txt,.xlsx,.gz,.xz", onchange: () => send(chooser.files[0]) });
+  /** @param {DragEvent} event */
+  const drag = (event) => {
+    event.preventDefault();
+    zone.toggleAttribute("data-over", event.type === "dragover");
+    if (event.type === "drop") send(event.dataTransfer.files[0]);
+  };
+  const zone = h("label", { class: "dropzone", ondragover: drag, ondragleave: drag, ondrop: drag },
+    h("strong", {}, t("importChoose")), h("span", { class: "muted small" }, t("filesFormats")), chooser);
+  return card({ title: t("importTitle"), lead: t("importLead") }, kindField, h("div", { class: "actions" }, template), zone, status);
+}
+
+/** @param {View} view */
+const exportsCard = (view) => card({ title: t("filesExports"), lead: t("filesExportsLead") }, toolbar(locationFilter(view)),
+  view.live(async () => view.query.location, (location) => h("ul", { class: "downloads" },
+    EXPORTS.map(([name, path]) => h("li", {}, h("a", { href: url(path, { location, format: "csv" }), download: true }, t(`filesExport_${name}`)))),
+    may("audit") && h("li", {}, h("a", { href: "/v1/audit?topic=access&format=csv", download: true }, t("filesExport_audit")))), { isLive: false }));
+
+/** @param {{ imports: any[] }} answer */
+const recentFiles = ({ imports }) => imports.length > 0 && card(t("importEarlier"), table({
+  label: t("importEarlier"), rows: imports, key: (job) => job.id,
+  columns: [
+    { label: t("filesFile"), cell: (job) => link(`/office/files/${segment(job.id)}`, job.name) },
+    { label: t("filesContent"), cell: (job) => named(`importKind_${job.kind}`) },
+    { label: t("officeStatus"), cell: (job) => phaseBadge(job.phase) },
+    imports.some((job) => job.owner) && { label: t("filesOwner"), cell: (job) => job.owner ?? "–" },
+    { label: t("officeWhen"), cell: (job) => when(job.takenAt * 1000) },
+  ],
+}));
+
+/** @param {View} view */
 export function show(view) {
+  if (view.path.length) {
+    showImport(view, view.path[0]);
+    return;
+  }
   view.title(t("officeScreen_files"));
+  view.add(h("div", { class: "columns" }, upload(view), exportsCard(view)), view.live(() => read("/v1/imports"), recentFiles));
 }
