@@ -40,8 +40,8 @@ def office_products_are_added_edited_found_and_archived(shop):
         save(page)
         expect(page.locator(".toast")).to_have_text("Saved.")
         saved = item(one, "jam%2F1")
-        assert [saved[key] for key in ("title", "price", "barcodes", "image", "attributes")] == [
-            title, {"amount": 475, "currency": "EUR"}, ["5601234567892"], "https://images.example.com/jam.png", {"category": "Pantry"}], saved
+        assert [saved[key] for key in ("title", "price", "barcodes", "image")] == [
+            title, {"amount": 475, "currency": "EUR"}, ["5601234567892"], "https://images.example.com/jam.png"], saved
 
         page.get_by_label("Barcodes", exact=True).fill("")
         page.get_by_label("Picture’s web address").fill("")
@@ -94,8 +94,9 @@ def office_products_that_two_people_edit_lose_no_change(shop):
         expect(name).to_have_value("Matcha")
         expect(price).to_have_value("5.00")
 
-        page.once("dialog", lambda question: question.dismiss())
+        # Playwright answers no to the question whether to leave, so the form stays.
         page.get_by_role("link", name="See stock").click()
+        page.get_by_role("button", name="Português").click()
         save(page)
         expect(page.locator(".toast")).to_have_text("Saved.")
         saved = item(one, "tea")

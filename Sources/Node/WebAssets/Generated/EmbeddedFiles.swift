@@ -5000,6 +5000,10 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
     node.ariaBusy = "true";
     main.ariaDisabled = "true";
     complaint.replaceChildren();
+    let focus = document.activeElement;
+    // An edit during the request would turn a retry into a different write.
+    fields.disabled = true;
+    if (fields.contains(focus)) main.focus({ preventScroll: true });
     try {
       const confirmation = await action(values, node);
       isLocked = false;
@@ -5007,13 +5011,16 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
       if (confirmation) toast(confirmation);
     } catch (failure) {
       isLocked = failure instanceof UnknownOutcome;
-      complaint.replaceChildren(notice(isLocked ? "warn" : "bad", failure instanceof Invalid ? failure.message : failureText(failure)));
+      const text = failure instanceof Invalid ? failure.message : failureText(failure);
+      complaint.replaceChildren(notice(isLocked ? "warn" : "bad", text));
+      // The user may have closed the dialog or left the screen without waiting.
+      if (!node.isConnected && !isLocked) toast(text);
       complaint.scrollIntoView({ block: "nearest" });
-      if (isLocked) main.focus();
       if (!(failure instanceof Invalid || failure instanceof Failure)) console.error(failure);
-      failure.control?.focus();
+      focus = failure.control ?? focus;
     }
     fields.disabled = isLocked;
+    if (focus instanceof HTMLElement && fields.contains(focus)) focus.focus();
     main.textContent = isLocked ? t("tryAgain") : submit;
     node.ariaBusy = null;
     main.ariaDisabled = null;
@@ -8666,6 +8673,7 @@ export class View {
   /** @type {(() => void)[]} */
   #cleanups = [];
   #header = h("div", { class: "heading" });
+  #pathname = location.pathname;
 
   /**
    * @param {string} name
@@ -8713,6 +8721,8 @@ export class View {
     else this.#cleanups.push(cleanup);
   }
 
+  get address() { return url(this.#pathname, this.query); }
+
   mayLeave() { return !this.hasUnsavedChanges() || confirm(t("officeLeave")); }
 
   /**
@@ -8739,7 +8749,7 @@ export class View {
   setQuery(changes) {
     if (this.isClosed) return;
     this.query = Object.fromEntries(Object.entries({ ...this.query, ...changes }).filter(([, value]) => value));
-    history.replaceState(null, "", url(location.pathname, this.query));
+    history.replaceState(null, "", this.address);
     this.reload();
   }
 
@@ -9064,7 +9074,8 @@ text: ##"""
 .messages { position: fixed; z-index: 10; inset: auto 0 1rem; margin: 0 auto; width: min(40rem, 100vw - 1.5rem); pointer-events: none; }
 .messages .notice { margin-top: .5rem; box-shadow: var(--shadow); border: 1px solid var(--warn); }
 .messages .button { pointer-events: auto; }
-.office:has(dialog[open]) #unknown { display: none; }
+/* A locked form has its own button for the retry, which would send a new write once this one had settled it. */
+.office:has(dialog[open], .fields:disabled) #unknown { display: none; }
 .toast { width: fit-content; margin: .5rem auto 0; padding: .65rem 1.1rem; border-radius: 10px; background: var(--ink); color: var(--paper); box-shadow: var(--shadow); overflow-wrap: anywhere; }
 @media (max-width: 999px) {
   .office .bar-inner { padding-inline: .25rem .75rem; gap: .5rem; }
@@ -9154,7 +9165,7 @@ text: ##"""
 // The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
 import "./office-words.js";
 import { h, s, say } from "./dom.js";
-import { loadSession, may, session, watchLedger } from "./office-data.js";
+import { loadLocations, loadSession, may, session, watchLedger } from "./office-data.js";
 import { emptyState, failureText, link, notice } from "./office-parts.js";
 import { View } from "./office-view.js";
 import { showUnknownWrites } from "./office-write.js";
@@ -9214,7 +9225,11 @@ async function showScreen(takesFocus) {
   current = view;
   drawMenu(name);
   main.replaceChildren(view.node);
-  if (takesFocus) scrollTo(0, 0);
+  if (takesFocus) {
+    scrollTo(0, 0);
+    // Someone else may have added a store. If this fails, the known locations stay in use.
+    loadLocations().catch(() => {});
+  }
   await view.open(async () => {
     if (!allowedScreens().some((screen) => screen.name === name)) {
       view.title(t("officeNoScreen"));
@@ -9258,7 +9273,13 @@ async function start() {
     if (failure.status !== 401 && failure.status !== 403) setTimeout(start, 2000);
     return;
   }
-  addEventListener("popstate", () => showScreen(true));
+  addEventListener("popstate", (event) => {
+    // Only Back and Forward are trusted events; `go` is called when the work is saved.
+    if (event.isTrusted && !current.mayLeave()) history.pushState(null, "", current.address);
+    else showScreen(true);
+  });
+  // A change of language rebuilds the screen.
+  document.querySelector(".language").addEventListener("click", (event) => current.mayLeave() || event.stopPropagation(), { capture: true });
   document.addEventListener("click", followLink);
   onLanguage(() => {
     showScreen(false);

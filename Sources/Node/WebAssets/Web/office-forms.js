@@ -195,6 +195,10 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
     node.ariaBusy = "true";
     main.ariaDisabled = "true";
     complaint.replaceChildren();
+    let focus = document.activeElement;
+    // An edit during the request would turn a retry into a different write.
+    fields.disabled = true;
+    if (fields.contains(focus)) main.focus({ preventScroll: true });
     try {
       const confirmation = await action(values, node);
       isLocked = false;
@@ -202,13 +206,16 @@ export function form({ body, submit, action, isDangerous, actions }, onDone) {
       if (confirmation) toast(confirmation);
     } catch (failure) {
       isLocked = failure instanceof UnknownOutcome;
-      complaint.replaceChildren(notice(isLocked ? "warn" : "bad", failure instanceof Invalid ? failure.message : failureText(failure)));
+      const text = failure instanceof Invalid ? failure.message : failureText(failure);
+      complaint.replaceChildren(notice(isLocked ? "warn" : "bad", text));
+      // The user may have closed the dialog or left the screen without waiting.
+      if (!node.isConnected && !isLocked) toast(text);
       complaint.scrollIntoView({ block: "nearest" });
-      if (isLocked) main.focus();
       if (!(failure instanceof Invalid || failure instanceof Failure)) console.error(failure);
-      failure.control?.focus();
+      focus = failure.control ?? focus;
     }
     fields.disabled = isLocked;
+    if (focus instanceof HTMLElement && fields.contains(focus)) focus.focus();
     main.textContent = isLocked ? t("tryAgain") : submit;
     node.ariaBusy = null;
     main.ariaDisabled = null;

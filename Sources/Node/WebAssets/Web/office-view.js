@@ -63,6 +63,7 @@ export class View {
   /** @type {(() => void)[]} */
   #cleanups = [];
   #header = h("div", { class: "heading" });
+  #pathname = location.pathname;
 
   /**
    * @param {string} name
@@ -110,6 +111,8 @@ export class View {
     else this.#cleanups.push(cleanup);
   }
 
+  get address() { return url(this.#pathname, this.query); }
+
   mayLeave() { return !this.hasUnsavedChanges() || confirm(t("officeLeave")); }
 
   /**
@@ -136,7 +139,7 @@ export class View {
   setQuery(changes) {
     if (this.isClosed) return;
     this.query = Object.fromEntries(Object.entries({ ...this.query, ...changes }).filter(([, value]) => value));
-    history.replaceState(null, "", url(location.pathname, this.query));
+    history.replaceState(null, "", this.address);
     this.reload();
   }
 

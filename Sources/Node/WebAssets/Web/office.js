@@ -1,7 +1,7 @@
 // The back office's frame: it signs the user in, shows the screen that the URL names, and reports the connection's state.
 import "./office-words.js";
 import { h, s, say } from "./dom.js";
-import { loadSession, may, session, watchLedger } from "./office-data.js";
+import { loadLocations, loadSession, may, session, watchLedger } from "./office-data.js";
 import { emptyState, failureText, link, notice } from "./office-parts.js";
 import { View } from "./office-view.js";
 import { showUnknownWrites } from "./office-write.js";
@@ -61,7 +61,11 @@ async function showScreen(takesFocus) {
   current = view;
   drawMenu(name);
   main.replaceChildren(view.node);
-  if (takesFocus) scrollTo(0, 0);
+  if (takesFocus) {
+    scrollTo(0, 0);
+    // Someone else may have added a store. If this fails, the known locations stay in use.
+    loadLocations().catch(() => {});
+  }
   await view.open(async () => {
     if (!allowedScreens().some((screen) => screen.name === name)) {
       view.title(t("officeNoScreen"));
@@ -105,7 +109,13 @@ async function start() {
     if (failure.status !== 401 && failure.status !== 403) setTimeout(start, 2000);
     return;
   }
-  addEventListener("popstate", () => showScreen(true));
+  addEventListener("popstate", (event) => {
+    // Only Back and Forward are trusted events; `go` is called when the work is saved.
+    if (event.isTrusted && !current.mayLeave()) history.pushState(null, "", current.address);
+    else showScreen(true);
+  });
+  // A change of language rebuilds the screen.
+  document.querySelector(".language").addEventListener("click", (event) => current.mayLeave() || event.stopPropagation(), { capture: true });
   document.addEventListener("click", followLink);
   onLanguage(() => {
     showScreen(false);
