@@ -6444,6 +6444,7 @@ import { productEditors } from "./office-products-fields.js";
 import { storePrices } from "./office-products-prices.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
+import { presentable } from "./reasons.js";
 import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -6500,6 +6501,17 @@ class Draft {
   }
 
   /**
+   * Returns an `Invalid` that names the member that the server rejected, or else the failure itself.
+   * @param {any} failure
+   */
+  explain(failure) {
+    const [name] = /^[a-z]*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    if (!Object.hasOwn(this.editors, name)) return failure;
+    const text = [t("productsBadMember", { name: t(`productsMember_${name}`) }), presentable(failure.problem.detail)].filter(Boolean).join(" ");
+    return new Invalid(text, this.editors[name].node.querySelector("input, textarea"));
+  }
+
+  /**
    * Lists the members in which a newer version differs from the draft's base.
    * @param {any} item
    */
@@ -6525,7 +6537,7 @@ async function showNew(view) {
       } catch (failure) {
         if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
         if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
-        throw failure;
+        throw draft.explain(failure);
       }
       if (!view.isClosed) go(`/office/products/${segment(values.sku)}`);
       return t("productsAdded");
@@ -6562,7 +6574,7 @@ async function save(draft, load) {
     draft.adopt({ ...draft.item, ...changes, version }, only);
     return t("officeSaved");
   } catch (failure) {
-    if (failure.reason !== "VERSION_MISMATCH") throw failure;
+    if (failure.reason !== "VERSION_MISMATCH") throw draft.explain(failure);
     const current = await load();
     const differences = draft.differences(current).join("; ") || t("officeStatus");
     draft.adopt(current, draft.changed);
@@ -6694,7 +6706,7 @@ function codesEditor(label, hint) {
 /** @returns {Editor} */
 function imageEditor() {
   const preview = h("div");
-  const control = input("", { type: "url", onchange: () => draw() });
+  const control = input("", { type: "url", oninput: () => draw() });
   const block = field(t("productsImage"), control, t("productsImageHint"));
   const draw = () => {
     const item = { image: control.value.trim(), sku: "" };
@@ -6861,6 +6873,7 @@ addWords({
   productsBadCode: [
     "This code can’t be used. Choose a short one, made of letters, digits and hyphens.",
     "Este código não pode ser usado. Escolha um curto, com letras, números e hifens."],
+  productsBadMember: ["Not saved. Check the field “{name}”: it is too long, or has the wrong format.", "Não foi salvo. Confira o campo “{name}”: está longo demais ou em formato errado."],
   productsPrice: ["Price", "Preço"],
   productsCurrency: ["Currency", "Moeda"],
   productsBadCurrency: ["Enter the currency as three letters, such as EUR or BRL.", "Informe a moeda com três letras, como BRL ou EUR."],
@@ -8993,7 +9006,7 @@ export class UnknownOutcome extends Failure {
  * @param {string} [savedKey] The idempotency key, if the caller keeps it across reloads of the page.
  * @returns {Promise<any>}
  */
-export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent, savedKey = null) {
+export async function write(path, body, label = (document.querySelector("dialog[open] h2") ?? document.querySelector("h1")).textContent, savedKey = null) {
   const request = JSON.stringify([path, body]);
   const key = unknown.get(request)?.key ?? savedKey ?? uuid();
   let mayBeApplied = unknown.has(request);

@@ -8,6 +8,7 @@ import { productEditors } from "./office-products-fields.js";
 import { storePrices } from "./office-products-prices.js";
 import { go } from "./office-view.js";
 import { write } from "./office-write.js";
+import { presentable } from "./reasons.js";
 import { t } from "./text.js";
 
 /** @typedef {import("./office-view.js").View} View */
@@ -64,6 +65,17 @@ class Draft {
   }
 
   /**
+   * Returns an `Invalid` that names the member that the server rejected, or else the failure itself.
+   * @param {any} failure
+   */
+  explain(failure) {
+    const [name] = /^[a-z]*/.exec(failure.problem?.violations?.[0]?.field ?? "");
+    if (!Object.hasOwn(this.editors, name)) return failure;
+    const text = [t("productsBadMember", { name: t(`productsMember_${name}`) }), presentable(failure.problem.detail)].filter(Boolean).join(" ");
+    return new Invalid(text, this.editors[name].node.querySelector("input, textarea"));
+  }
+
+  /**
    * Lists the members in which a newer version differs from the draft's base.
    * @param {any} item
    */
@@ -89,7 +101,7 @@ async function showNew(view) {
       } catch (failure) {
         if (failure.reason === "VERSION_MISMATCH") throw new Invalid(t("productsCodeTaken", { sku: values.sku }), sku);
         if (failure.problem?.violations?.[0]?.field === "sku") throw new Invalid(t("productsBadCode"), sku);
-        throw failure;
+        throw draft.explain(failure);
       }
       if (!view.isClosed) go(`/office/products/${segment(values.sku)}`);
       return t("productsAdded");
@@ -126,7 +138,7 @@ async function save(draft, load) {
     draft.adopt({ ...draft.item, ...changes, version }, only);
     return t("officeSaved");
   } catch (failure) {
-    if (failure.reason !== "VERSION_MISMATCH") throw failure;
+    if (failure.reason !== "VERSION_MISMATCH") throw draft.explain(failure);
     const current = await load();
     const differences = draft.differences(current).join("; ") || t("officeStatus");
     draft.adopt(current, draft.changed);

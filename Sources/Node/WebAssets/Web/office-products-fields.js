@@ -77,7 +77,7 @@ function codesEditor(label, hint) {
 /** @returns {Editor} */
 function imageEditor() {
   const preview = h("div");
-  const control = input("", { type: "url", onchange: () => draw() });
+  const control = input("", { type: "url", oninput: () => draw() });
   const block = field(t("productsImage"), control, t("productsImageHint"));
   const draw = () => {
     const item = { image: control.value.trim(), sku: "" };

@@ -27,6 +27,7 @@ addWords({
   productsBadCode: [
     "This code can’t be used. Choose a short one, made of letters, digits and hyphens.",
     "Este código não pode ser usado. Escolha um curto, com letras, números e hifens."],
+  productsBadMember: ["Not saved. Check the field “{name}”: it is too long, or has the wrong format.", "Não foi salvo. Confira o campo “{name}”: está longo demais ou em formato errado."],
   productsPrice: ["Price", "Preço"],
   productsCurrency: ["Currency", "Moeda"],
   productsBadCurrency: ["Enter the currency as three letters, such as EUR or BRL.", "Informe a moeda com três letras, como BRL ou EUR."],

@@ -26,7 +26,7 @@ export class UnknownOutcome extends Failure {
  * @param {string} [savedKey] The idempotency key, if the caller keeps it across reloads of the page.
  * @returns {Promise<any>}
  */
-export async function write(path, body, label = document.querySelector("dialog[open] h2, h1")?.textContent, savedKey = null) {
+export async function write(path, body, label = (document.querySelector("dialog[open] h2") ?? document.querySelector("h1")).textContent, savedKey = null) {
   const request = JSON.stringify([path, body]);
   const key = unknown.get(request)?.key ?? savedKey ?? uuid();
   let mayBeApplied = unknown.has(request);
