@@ -25,7 +25,11 @@ CUT_OFF = """() => [...document.querySelectorAll("header *, main *, dialog[open]
   .filter((node) => node instanceof HTMLElement && node.checkVisibility({ visibilityProperty: true }) && !node.closest(".hidden"))
   .filter((node) => {
     const box = node.getBoundingClientRect();
-    const overflows = !node.matches("input, select") && node.clientWidth > 0 && node.scrollWidth > node.clientWidth + 1;
+    const textWidth = (text) => Object.assign(new OffscreenCanvas(1, 1).getContext("2d"), { font: getComputedStyle(node).font })
+      .measureText(text).width;
+    // A drop-down clips its text without overflowing. Its arrow and padding take about 36 pixels.
+    const needed = node.matches("select") ? textWidth(node.selectedOptions[0]?.text ?? "") + 36 : node.scrollWidth;
+    const overflows = !node.matches("input") && node.clientWidth > 0 && needed > node.clientWidth + 1;
     return box.left < -1 || box.right > innerWidth + 1 || overflows;
   })
   .slice(-3).map((node) => `cut off: ${node.outerHTML.slice(0, 150)}`)"""

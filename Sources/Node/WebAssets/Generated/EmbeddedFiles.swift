@@ -4464,7 +4464,7 @@ function outcome({ phase, message, report }, complaint, nextStep) {
   const originals = [report?.understood, report?.cameBefore, complaint && message].filter(Boolean);
   const details = `data:text/plain;charset=utf-8,${encodeURIComponent(`${originals.join("\n")}\n`)}`;
   const remarks = [
-    phase !== "imported" && presentable(report?.understood),
+    phase !== "imported" && report?.understood && (presentable(report.understood) ?? t("importUnderstood")),
     originals.some((text) => text.includes("--sheet NAME")) && t("importOtherSheets"),
     phase !== "imported" && report?.cameBefore && t("importCameBefore"),
   ];
@@ -5974,9 +5974,9 @@ export function auditTrail(view) {
       parameters: () => ({ topic: view.query.topic ?? "access", actor: view.query.actor }),
       columns: [
         { label: t("officeWhen"), cell: (entry) => when(entry.time) },
-        { label: t("peopleAuditActor"), cell: (entry) => entry.actor || "–" },
         { label: t("peopleAuditAction"), cell: (entry) => [action(entry), " ", entry.refused && badge("bad", t("peopleAuditRefused"))] },
         { label: t("peopleAuditSubject"), cell: (entry) => entry.subject ?? "–" },
+        { label: t("peopleAuditActor"), cell: (entry) => entry.actor || "–" },
       ],
       empty: () => emptyState(t("peopleAuditEmpty"), t("peopleAuditEmptyHint")),
     }));
@@ -6060,8 +6060,8 @@ addWords({
   peopleAudit: ["Audit trail", "Auditoria"],
   peopleAuditLead: ["Who changed what, newest first.", "Quem alterou o quê, do mais recente ao mais antigo."],
   peopleAuditTopic: ["Show", "Mostrar"],
-  peopleAuditAccess: ["Changes of access", "Alterações de acesso"],
-  peopleAuditAll: ["All changes", "Todas as alterações"],
+  peopleAuditAccess: ["Access only", "Só acessos"],
+  peopleAuditAll: ["All changes", "Tudo"],
   peopleAuditActor: ["Done by", "Feito por"],
   peopleAuditActorHint: ["Exact name", "Nome exato"],
   peopleAuditAction: ["Action", "Ação"],

@@ -65,7 +65,7 @@ function outcome({ phase, message, report }, complaint, nextStep) {
   const originals = [report?.understood, report?.cameBefore, complaint && message].filter(Boolean);
   const details = `data:text/plain;charset=utf-8,${encodeURIComponent(`${originals.join("\n")}\n`)}`;
   const remarks = [
-    phase !== "imported" && presentable(report?.understood),
+    phase !== "imported" && report?.understood && (presentable(report.understood) ?? t("importUnderstood")),
     originals.some((text) => text.includes("--sheet NAME")) && t("importOtherSheets"),
     phase !== "imported" && report?.cameBefore && t("importCameBefore"),
   ];

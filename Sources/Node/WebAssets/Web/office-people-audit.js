@@ -31,9 +31,9 @@ export function auditTrail(view) {
       parameters: () => ({ topic: view.query.topic ?? "access", actor: view.query.actor }),
       columns: [
         { label: t("officeWhen"), cell: (entry) => when(entry.time) },
-        { label: t("peopleAuditActor"), cell: (entry) => entry.actor || "–" },
         { label: t("peopleAuditAction"), cell: (entry) => [action(entry), " ", entry.refused && badge("bad", t("peopleAuditRefused"))] },
         { label: t("peopleAuditSubject"), cell: (entry) => entry.subject ?? "–" },
+        { label: t("peopleAuditActor"), cell: (entry) => entry.actor || "–" },
       ],
       empty: () => emptyState(t("peopleAuditEmpty"), t("peopleAuditEmptyHint")),
     }));
