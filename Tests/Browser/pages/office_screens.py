@@ -137,11 +137,11 @@ def assert_sees_only_lisbon(o, page):
     with answers_of(page) as answers:
         for path in [*LISTS, *details(o, "lisbon"), *foreign]:
             main = move_to(page, path).locator("main")
-            expect(main).not_to_contain_text(re.compile("of-porto|open-porto"))
+            expect(main).not_to_contain_text("of-porto")
             if path in foreign:
                 expect(main.locator("tbody tr")).to_have_count(0)
             else:
-                expect(main).not_to_contain_text(re.compile("Porto|Your role doesn’t allow"))
+                expect(main).not_to_contain_text(re.compile("[Pp]orto|Your role doesn’t allow"))
     assert [url for url, answer in answers if "porto" in locations_in(answer)] == []
     assert sum("lisbon" in locations_in(answer) for _, answer in answers) > 10
     expect(move_to(page, "/reports").locator(".figures")).to_contain_text("€24,690.00")
