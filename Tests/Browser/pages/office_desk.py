@@ -149,7 +149,7 @@ def office_reports_show_filter_and_export_what_was_sold(shop):
             expect(cell(page, "tea@porto", "Units missing")).to_have_text("4")
             expect(page.get_by_label("Location")).to_have_value("porto")
             page.get_by_role("link", name="Out of stock").click()
-            expect(cell(page, "tea@porto", "Status")).to_have_text("Still sold out")
+            expect(cell(page, "tea@porto", "Status")).to_have_text("Sold out")
             page.get_by_label("Period").select_option("dates")
             page.get_by_label("To", exact=True).fill("2020-01-31")
             expect(page.locator(".notice")).to_contain_text("The first day is after the last.")

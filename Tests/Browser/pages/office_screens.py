@@ -7,8 +7,9 @@ from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import expect
 
 from checks.runner import check
-from pages.office import LAPTOP, PHONE, TABLET, loaded, office
+from pages.office import LAPTOP, PHONE, TABLET, Office, loaded, office
 from pages.office_desk import reservation_of, run_import, sell, upload
+from pages.shop import intercept
 from pages.window import SHIFT
 
 LONG_TITLE = "Hand-thrown stoneware serving bowl with a reactive glaze, extra large, 32 cm"
@@ -16,9 +17,19 @@ LISTS = ["", "/products", "/stock", "/stock/movements", "/transfers", "/counts",
          "/conflicts", "/reports", "/reports/best-sellers", "/reports/idle-stock", "/reports/stockouts", "/reports/refused-demand",
          "/files"]
 
-#: A script that the browser's driver evaluates isn't subject to the page's policy, but the style sheets that axe would fetch are.
+#: Stock can't have been idle for weeks on a new node, so the screen gets this answer.
+IDLE_STOCK = {"progress": 100, "days": 30, "units": 1200, "rowCount": 120, "rows": [
+    {"sku": "bowl", "title": LONG_TITLE, "location": "depot", "name": "Central depot", "onHand": 1000, "lastSale": None, "idleDays": 41,
+     "value": {"amount": 1_234_500_000, "currency": "EUR"}},
+    {"sku": "pot", "title": "Moka pot", "location": "porto", "name": "Porto", "onHand": 200, "lastSale": "2026-01-05T10:00:00Z",
+     "idleDays": 364, "value": None}]}
+
+#: Without `preload: false`, axe fetches the style sheets again for each run.
 AXE = """async () => (await axe.run({ resultTypes: ["violations"], preload: false })).violations
   .map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 150)}`)"""
+
+#: The layout shift since the last call.
+NEW_SHIFT = f"() => {{ const before = window.shift ?? 0; window.shift = ({SHIFT})(); return window.shift - before; }}"
 
 #: Visible elements that reach beyond the window, or whose text is wider than their box.
 CUT_OFF = """() => [...document.querySelectorAll("header *, main *, dialog[open] *")]
@@ -84,8 +95,7 @@ def office_screens_fit_three_widths_without_axe_violations_or_jumps(shop):
             file = re.sub(r"\W+", "-", f"screen-{width}-{name}").strip("-")
             page.screenshot(path=pathlib.Path(shop.shots) / f"{file}.png", full_page=True)
         found = [*page.evaluate(CUT_OFF), *page.evaluate(AXE), *page.locator('.region > .notice[data-tone="bad"]').all_inner_texts()]
-        shift = page.evaluate(SHIFT) - page.evaluate("window.shiftBefore ?? 0")
-        page.evaluate(f"window.shiftBefore = ({SHIFT})()")
+        shift = page.evaluate(NEW_SHIFT)
         if shift >= 0.1:
             found.append(f"layout shift {shift:.2f}")
         findings.extend(f"{name or '/'} at {width}: {one}" for one in found)
@@ -101,6 +111,7 @@ def office_screens_fit_three_widths_without_axe_violations_or_jumps(shop):
         for viewport, options in ((PHONE, {"locale": "pt-BR", "has_touch": True}), (TABLET, {"color_scheme": "dark"}), (LAPTOP, {})):
             with o.visit(viewport=viewport, reduced_motion="reduce", **options) as page:
                 page.evaluate(AXE_SCRIPT)
+                intercept(page, "**/v1/reports/idle-stock?*", lambda route: route.fulfill(json=IDLE_STOCK))
                 for path in screens:
                     inspect(move_to(page, path), "/files/ID" if path == imported else path)
                 move_to(page, "/people").locator(".heading button").click()
@@ -150,7 +161,8 @@ def assert_sees_only_lisbon(o, page):
 
 def assert_reads_only_lisbon(o, page):
     """Requests every list and report that the API describes, as JSON and as CSV."""
-    paths = [path for path, methods in o.get("/openapi.json")["paths"].items()
+    description = Office(o.shop, f"http://{o.node.http}", o.token).get("/openapi.json")
+    paths = [path for path, methods in description["paths"].items()
              if {"location", "format"} <= {one.get("name") or one["$ref"].split("/")[-1] for one in methods.get("get", {}).get("parameters", [])}]
     assert len(paths) >= 13, paths
     for path in paths:

@@ -4222,7 +4222,12 @@ text: ##"""
 .ranking li > :first-child { overflow-wrap: anywhere; }
 .ranking .share { height: .9rem; }
 .ranking .number { text-align: right; font-weight: 600; }
+@media (max-width: 560px) {
+  .ranking { grid-template-columns: minmax(0, 1fr) auto; }
+  .ranking li > :first-child { grid-column: 1 / -1; }
+}
 
+[data-screen="people"] .table:not(.stacked) .actions { flex-wrap: nowrap; }
 .choices { min-width: 0; max-height: 16rem; overflow-y: auto; margin: 0; padding: 0 4px; border: 0; overflow-wrap: anywhere; }
 .choices legend { margin-left: -4px; padding: 0; }
 .office .dialog .token { font-family: var(--mono); word-break: break-all; resize: none; }
@@ -4621,7 +4626,7 @@ addWords({
   filesExport_orders: ["Open orders", "Pedidos em aberto"],
   filesExport_pastOrders: ["Closed orders", "Pedidos encerrados"],
   filesExport_transfers: ["Transfers", "Transferências"],
-  filesExport_stores: ["Stores and warehouses", "Lojas e depósitos"],
+  filesExport_stores: ["Locations", "Locais"],
   filesExport_conflicts: ["Open conflicts", "Conflitos em aberto"],
   filesExport_audit: ["Changes of access", "Alterações de acesso"],
   filesFile: ["File", "Arquivo"],
@@ -7293,7 +7298,7 @@ addWords({
   reportsBy_product: ["Product", "Produto"],
   reportsMeasure: ["Chart", "Gráfico"],
   reportsRankBy: ["Rank by", "Classificar por"],
-  reportsNetIn: ["Net sales in {currency}", "Receita líquida em {currency}"],
+  reportsNetIn: ["Net sales in {currency}", "Vendas líquidas em {currency}"],
   reportsNetUnits: ["Units less returns", "Unidades líquidas"],
   reportsOneProduct: ["This report shows only the product {sku}.", "Este relatório mostra apenas o produto {sku}."],
   reportsAllProducts: ["Show all products", "Mostrar todos os produtos"],
@@ -7309,10 +7314,11 @@ addWords({
   reportsHistoryStart: ["History before {time} has been deleted, and isn’t included.", "O histórico anterior a {time} foi apagado e não está incluído."],
   reportsFirstRows: [
     "These are the first {shown} of {count} rows. The export has them all.", "Estas são as primeiras {shown} de {count} linhas. A exportação traz todas."],
-  reportsNet: ["Net sales", "Receita líquida"],
-  reportsSales: ["Sales", "Vendas"],
-  reportsUnits: ["Units sold", "Unidades vendidas"],
-  reportsReturned: ["Units returned", "Unidades devolvidas"],
+  reportsDetails: ["Details", "Detalhes"],
+  reportsNet: ["Net sales", "Vendas líquidas"],
+  reportsSales: ["Receipts", "Vendas"],
+  reportsUnits: ["Units sold", "Unidades"],
+  reportsReturned: ["Units returned", "Devolvidas"],
   reportsMoney_discounts: ["Discounts", "Descontos"],
   reportsMoney_refunds: ["Refunds", "Reembolsos"],
   reportsUnpriced: [
@@ -7322,7 +7328,7 @@ addWords({
       other: "{count} unidades foram vendidas sem preço registrado e não entram nos valores." }],
   reportsIdleTitle: ["No sale for {count} days or more", "Sem vendas há {count} dias ou mais"],
   reportsOnHand: ["Units on hand", "Unidades em estoque"],
-  reportsLevels: ["Products, counted for each location", "Produtos, contados por local"],
+  reportsLevels: ["Products by location", "Produtos por local"],
   reportsLastSale: ["Last sale", "Última venda"],
   reportsNever: ["None", "Nenhuma"],
   reportsIdleDays: ["Days without a sale", "Dias sem vender"],
@@ -7330,7 +7336,7 @@ addWords({
   reportsDaysOut: ["Days out of stock", "Dias sem estoque"],
   reportsLongestOut: ["Most days out of stock", "Máximo de dias sem estoque"],
   reportsTimesOut: ["Times sold out", "Vezes que esgotou"],
-  reportsStillOut: ["Still sold out", "Ainda esgotado"],
+  reportsStillOut: ["Sold out", "Esgotado"],
   reportsBackInStock: ["Back in stock", "Reposto"],
   reportsRestock: ["Restock", "Repor"],
   reportsMissing: ["Units missing", "Unidades em falta"],
@@ -7453,7 +7459,7 @@ export function show(view) {
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
       caveats(answer),
       content && card({ title: content.title, actions: isReady && exportLink(address) }, content.summary),
-      content && card(null, content.table, answer.rowCount > answer.rows.length
+      content && card(t("reportsDetails"), content.table, answer.rowCount > answer.rows.length
         && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: answer.rows.length, count: answer.rowCount }))),
       !content && isReady && card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint"))),
     ];

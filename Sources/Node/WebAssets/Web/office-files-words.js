@@ -25,7 +25,7 @@ addWords({
   filesExport_orders: ["Open orders", "Pedidos em aberto"],
   filesExport_pastOrders: ["Closed orders", "Pedidos encerrados"],
   filesExport_transfers: ["Transfers", "Transferências"],
-  filesExport_stores: ["Stores and warehouses", "Lojas e depósitos"],
+  filesExport_stores: ["Locations", "Locais"],
   filesExport_conflicts: ["Open conflicts", "Conflitos em aberto"],
   filesExport_audit: ["Changes of access", "Alterações de acesso"],
   filesFile: ["File", "Arquivo"],

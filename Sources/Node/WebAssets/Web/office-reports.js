@@ -108,7 +108,7 @@ export function show(view) {
       Boolean(sku) && notice("plain", t("reportsOneProduct", { sku }), button(t("reportsAllProducts"), () => view.setQuery({ sku: "" }))),
       caveats(answer),
       content && card({ title: content.title, actions: isReady && exportLink(address) }, content.summary),
-      content && card(null, content.table, answer.rowCount > answer.rows.length
+      content && card(t("reportsDetails"), content.table, answer.rowCount > answer.rows.length
         && h("p", { class: "muted small" }, t("reportsFirstRows", { shown: answer.rows.length, count: answer.rowCount }))),
       !content && isReady && card(null, emptyState(t(`reportsEmpty_${name}`), t("reportsEmptyHint"))),
     ];
