@@ -109,6 +109,11 @@ let node: [Target] = [
         ]
     ),
     module(
+        "Reports",
+        in: "Sources/Node",
+        imports: ["Ledger", "LedgerDatabase", "LedgerQueries", "NodeInterface", "SQLiteSupport"]
+    ),
+    module(
         "Carts",
         in: "Sources/Node",
         imports: ["Access", "Ledger", "NodeInterface", .logging, .nioCore]
@@ -158,11 +163,8 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON",
-            "Ledger",
-            "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft", "Replica",
-            "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
-        ]
+"Access", "CSVText", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft", "Replica", "Reports", "SQLiteSupport", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+]
     ),
 ]
 
@@ -235,14 +237,8 @@ let program: [Target] = [
         "Server",
         in: "Sources/Program",
         imports: [
-            "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
-            "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport",
-            "Raft", "RaftLog", "RaftTransport", "Replica", "SQLiteSupport", "SecureWire",
-            "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging,
-            .nioCore,
-            .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
-        ]
+"Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed", "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport", "Raft", "RaftLog", "RaftTransport", "Replica", "Reports", "SQLiteSupport", "SecureWire", "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+]
     ),
     module(
         "CLI",

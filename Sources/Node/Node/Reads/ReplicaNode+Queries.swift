@@ -9,6 +9,9 @@ import SQLiteSupport
 
 /// History and list queries run on reader threads, and use the node's loop only to wait for a position.
 extension ReplicaNode: LedgerQueryService {
+    /// The single thread on which reports read the database.
+    package var reportReaders: ReaderPool { database.reportReaders }
+
     package func history(
         _ query: HistoryQuery,
         minPosition: Position?,

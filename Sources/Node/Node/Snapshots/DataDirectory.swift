@@ -3,6 +3,7 @@
 /// ```
 /// DATA/log/…                log segments, the hard state, and the directory's identity
 /// DATA/ledger.sqlite        the database, which records its own position
+/// DATA/reports.sqlite       sums for reports, which are rebuilt from the journal if the file is missing
 /// DATA/volumes/…            old journal rows, unless volumes are stored elsewhere
 /// DATA/shelf                that other location of the volumes, as of the last start
 /// DATA/peers                the first incarnation seen of each peer's data directory
@@ -21,6 +22,7 @@ package struct DataDirectory: Sendable {
 
     package var log: String { path + "/log" }
     package var database: String { path + "/ledger.sqlite" }
+    package var reports: String { path + "/reports.sqlite" }
     package var shelf: String { path + "/shelf" }
     package var peers: String { path + "/peers" }
     package var marks: String { path + "/marks" }

@@ -29,7 +29,9 @@ final class NodeDatabase: Sendable {
     let followers: ReaderPool
     /// A separate reader for shoppers' item searches, which can be numerous and need an index of all items.
     let visitors: ReaderPool
-    private var pools: [ReaderPool] { [queryReaders, followers, visitors] }
+    /// A separate reader for reports, which can take seconds.
+    let reportReaders: ReaderPool
+    private var pools: [ReaderPool] { [queryReaders, followers, visitors, reportReaders] }
 
     private struct State {
         /// The database's threads; nil during a snapshot install and after closing.
@@ -82,6 +84,7 @@ final class NodeDatabase: Sendable {
         )
         followers = ReaderPool(file, threads: 1, jobsMax: 1)
         visitors = ReaderPool(file, threads: 1, jobsMax: limits.queuedQueriesMax)
+        reportReaders = ReaderPool(file, threads: 1, jobsMax: limits.queuedQueriesMax)
         if header == nil { closeForInstall() }
     }
 

@@ -1,4 +1,5 @@
 package import Access
+package import Reports
 
 /// The services of a node's process that the routes for staff use, at both addresses.
 package struct StaffServices: Sendable {
@@ -6,6 +7,7 @@ package struct StaffServices: Sendable {
     package var imports: (any ImportService)?
     /// The ledger's grants, which exist even if this node doesn't enforce them.
     package var grants = GrantTable()
+    package var reports: ReportService?
 
     package init() {}
 }

@@ -1884,6 +1884,37 @@ export const portuguese = {
 
   // Reports.
 
+  "Today's sales by store": "As vendas de hoje por loja",
+  "Each store's row is for the current day in its own time zone.": "A linha de cada loja é do dia atual no fuso horário dela.",
+  "Sales by day, month, store or product": "Vendas por dia, mês, loja ou produto",
+  "A sale counts on the store's own day, and an order when it is shipped or handed over. Products are ranked, so the first rows are the best sellers.":
+    "Uma venda conta no dia local da loja, e um pedido quando é enviado ou entregue. Os produtos vêm em ordem, com os mais vendidos primeiro.",
+  "What each row sums up. The default is `day`.": "O que cada linha soma. O padrão é `day`.",
+  "Ranks products by their net sales in this currency, instead of by units.":
+    "Ordena os produtos pelas vendas líquidas nesta moeda, em vez de por unidades.",
+  "Stock that doesn't sell": "Estoque parado",
+  "The stock that has been on hand for `days` days without a sale, with the most units first.":
+    "O estoque que está há `days` dias sem nenhuma venda, com as maiores quantidades primeiro.",
+  "Time out of stock": "Tempo sem estoque",
+  "How long each store had nothing of an item to sell, with the longest time first.":
+    "Por quanto tempo cada loja ficou sem um item para vender, com o maior tempo primeiro.",
+  "Demand that was refused for lack of stock": "Demanda recusada por falta de estoque",
+  "The sales and holds that the cluster refused, with the most missing units first.":
+    "As vendas e reservas que o cluster recusou, com as maiores faltas primeiro.",
+  "The length of the period in days. The default is 30.": "A duração do período em dias. O padrão é 30.",
+  "The period's first day, instead of `days`.": "O primeiro dia do período, em vez de `days`.",
+  "The period's last day. The default is today.": "O último dia do período. O padrão é hoje.",
+  "The days since the last sale, or since the shelf was last empty.":
+    "Os dias desde a última venda, ou desde a última vez em que a prateleira esteve vazia.",
+  "Whether a store has yet to report sales that belong in this row.": "Se alguma loja ainda não enviou vendas que pertencem a esta linha.",
+  "The value of the sold units before discounts, in minor units.": "O valor das unidades vendidas antes dos descontos, em centavos ou equivalente.",
+  "The gross amount less discounts and refunds, which may be negative.": "O valor bruto menos descontos e reembolsos, que pode ser negativo.",
+  "The number of receipts and of orders that were shipped or handed over.": "O número de recibos e de pedidos enviados ou entregues.",
+  "The units that were sold without a recorded price, which `money` lacks.": "As unidades vendidas sem preço registrado, que faltam em `money`.",
+  "The number of rows in the whole report, all of which the CSV file has.": "O número de linhas do relatório inteiro; o arquivo CSV tem todas.",
+  "The percentage of the journal that the node has read. Below 100, the figures are partial.":
+    "A porcentagem do diário que o nó já leu. Abaixo de 100, os números são parciais.",
+  "The start of the history, if the node has dropped older rows.": "O início do histórico, se o nó descartou linhas mais antigas.",
   "With `csv`, the response is a file with all pages.": "Com `csv`, a resposta é um arquivo com todas as páginas.",
 
   // Writes, access and files.

@@ -17,6 +17,7 @@ import NodeRPC
 import ProcessSupport
 import RaftTransport
 import Replica
+import Reports
 import SecureWire
 import ServiceLifecycle
 import UnixSignals
@@ -106,6 +107,9 @@ package struct NodeProcess {
         await imports?.open()
         http.staff.imports = imports
         http.staff.grants = node.access
+        let data = DataDirectory(path: configuration.node.dataDirectory)
+        let reports = ReportService(path: data.reports, readers: node.reportReaders)
+        http.staff.reports = reports
         http.carts = carts
         http.requestLog = requestLog
         let services = LedgerServices(
@@ -132,7 +136,6 @@ package struct NodeProcess {
             http.takeHTTP2 = { try acceptor.take($0) }
             rpc = .sharing(acceptor)
         }
-        let data = DataDirectory(path: configuration.node.dataDirectory)
         let archive = configuration.archive.map {
             ArchiveService($0, of: node, in: data, logger: logger)
         }
@@ -191,6 +194,7 @@ package struct NodeProcess {
             )
         }
         running += [
+            ReportFollower(reports: reports),
             HaltService(halts: halts.stream, logger: logger),
             DrainService(node: node, health: health),
         ]

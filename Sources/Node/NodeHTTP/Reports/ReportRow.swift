@@ -1,0 +1,124 @@
+import CSVText
+import HTTPCommon
+import JSON
+import Ledger
+import Reports
+
+/// A row of a report, as a JSON object and as the records of a CSV file.
+struct ReportRow {
+    let json: JSONValue
+    let records: [[String]]
+}
+
+extension [ReportRow] {
+    var csv: [UInt8] {
+        var bytes: [UInt8] = []
+        for record in flatMap({ $0.records }) { CSVRecord.append(record, to: &bytes) }
+        return bytes
+    }
+}
+
+extension ReportRow {
+    /// The texts that say what a row is about, under their JSON keys.
+    typealias Names = [(key: String, text: String?)]
+
+    static let levelColumns = ["sku", "title", "location", "name"]
+    static let salesColumns = [
+        "currency", "sales", "units", "returned_units", "gross", "discounts", "refunds", "net",
+        "incomplete",
+    ]
+    static let idleColumns = levelColumns + ["on_hand", "last_sale", "idle_days", "value", "currency"]
+    static let stockoutColumns = levelColumns + ["days_out", "times", "still_out"]
+    static let refusedColumns = levelColumns + ["requests", "missing_units"]
+
+    private init(_ names: Names, _ values: JSONValue, _ records: [[String]]) {
+        json = .object(names.map { .init(name: $0.key, value: .text($0.text)) }) + values
+        let cells = names.map { FormulaGuard.cell($0.text ?? "") }
+        self.records = records.map { cells + $0 }
+    }
+
+    /// Creates a row of sales, which has one record for each currency, because amounts in two can't share a column.
+    init(_ names: Names, _ figures: Figures, isIncomplete: Bool) {
+        let takings = figures.takings.isEmpty ? [Takings(currency: "")] : figures.takings
+        let records = takings.map { part in
+            let amounts = [part.gross, part.discounts, part.refunds, part.net].map {
+                part.currency.isEmpty ? "" : MinorUnits.number($0, currency: part.currency)
+            }
+            let counts = [part.sales, part.units, part.returnedUnits].map { "\($0)" }
+            return [part.currency] + counts + amounts + ["\(isIncomplete)"]
+        }
+        self.init(names, ["incomplete": .bool(isIncomplete)] + figures.json, records)
+    }
+
+    init(_ label: RowLabel, _ idle: IdleStock) {
+        let value = label.price.map { price in
+            Money(
+                amount: Int64(clamping: Int128(price.amount) * Int128(idle.onHand)),
+                currency: price.currency
+            )
+        }
+        let valueJSON: JSONValue? = value.map {
+            ["amount": .integer($0.amount), "currency": .text($0.currency)]
+        }
+        let lastSale = idle.lastSale?.rfc3339
+        let amount = value.map { MinorUnits.number($0.amount, currency: $0.currency) }
+        self.init(
+            label.names,
+            [
+                "onHand": .integer(idle.onHand), "lastSale": .text(lastSale),
+                "idleDays": .integer(idle.days), "value": valueJSON ?? .null,
+            ],
+            [["\(idle.onHand)", lastSale ?? "", "\(idle.days)", amount ?? "", value?.currency ?? ""]]
+        )
+    }
+
+    init(_ label: RowLabel, _ stockout: Stockout) {
+        let tenths = (stockout.seconds * 10 + Day.seconds / 2) / Day.seconds
+        self.init(
+            label.names,
+            [
+                "secondsOut": .integer(stockout.seconds), "times": .integer(stockout.times),
+                "stillOut": .bool(stockout.isStillOut),
+            ],
+            [["\(tenths / 10).\(tenths % 10)", "\(stockout.times)", "\(stockout.isStillOut)"]]
+        )
+    }
+
+    init(_ label: RowLabel, _ demand: RefusedDemand) {
+        self.init(label.names, demand.json, [["\(demand.requests)", "\(demand.missingUnits)"]])
+    }
+}
+
+extension RowLabel {
+    var itemNames: ReportRow.Names { [("sku", item.sku.text), ("title", item.title)] }
+
+    fileprivate var names: ReportRow.Names {
+        itemNames + [("location", location?.id.text), ("name", location?.name)]
+    }
+}
+
+extension Figures {
+    init(summing parts: some Sequence<Figures>) {
+        self.init()
+        for part in parts { add(part) }
+    }
+
+    var json: JSONValue {
+        let money: [JSONValue] = takings.filter { !$0.currency.isEmpty }.map { part in
+            [
+                "currency": .text(part.currency), "gross": .integer(part.gross),
+                "discounts": .integer(part.discounts), "refunds": .integer(part.refunds),
+                "net": .integer(part.net),
+            ]
+        }
+        return [
+            "sales": .integer(sales), "units": .integer(units),
+            "returnedUnits": .integer(returnedUnits), "unpricedUnits": .integer(unpricedUnits),
+            "money": .array(money),
+        ]
+    }
+}
+
+extension RefusedDemand {
+    var json: JSONValue { ["requests": .integer(requests), "missingUnits": .integer(missingUnits)] }
+}

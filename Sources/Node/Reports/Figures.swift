@@ -1,0 +1,70 @@
+package import Ledger
+
+/// The sums of sales and returns in one currency, with amounts in its minor units.
+package struct Takings: Equatable, Sendable {
+    /// The currency, which is empty for units without a recorded price.
+    package var currency: String
+    /// The number of receipts and hand-overs.
+    package var sales: Int64 = 0
+    package var units: Quantity = 0
+    package var returnedUnits: Quantity = 0
+    /// The value of the sold units before discounts.
+    package var gross: Int64 = 0
+    package var discounts: Int64 = 0
+    package var refunds: Int64 = 0
+
+    package init(currency: String) { self.currency = currency }
+
+    package var net: Int64 { Int64(clamping: Int128(gross) - Int128(discounts) - Int128(refunds)) }
+
+    mutating func add(_ other: Takings) {
+        sales.addClamping(other.sales)
+        units.addClamping(other.units)
+        returnedUnits.addClamping(other.returnedUnits)
+        gross.addClamping(other.gross)
+        discounts.addClamping(other.discounts)
+        refunds.addClamping(other.refunds)
+    }
+}
+
+/// The sums of sales and returns in any number of currencies, which are never added to each other.
+package struct Figures: Equatable, Sendable {
+    /// One entry for each currency, in alphabetical order.
+    package private(set) var takings: [Takings] = []
+
+    package init() {}
+
+    package var sales: Int64 { sum { $0.sales } }
+    package var units: Quantity { sum { $0.units } }
+    package var returnedUnits: Quantity { sum { $0.returnedUnits } }
+    package var unpricedUnits: Quantity { self[""].units }
+
+    package subscript(currency: String) -> Takings {
+        takings.first { $0.currency == currency } ?? Takings(currency: currency)
+    }
+
+    package mutating func add(_ other: Figures) {
+        for part in other.takings { add(part) }
+    }
+
+    mutating func add(_ other: Takings) {
+        let index = takings.firstIndex { $0.currency >= other.currency } ?? takings.count
+        if index < takings.count, takings[index].currency == other.currency {
+            takings[index].add(other)
+        } else {
+            takings.insert(other, at: index)
+        }
+    }
+
+    private func sum(_ value: (Takings) -> Int64) -> Int64 {
+        takings.reduce(into: 0) { $0.addClamping(value($1)) }
+    }
+}
+
+extension Int64 {
+    /// Adds without trapping, because the largest quantity times the largest price exceeds 64 bits.
+    mutating func addClamping(_ other: Int64) {
+        let (sum, overflow) = addingReportingOverflow(other)
+        self = overflow ? (other < 0 ? .min : .max) : sum
+    }
+}

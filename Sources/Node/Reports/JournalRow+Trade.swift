@@ -1,0 +1,180 @@
+import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// What a journal row sold or took back at one stock level.
+struct TradeLine {
+    let key: LevelKey
+    var takings: Takings
+}
+
+/// Interprets journal rows as sales, returns and refused demand.
+///
+/// The result depends only on the row, never on today's prices, so a rebuilt report has the same figures.
+extension JournalRow {
+    /// A store's clock that shows a time before the year 2000 has lost its setting.
+    private static let earliestPlausible = LogTime(seconds: 946_684_800)
+
+    /// The time of the event: by the store's clock for a fact, unless that time is impossible.
+    var eventTime: LogTime {
+        guard let claimed = trace?.claimedTime, claimed >= Self.earliestPlausible else {
+            return logTime
+        }
+        return min(claimed, logTime)
+    }
+
+    /// The lines for which a sale or a hold was refused for lack of stock.
+    var refusedDemand: [Shortage] {
+        switch (kind, outcome) {
+        case (.sell, .refused(.insufficientStock(let shortages))?),
+            (.reserve, .refused(.insufficientStock(let shortages))?),
+            (.batch, .refused(.batchRefused(_, .insufficientStock(let shortages)))?):
+            shortages
+        default: []
+        }
+    }
+
+    /// Returns the lines that the row sold, handed over or took back, which is none for most kinds of row.
+    func trade(_ ledger: DatabaseReader) throws(DatabaseError) -> [TradeLine] {
+        // A fact that doesn't match its document is booked as an adjustment, but its money did change hands.
+        let hasMoney = trace.map { !$0.prices.isEmpty || $0.payment != nil } == true
+        // The connector books a source's returns as adjustments, because it doesn't know their sales.
+        let isSourceReturn = trace != nil && kind == .adjust && reason?.text == "RETURN"
+        guard kind == .sell || kind == .fulfill || kind == .returnGoods || hasMoney || isSourceReturn else { return [] }
+        let moved = movements.filter { isSourceReturn ? $0.onHand > 0 : $0.onHand != 0 }
+        guard let first = moved.first else { return [] }
+        let purchase = changedSale?.purchase ?? reservation?.purchase
+        let prices = try prices(of: moved, in: purchase, ledger)
+        let lines = zip(moved, prices).map { PricedLine(units: abs($0.onHand), price: $1) }
+        let takings = first.onHand < 0 ? sold(lines) : returned(lines, of: purchase)
+        return zip(moved, takings).map { TradeLine(key: $0.key, takings: $1) }
+    }
+
+    private var trace: FactTrace? {
+        if case .fact(let trace, actor: _, outcome: _) = cause { trace } else { nil }
+    }
+
+    /// Returns each movement's unit price: the one in the row's order or sale, or else the one that the till reported.
+    private func prices(
+        of moved: [Movement],
+        in purchase: Purchase?,
+        _ ledger: DatabaseReader
+    ) throws(DatabaseError) -> [Money?] {
+        // A hand-over's movements follow the order's lines, and the till's prices don't.
+        let reported = kind == .fulfill ? [] : trace?.prices ?? []
+        var prices: [Money?] = reported.count == moved.count ? reported : moved.map { _ in nil }
+        guard let purchase else { return prices }
+        let bought = Dictionary(grouping: purchase.lines.filter { $0.units > 0 }) { $0.sku }
+        for (index, movement) in moved.enumerated() {
+            guard let sku = try ledger.sku(movement.key.item), let lines = bought[sku] else {
+                continue
+            }
+            let location = try ledger.locationID(movement.key.location)
+            // Goods can come back to a store that didn't sell them.
+            let line = lines.first { $0.location == location } ?? lines[0]
+            prices[index] = line.price ?? prices[index]
+        }
+        return prices
+    }
+
+    private func sold(_ lines: [PricedLine]) -> [Takings] {
+        var takings = lines.map { line in
+            var takings = Takings(currency: line.price?.currency ?? "")
+            takings.units = line.units
+            takings.gross = Int64(clamping: line.value)
+            return takings
+        }
+        guard let trace, let payment = trace.payment else { return takings }
+        var discount = payment.discount
+        var gross = Int128(payment.amount.amount) + discount
+        if trace.fate.contains(.unknownItem), !trace.prices.isEmpty {
+            // The payment also covers lines that weren't booked.
+            let booked = lines.reduce(0) { $0 + $1.value }
+            (gross, discount) = (booked, discount.share(booked, of: gross))
+        }
+        let parts = zip(
+            lines.split(gross, in: payment.currency),
+            lines.split(discount, in: payment.currency)
+        )
+        for (index, (gross, discount)) in parts.enumerated() {
+            takings[index].currency = payment.currency
+            takings[index].gross = gross
+            takings[index].discounts = discount
+        }
+        return takings
+    }
+
+    /// Values a return by its refund, or if none was recorded, by what the sale counted for those units.
+    private func returned(_ lines: [PricedLine], of purchase: Purchase?) -> [Takings] {
+        let paidBack = trace?.payment?.amount ?? refund?.amount
+        let parts = paidBack.map { lines.split(Int128($0.amount), in: $0.currency) }
+        var rates: [String: (discount: Int128, whole: Int128)] = [:]
+        return lines.enumerated().map { index, line in
+            var takings = Takings(currency: paidBack?.currency ?? line.price?.currency ?? "")
+            takings.returnedUnits = line.units
+            if let parts {
+                takings.refunds = parts[index]
+            } else {
+                let rate = rates[takings.currency] ?? discount(of: purchase, in: takings.currency)
+                rates[takings.currency] = rate
+                let discount = rate.discount.share(line.value, of: rate.whole)
+                takings.refunds = Int64(clamping: max(0, line.value - discount))
+            }
+            return takings
+        }
+    }
+
+    /// Returns the discount that tills gave on the row's sale or order, and its value before that discount.
+    private func discount(
+        of purchase: Purchase?,
+        in currency: String
+    ) -> (discount: Int128, whole: Int128) {
+        if let payment = changedSale?.receipt?.payment, payment.currency == currency {
+            return (payment.discount, Int128(payment.amount.amount) + payment.discount)
+        }
+        let payments = (reservation?.tillPayments ?? []).filter { $0.amount.currency == currency }
+        let lines = (purchase?.lines ?? []).filter { $0.price?.currency == currency }
+        return (
+            payments.reduce(0) { $0 + Int128($1.listAmount) - Int128($1.amount.amount) },
+            lines.reduce(0) { $0 + PricedLine(units: $1.units, price: $1.price).value }
+        )
+    }
+}
+
+private struct PricedLine {
+    let units: Quantity
+    let price: Money?
+
+    var value: Int128 { Int128(units) * Int128(price?.amount ?? 0) }
+}
+
+extension [PricedLine] {
+    /// Divides an amount among the lines by their value, or by their units if they have no value in its currency.
+    ///
+    /// Each part is the difference of two cumulative shares, so the parts add up to the amount exactly.
+    fileprivate func split(_ amount: Int128, in currency: String) -> [Int64] {
+        let isPriced = allSatisfy { $0.price?.currency == currency } && contains { $0.value > 0 }
+        let weights = map { isPriced ? $0.value : Int128($0.units) }
+        let whole = weights.reduce(0, +)
+        var (weighed, given): (Int128, Int128) = (0, 0)
+        return weights.map { weight in
+            weighed += weight
+            let part = amount.share(weighed, of: whole) - given
+            given += part
+            return Int64(clamping: part)
+        }
+    }
+}
+
+extension Payment {
+    fileprivate var discount: Int128 { discounts.reduce(0) { $0 + Int128($1.amount) } }
+}
+
+extension Int128 {
+    /// Returns `self × part ÷ whole`, rounded down, or 0 unless all three are positive.
+    fileprivate func share(_ part: Int128, of whole: Int128) -> Int128 {
+        guard self > 0, part > 0, whole > 0 else { return 0 }
+        let product = magnitude.multipliedFullWidth(by: Swift.min(part, whole).magnitude)
+        return Int128(whole.magnitude.dividingFullWidth(product).quotient)
+    }
+}

@@ -1,0 +1,97 @@
+import Ledger
+import SQLiteSupport
+
+/// The SQLite file of sums from which a node answers reports.
+///
+/// It is derived from the journal alone, holds no personal data, and can be deleted and rebuilt at any time. Items and
+/// locations appear as the ledger's keys, and times as seconds since 1970.
+///
+/// ```
+/// cursor      the last journal row that was read, and the start of the history if older rows were dropped
+/// zone        the time zone in which each location's days were counted
+/// sale        the takings by day, location, item and currency
+/// store_sale  the same for all items together, as item 0, so that most reports read few rows
+/// refusal     the refused requests by day, location (0 for none) and item (0 for all)
+/// level       each stock level's units, and when it was last stocked, sold, changed and sold out
+/// stockout    the periods without stock that have ended
+/// ```
+final class ReportDatabase {
+    /// The last journal row that was read, whose position and time distinguish it from the rows of another history.
+    struct Cursor {
+        let sequence: UInt64
+        let position: Position
+        let logTime: LogTime
+        /// The time of the first row that was read, if older rows had been dropped.
+        let historyStart: LogTime?
+    }
+
+    /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
+    private static let version: Int64 = 1
+
+    // The tables aren't STRICT, so that a sum which overflows becomes a float and is read as the largest integer.
+    private static let saleColumns = """
+        (day INTEGER, location INTEGER, item INTEGER, currency TEXT, sales INTEGER, units INTEGER,
+        returned INTEGER, gross INTEGER, discounts INTEGER, refunds INTEGER,
+        PRIMARY KEY (day, location, item, currency)) WITHOUT ROWID
+        """
+    private static let tables = """
+        CREATE TABLE cursor (sequence INTEGER, position INTEGER, log_time INTEGER, history_start INTEGER);
+        INSERT INTO cursor VALUES (0, 0, 0, NULL);
+        CREATE TABLE zone (location INTEGER PRIMARY KEY, name TEXT);
+        CREATE TABLE sale \(saleColumns);
+        CREATE TABLE store_sale \(saleColumns);
+        CREATE TABLE refusal (day INTEGER, location INTEGER, item INTEGER, requests INTEGER, units INTEGER,
+            PRIMARY KEY (day, location, item)) WITHOUT ROWID;
+        CREATE TABLE level (key INTEGER PRIMARY KEY, on_hand INTEGER, stocked INTEGER, sold INTEGER,
+            changed INTEGER, out_since INTEGER);
+        CREATE INDEX level_out ON level (out_since) WHERE out_since IS NOT NULL;
+        CREATE TABLE stockout (key INTEGER, since INTEGER, until INTEGER);
+        CREATE INDEX stockout_until ON stockout (until);
+        PRAGMA user_version = \(version);
+        """
+
+    let connection: Connection
+
+    /// Opens or creates the file, and throws `.corrupt` if it has another version.
+    init(path: String) throws(DatabaseError) {
+        let connection = try Connection(path: path, mode: .write, busyMilliseconds: 1_000)
+        self.connection = connection
+        // A crash may lose the last transactions, which are then read from the journal again.
+        try connection.execute(
+            """
+            PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;
+            PRAGMA cache_size = -32768; PRAGMA journal_size_limit = 8388608
+            """
+        )
+        if try connection.integer("SELECT count(*) FROM sqlite_schema") == 0 {
+            try connection.transaction { () throws(DatabaseError) in
+                try connection.execute(Self.tables)
+            }
+        }
+        guard try connection.integer("PRAGMA user_version") == Self.version else {
+            throw DatabaseError(.corrupt, "the reports' file has another version")
+        }
+    }
+
+    /// Deletes the file, which must be closed.
+    static func remove(path: String) {
+        for suffix in ["-wal", "-shm", ""] { FileOperations.removeIfThere(path + suffix) }
+    }
+
+    func cursor() throws(DatabaseError) -> Cursor {
+        let row = try connection.prepare("SELECT * FROM cursor")
+        guard try row.step() else { throw DatabaseError(.corrupt, "the reports' file has no cursor") }
+        return Cursor(
+            sequence: row.unsigned(0),
+            position: Position(row.unsigned(1)),
+            logTime: LogTime(microseconds: row.unsigned(2)),
+            historyStart: row.isNull(3) ? nil : LogTime(microseconds: row.unsigned(3))
+        )
+    }
+
+    /// Calls `body` for each row of a query.
+    func forEachRow(_ sql: String, _ body: (Statement) -> Void) throws(DatabaseError) {
+        let row = try connection.prepare(sql)
+        while try row.step() { body(row) }
+    }
+}

@@ -1,0 +1,141 @@
+import Glibc
+package import Ledger
+package import LedgerDatabase
+import LedgerQueries
+package import NodeInterface
+import SQLiteSupport
+import Synchronization
+
+/// Answers reports on one low-priority thread, from a file that it fills from the journal.
+///
+/// The first report creates the file, so a node that nobody asks for reports does no work for them.
+///
+/// Proof for `@unchecked Sendable`: `database` is used only in jobs of `readers`, which has a single thread.
+package final class ReportService: @unchecked Sendable {
+    private let path: String
+    private let readers: ReaderPool
+    /// How long one job reads the journal, which bounds the wait for a report while the file is being built.
+    private let slice: Duration
+    private let isCatchingUp = Atomic(false)
+    private var database: ReportDatabase?
+
+    /// Creates the service for the file at `path`; `readers` must have exactly one thread.
+    package init(path: String, readers: ReaderPool, slice: Duration = .seconds(1)) {
+        self.path = path
+        self.readers = readers
+        self.slice = slice
+    }
+
+    /// Reads the journal's new rows and computes a report.
+    ///
+    /// If there are too many new rows, the report is partial, and reading continues in the background.
+    package func report<Value: Sendable>(
+        _ query: ReportQuery,
+        _ compute: @escaping @Sendable (ReportReader) throws(DatabaseError) -> Value
+    ) async throws(QueryFailure) -> Report<Value> {
+        let deadline = ContinuousClock.now + slice
+        let result = try await run { [self] (ledger) throws(DatabaseError) in
+            try withDatabase { (database) throws(DatabaseError) -> Result<Report<Value>, QueryFailure> in
+                let stores = try StoreDirectory(ledger)
+                var item: ItemKey?
+                if let sku = query.sku { item = try ledger.itemKey(sku) }
+                let reader: ReportReader
+                do throws(QueryFailure) {
+                    reader = try ReportReader(query, item: item, stores, database, ledger)
+                } catch {
+                    return .failure(error)
+                }
+                var writer = try ReportWriter(database, ledger, stores)
+                let progress = try writer.advance(until: deadline)
+                if !progress.isCurrent { catchUp() }
+                return .success(
+                    Report(
+                        value: try compute(reader),
+                        period: reader.period,
+                        waitingFor: reader.lateStores,
+                        progress: progress
+                    )
+                )
+            }
+        }
+        return try result.get()
+    }
+
+    /// Looks up the items, locations and prices of some rows of a ranking.
+    package func labels(of keys: [LevelKey]) async throws(QueryFailure) -> [RowLabel] {
+        try await run { (ledger) throws(DatabaseError) in
+            try ledger.snapshot { (ledger) throws(DatabaseError) in
+                try keys.map { (key) throws(DatabaseError) in
+                    guard let item = try ledger.item(key.item) else {
+                        throw DatabaseError(.corrupt, "a report names an item that doesn't exist")
+                    }
+                    let price = Money(amount: item.price, currency: item.currency)
+                    return RowLabel(
+                        item: item,
+                        location: try ledger.location(key.location),
+                        price: try ledger.offer(key)?.price ?? (item.currency.isEmpty ? nil : price)
+                    )
+                }
+            }
+        }
+    }
+
+    /// Reads the journal's new rows in the background, if a report has ever been requested from this node.
+    package func catchUp() {
+        guard access(path, F_OK) == 0, !isCatchingUp.exchange(true, ordering: .sequentiallyConsistent)
+        else { return }
+        let isQueued = readers.run { [self] reader in
+            isCatchingUp.store(false, ordering: .sequentiallyConsistent)
+            // The next report meets the same error, and has a caller to return it to.
+            let progress = try? withDatabase { (database) throws(DatabaseError) in
+                let ledger = try reader.get()
+                var writer = try ReportWriter(database, ledger, StoreDirectory(ledger))
+                return try writer.advance(until: .now + slice)
+            }
+            if progress?.isCurrent == false { catchUp() }
+        }
+        if !isQueued { isCatchingUp.store(false, ordering: .sequentiallyConsistent) }
+    }
+
+    /// Runs `body` on the file, and once more on an empty file if the first is damaged or doesn't fit the journal.
+    private func withDatabase<Value>(
+        _ body: (ReportDatabase) throws(DatabaseError) -> Value
+    ) throws(DatabaseError) -> Value {
+        do throws(DatabaseError) {
+            return try body(openDatabase())
+        } catch {
+            guard error.isDamage || error.code == .notKept else { throw error }
+        }
+        database = nil
+        ReportDatabase.remove(path: path)
+        return try body(openDatabase())
+    }
+
+    private func openDatabase() throws(DatabaseError) -> ReportDatabase {
+        if let database, access(path, F_OK) == 0 { return database }
+        database = nil
+        // A write-ahead log that has lost its database must not be applied to a new one.
+        if access(path, F_OK) != 0 { ReportDatabase.remove(path: path) }
+        let opened = try ReportDatabase(path: path)
+        database = opened
+        return opened
+    }
+
+    private func run<Value: Sendable>(
+        _ job: @escaping @Sendable (DatabaseReader) throws(DatabaseError) -> Value
+    ) async throws(QueryFailure) -> Value {
+        let result: Result<Value, QueryFailure> = await withCheckedContinuation { continuation in
+            let isQueued = readers.run { reader in
+                do throws(DatabaseError) {
+                    continuation.resume(returning: .success(try job(reader.get())))
+                } catch {
+                    let failure: QueryFailure =
+                        error.code == .cancelled ? .read(.notReady) : QueryFailure(.database(error))
+                    continuation.resume(returning: .failure(failure))
+                }
+            }
+            if !isQueued { continuation.resume(returning: .failure(.read(.overloaded))) }
+        }
+        return try result.get()
+    }
+}
